@@ -23,6 +23,7 @@
     <module>storage</module>
     <module>storage-s3</module>
     <module>storage-hadoop</module>
+    <module>data</module>
     <module>engine</module>
     <module>raft-master</module>
     <module>worker</module>
@@ -191,6 +192,17 @@
       <dependency>
         <groupId>dev.jangada</groupId>
         <artifactId>jangada-storage</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.jangada</groupId>
+        <artifactId>jangada-data</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.jangada</groupId>
+        <artifactId>jangada-data</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>

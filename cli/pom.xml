@@ -90,6 +90,11 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.jangada</groupId>
+      <artifactId>jangada-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <!--

@@ -10,7 +10,7 @@ import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The types behind the constants of {@link Type} and behind {@link Type#of}. */
@@ -56,7 +56,14 @@ final class BuiltInTypes {
 
     /** The type of a class whose values are one column in text; null if they are not. */
     static @Nullable ColumnType<?> single(Class<?> values) {
-        return values.isEnum() ? Enums.of(values) : ByClass.TYPES.get(values);
+        return values.isEnum() ? EnumType.of(values) : ByClass.TYPES.get(values);
+    }
+
+    /** The type of single values that a {@link Schema} has a word for. */
+    static Optional<ColumnType<?>> named(String word) {
+        return ByClass.TYPES.values().stream()
+                .filter(type -> type.schema().equals(word))
+                .findFirst();
     }
 
     /** Made when it is first asked for: by then the constants of {@link Type} are there. */
@@ -408,70 +415,6 @@ final class BuiltInTypes {
             } catch (DateTimeParseException e) {
                 throw new IllegalArgumentException("is not a time as 2026-01-31T23:59:59Z", e);
             }
-        }
-    }
-
-    /** The number of the constant, in two bytes: a class can't have more of them. */
-    private static final class Enums extends ColumnType<Enum<?>> {
-        private static final int MOST_SHOWN = 10;
-
-        private final Enum<?>[] constants;
-        private final Map<Utf8, Enum<?>> byName = new HashMap<>();
-
-        private Enums(Class<?> values, Enum<?>[] constants) {
-            super(values.getSimpleName(), Short.BYTES);
-            this.constants = constants;
-            for (Enum<?> constant : constants) {
-                byName.put(Utf8.of(constant.name()), constant);
-            }
-        }
-
-        static Enums of(Class<?> values) {
-            Enum<?>[] constants = (Enum<?>[]) values.getEnumConstants();
-            if (constants.length == 0) {
-                throw new JobDefinitionException("enum " + values.getName() + " has no constants");
-            }
-            return new Enums(values, constants);
-        }
-
-        @Override
-        @SuppressWarnings("EnumOrdinal") // by which constants are ordered
-        public void encode(Enum<?> value, ByteSink out) {
-            int ordinal = value.ordinal();
-            out.write((byte) (ordinal >> Byte.SIZE));
-            out.write((byte) ordinal);
-        }
-
-        @Override
-        public Decoder<Enum<?>> decoder() {
-            return (bytes, offset, length) -> read(bytes, offset);
-        }
-
-        private Enum<?> read(byte[] bytes, int offset) {
-            int ordinal = ((bytes[offset] & 0xff) << Byte.SIZE) | (bytes[offset + 1] & 0xff);
-            if (ordinal >= constants.length) {
-                throw new IllegalArgumentException(name() + " has no constant " + ordinal);
-            }
-            return constants[ordinal];
-        }
-
-        @Override
-        public void render(byte[] bytes, int offset, int length, ByteSink out) {
-            out.writeUtf8(read(bytes, offset).name());
-        }
-
-        @Override
-        Enum<?> parse(Utf8 column) {
-            Enum<?> constant = byName.get(column);
-            if (constant == null) {
-                String names = Arrays.stream(constants)
-                        .limit(MOST_SHOWN)
-                        .map(Enum::name)
-                        .collect(Collectors.joining(", "));
-                throw new IllegalArgumentException(
-                        "is none of " + names + (constants.length > MOST_SHOWN ? " ..." : ""));
-            }
-            return constant;
         }
     }
 }

@@ -83,10 +83,7 @@ final class ColumnNames {
      * @throws JobDefinitionException when it has more or fewer columns
      */
     ColumnReader read(Utf8 line) {
-        int columns = 1;
-        for (int tab = line.indexOf((byte) '\t'); tab >= 0; tab = line.indexOf((byte) '\t', tab + 1)) {
-            columns++;
-        }
+        int columns = count(line);
         int more = columns - names.size();
         boolean isFit = list == null ? more == 0 : (more >= 0 && more % repeated == 0) || isListEmpty(line, more);
         if (!isFit) {
@@ -96,6 +93,15 @@ final class ColumnNames {
                     + ", with tabs between them (" + String.join(", ", names) + "): " + quoted(line));
         }
         return new ColumnReader(line, this);
+    }
+
+    /** How many columns a line has. */
+    static int count(Utf8 line) {
+        int columns = 1;
+        for (int tab = line.indexOf((byte) '\t'); tab >= 0; tab = line.indexOf((byte) '\t', tab + 1)) {
+            columns++;
+        }
+        return columns;
     }
 
     /** Then there is one column instead of those of an element. */

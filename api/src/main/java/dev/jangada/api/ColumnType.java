@@ -1,5 +1,7 @@
 package dev.jangada.api;
 
+import java.util.Locale;
+
 /**
  * Encodes single values, each of which is one column in text, and reads them from there.
  *
@@ -21,6 +23,11 @@ abstract class ColumnType<T> implements Type<T> {
     @Override
     public final String name() {
         return name;
+    }
+
+    /** How a {@link Schema} says it. */
+    String schema() {
+        return name.toLowerCase(Locale.ROOT);
     }
 
     final int length() {

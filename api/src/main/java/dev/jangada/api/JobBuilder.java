@@ -1,6 +1,7 @@
 package dev.jangada.api;
 
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -47,6 +48,17 @@ public interface JobBuilder {
     /** Reads whole files, each as one record. */
     DataSet<Document> readDocuments(String... inputs);
 
+    /**
+     * Reads a named data set: each key once, in no order. The job sees the version that was the latest when it began.
+     *
+     * @param keyClass of the keys, as they were saved; {@code String} for what {@code jangada data put} has stored
+     * @param valueClass of the values, likewise. With other classes the job fails and says which ones are right
+     */
+    <K, V> Keyed<K, V> load(String name, Class<K> keyClass, Class<V> valueClass);
+
+    /** Reads some objects of a named data set. If it lacks any of these keys, the job fails and names them. */
+    <K, V> Keyed<K, V> load(String name, Class<K> keyClass, Class<V> valueClass, Collection<? extends K> keys);
+
     /** Records that stand in the program itself, in their order. */
     @SuppressWarnings("unchecked") // an array of R..., which only tells its class
     <R> DataSet<R> of(List<R> records, R... type);
@@ -68,4 +80,7 @@ public interface JobBuilder {
      * restarts every reduce that used it.
      */
     JobBuilder nonDeterministic();
+
+    /** Asks workers to keep what lies between tasks in memory while they have room, and not on their disks. The result is the same. */
+    JobBuilder inMemory();
 }

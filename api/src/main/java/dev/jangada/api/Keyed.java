@@ -145,6 +145,15 @@ public interface Keyed<K, V> {
     /** Writes the bytes of the values with nothing between. */
     void writeRaw();
 
+    /**
+     * Makes the pairs the objects of a named data set, in the place of those that it had, when the job succeeds. That is the job's only
+     * output. Each key has one value, or the job fails; so it does if somebody else changes the data set meanwhile.
+     */
+    void save(String name);
+
+    /** Adds the pairs to a named data set, as {@link #save} does; keys that it has already get the new values. */
+    void append(String name);
+
     /** Writes nothing. */
     void discard();
 }

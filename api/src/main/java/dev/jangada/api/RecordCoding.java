@@ -63,6 +63,18 @@ final class RecordCoding implements FieldCoding {
         return new RecordCoding(record.getSimpleName(), fields, constructor(record, components));
     }
 
+    /** For records whose class is not at hand: they are arrays of their components. */
+    static RecordCoding ofArrays(List<String> names, List<FieldCoding> codings) {
+        List<RecordField> fields = new ArrayList<>();
+        for (int i = 0; i < names.size(); i++) {
+            MethodHandle getter = MethodHandles.insertArguments(MethodHandles.arrayElementGetter(Object[].class), 1, i);
+            fields.add(new RecordField(
+                    names.get(i), getter.asType(MethodType.methodType(Object.class, Object.class)), codings.get(i)));
+        }
+        return new RecordCoding(
+                "record", fields, MethodHandles.identity(Object[].class).asCollector(Object[].class, names.size()));
+    }
+
     private static RecordComponent[] components(Class<?> record) {
         RecordComponent[] components = record.getRecordComponents();
         if (components == null || components.length == 0) {

@@ -107,9 +107,12 @@ final class ClusterCommand {
     }
 
     @Command(name = "start", description = "Start a cluster, or what does not run of one; prints what --masters needs.")
-    void start(@Mixin Place place, @Mixin Extent extent) {
+    void start(@Mixin Place place, @Mixin Extent extent, @Mixin HomeOption home) {
         LocalCluster cluster =
                 LocalCluster.openOrCreate(place.directory, extent.size(), extent.isGiven(), console::say);
+        if (home.isGiven() || cluster.plan().home().isEmpty()) {
+            cluster.keepDataIn(home.find(console, Optional.empty()).place());
+        }
         List<String> started = cluster.start();
         if (started.isEmpty()) {
             console.say("the cluster in " + cluster.directory() + " runs already");

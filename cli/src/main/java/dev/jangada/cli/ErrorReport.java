@@ -8,6 +8,7 @@ import dev.jangada.client.JangadaException;
 import dev.jangada.client.JobCancelledException;
 import dev.jangada.client.NoLeaderException;
 import dev.jangada.client.WaitTimedOutException;
+import dev.jangada.storage.StorageException;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -72,6 +73,7 @@ final class ErrorReport implements IExecutionExceptionHandler, IParameterExcepti
     private static boolean isForPeople(Exception e) {
         return e instanceof CommandException
                 || e instanceof JangadaException
+                || e instanceof StorageException
                 || e instanceof LocalClusterException
                 || e instanceof SettingsException;
     }

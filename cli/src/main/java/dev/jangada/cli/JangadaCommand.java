@@ -54,6 +54,7 @@ public final class JangadaCommand {
         commands.put("run", RunCommand::new);
         commands.put("plan", PlanCommand::new);
         commands.put("jobs", JobsCommand::new);
+        commands.put("data", DataCommand::new);
         commands.put("output", OutputCommand::new);
         commands.put("workers", WorkersCommand::new);
         commands.put("masters", MastersCommand::new);

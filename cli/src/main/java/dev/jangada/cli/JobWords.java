@@ -20,7 +20,7 @@ final class JobWords {
             hideParamSyntax = true,
             description = {
                 "JOB: a built-in job, or with --jar the class of the job; with --class there is no JOB, only inputs",
-                "INPUT: files, directories, or globs in quotes; NAME=INPUT where the job has a name for it"
+                "INPUT: files, directories, globs in quotes, or data:NAME; NAME=INPUT where the job has a name for it"
             })
     private List<String> words = new ArrayList<>();
 

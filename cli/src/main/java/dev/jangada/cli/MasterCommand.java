@@ -4,6 +4,7 @@ import dev.jangada.cli.cluster.ClusterPlan.MasterNode;
 import dev.jangada.cli.config.Setting;
 import dev.jangada.cli.config.Settings;
 import dev.jangada.core.LogFormat;
+import dev.jangada.data.Home;
 import dev.jangada.master.Master;
 import dev.jangada.master.MasterConfiguration;
 import dev.jangada.master.leader.LeaderSettings;
@@ -38,6 +39,11 @@ final class MasterCommand extends ServerCommand {
             Setting.of("group", GroupSetting.FORM, "", "all masters with their addresses, HOST:PORT each"),
             Setting.of("cluster-id", "ID", "", "the cluster's id; without it, a new cluster draws it from its group"),
             Setting.of("bind-host", "HOST", "", "where it listens, if that is not the host of its addresses"),
+            Setting.of(
+                    "home",
+                    "PLACE",
+                    "",
+                    "where named data sets lie: a directory that all workers share, s3://... or hdfs://..."),
             Setting.of("snapshot-entries", "N", "", "advanced: after how many log entries it takes a snapshot"),
             Setting.of("entries-kept", "N", "", "advanced: how many entries before a snapshot stay in the log"),
             Setting.of(
@@ -110,7 +116,8 @@ final class MasterCommand extends ServerCommand {
                 LeaderSettings.DEFAULT,
                 snapshots(settings),
                 logFormat(settings),
-                Fatal.haltProcess());
+                Fatal.haltProcess(),
+                settings.find("home").map(place -> Home.at(place).place()).orElse(""));
     }
 
     private static int logFormat(Settings settings) {

@@ -38,6 +38,12 @@ final class PlanCommand implements Callable<Integer> {
     @Mixin
     private OutputForm form = new OutputForm();
 
+    @Mixin
+    private ClusterOptions cluster = new ClusterOptions();
+
+    @Mixin
+    private HomeOption home = new HomeOption();
+
     PlanCommand(Console console) {
         this.console = console;
     }
@@ -52,7 +58,8 @@ final class PlanCommand implements Callable<Integer> {
             throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         }
         try {
-            JobSubmission.Preview preview = JobSubmission.preview(job);
+            JobSubmission.Preview preview =
+                    JobSubmission.preview(job, () -> home.find(console, cluster.masters(console)));
             PlanReport report = new PlanReport(job.name(), JobForecast.of(preview.graph(), preview.request(), atOnce));
             if (form.json()) {
                 console.out().println(report.json());

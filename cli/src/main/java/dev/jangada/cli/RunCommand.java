@@ -41,11 +41,19 @@ final class RunCommand implements Callable<Integer> {
 
     private final Console console;
 
-    @Option(names = "--output", paramLabel = "DIR", description = "where the output goes; must not exist yet")
+    @Option(
+            names = "--output",
+            paramLabel = "DIR",
+            description = "where the output goes, a directory or data:NAME; must not exist yet")
     private @Nullable String output;
 
     @Option(names = "--overwrite", description = "replace the output if it exists, once the job succeeds")
     private boolean overwrite;
+
+    @Option(
+            names = "--append",
+            description = "add to the data set of --output data:NAME; keys that it has get the new values")
+    private boolean append;
 
     @Option(names = "--attempts", paramLabel = "N", description = "how often a task is tried before the job fails")
     private @Nullable Integer attempts;
@@ -94,8 +102,19 @@ final class RunCommand implements Callable<Integer> {
     @Mixin
     private OutputForm form = new OutputForm();
 
+    @Mixin
+    private HomeOption home = new HomeOption();
+
     RunCommand(Console console) {
         this.console = console;
+    }
+
+    /** For other commands that {@link #run} a job. */
+    RunCommand(Console console, ClusterOptions cluster, HomeOption home, OutputForm form) {
+        this(console);
+        this.cluster = cluster;
+        this.home = home;
+        this.form = form;
     }
 
     @Override
@@ -106,12 +125,16 @@ final class RunCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         }
+        return run(job);
+    }
+
+    int run(Job job) throws Exception {
         Optional<MasterAddresses> masters = cluster.masters(console);
         if (masters.isEmpty() && detach) {
             throw CommandException.usage(
                     "--detach needs a cluster that lives on: add --masters HOST:PORT,... or set JANGADA_MASTERS");
         }
-        JobSubmission shipment = JobSubmission.of(job, masters.isEmpty());
+        JobSubmission shipment = JobSubmission.of(job, masters.isEmpty(), () -> home.find(console, masters));
         return masters.isPresent() ? runOnCluster(masters.get(), shipment) : runEmbedded(shipment);
     }
 
@@ -208,6 +231,9 @@ final class RunCommand implements Callable<Integer> {
         }
         if (overwrite) {
             job = job.overwrite();
+        }
+        if (append) {
+            job = job.append();
         }
         if (attempts != null) {
             job = job.attempts(JobWords.atLeastOne("--attempts", attempts));

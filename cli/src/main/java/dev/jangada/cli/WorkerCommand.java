@@ -54,6 +54,7 @@ final class WorkerCommand extends ServerCommand {
                     "",
                     "its machine: workers of the same name read each other's files; found out if left out"),
             Setting.of("spare-executors", "N", "1", "JVMs started and warmed up before a job needs them"),
+            Setting.of("cache-size", "MIB", "10240", "what copies of named data sets may take of its disk; 0 for none"),
             Setting.flag(MEMORY_OUTPUTS, "keep map outputs in memory (/dev/shm) while there is room, not on disk"),
             Loopback.EXCEPTION);
 
@@ -122,7 +123,8 @@ final class WorkerCommand extends ServerCommand {
                 executors,
                 settings.parsed("drain-grace", WorkerCommand::duration).orElse(Duration.ZERO),
                 settings.find("machine").orElse(""),
-                settings.isOn(MEMORY_OUTPUTS));
+                settings.isOn(MEMORY_OUTPUTS),
+                (long) settings.number("cache-size", 0) << 20);
     }
 
     private static ExecutorKind executor(String name) {

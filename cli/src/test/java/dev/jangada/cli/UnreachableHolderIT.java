@@ -70,7 +70,8 @@ class UnreachableHolderIT {
                 new ExecutorSettings(ExecutorKind.CHILD_JVM, MEMORY, List.of(), 0, Set.of()),
                 Duration.ZERO,
                 "machine of " + id,
-                false)));
+                false,
+                0)));
     }
 
     @Test

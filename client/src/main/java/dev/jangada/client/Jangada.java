@@ -7,6 +7,9 @@ import dev.jangada.client.rpc.StatusDecoder;
 import dev.jangada.client.shipping.JobSubmission;
 import dev.jangada.client.spi.EmbeddedClusterProvider;
 import dev.jangada.client.spi.EmbeddedClusterProvider.RunningCluster;
+import dev.jangada.data.Home;
+import dev.jangada.data.NamedDataSet;
+import dev.jangada.storage.StorageException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -84,7 +87,7 @@ public final class Jangada implements AutoCloseable {
      * }
      * }</pre>
      *
-     * <p>The words are those of {@code jangada run}: {@code INPUT... --output DIR}, and if need be {@code --overwrite},
+     * <p>The words are those of {@code jangada run}: {@code INPUT... --output DIR}, and if need be {@code --overwrite} or {@code --append}, {@code --home PLACE},
      * {@code --reducers N}, {@code --arg KEY=VALUE} and {@code --masters HOST:PORT,...}. It says how the job has ended. If it has
      * not succeeded, that ends the JVM, with exit code 2 when the words are wrong and 1 otherwise.
      */
@@ -113,7 +116,7 @@ public final class Jangada implements AutoCloseable {
      *     the same {@link Job#token} is safe
      */
     public JobHandle submit(Job job) {
-        JobSubmission shipment = JobSubmission.of(job, embedded != null);
+        JobSubmission shipment = JobSubmission.of(job, embedded != null, this::home);
         String token = job.token().orElseGet(() -> UUID.randomUUID().toString());
         try {
             return job(masters.submit(token, shipment.request(), shipment.artifacts()));
@@ -136,6 +139,22 @@ public final class Jangada implements AutoCloseable {
      */
     public JobStatus run(Job job) {
         return submit(job).await();
+    }
+
+    /**
+     * Where named data sets lie: what {@value Home#VARIABLE} names, or else the cluster's home, which for an embedded one is {@link Home#ofUser the user's}.
+     *
+     * @throws InvalidJobException when the cluster has none
+     */
+    public Home home() {
+        return embedded != null
+                ? Home.ofUser(System.getenv())
+                : Home.named(System.getenv()).orElseGet(masters::home);
+    }
+
+    /** A named data set in the {@link #home}, to read or add objects without a job. This program has to reach that storage itself. */
+    public <K, V> NamedDataSet<K, V> data(String name, Class<K> keyClass, Class<V> valueClass) throws StorageException {
+        return home().data(name, keyClass, valueClass);
     }
 
     /** A job that was submitted before, here or elsewhere. */

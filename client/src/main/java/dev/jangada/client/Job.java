@@ -2,6 +2,7 @@ package dev.jangada.client;
 
 import dev.jangada.api.JobDefinition;
 import dev.jangada.client.shipping.SourceFile;
+import dev.jangada.data.Home;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,6 +35,8 @@ public final class Job {
     private SortedMap<String, String> arguments = new TreeMap<>();
     private int reducers;
     private boolean overwrite;
+    private boolean append;
+    private @Nullable Home home;
     private int attempts;
     private boolean backups = true;
     private @Nullable Duration attemptTimeout;
@@ -58,6 +61,8 @@ public final class Job {
         arguments = from.arguments;
         reducers = from.reducers;
         overwrite = from.overwrite;
+        append = from.append;
+        home = from.home;
         attempts = from.attempts;
         backups = from.backups;
         attemptTimeout = from.attemptTimeout;
@@ -108,7 +113,7 @@ public final class Job {
     }
 
     /**
-     * Adds an input: a file, a directory or a glob.
+     * Adds an input: a file, a directory, a glob, or a named data set as {@code data:NAME}.
      *
      * @throws IllegalArgumentException if it is empty
      */
@@ -145,7 +150,7 @@ public final class Job {
     }
 
     /**
-     * Sets the output directory, which must not exist yet.
+     * Sets the output, which must not exist yet: a directory, or a named data set as {@code data:NAME}.
      *
      * @throws IllegalArgumentException if it is empty
      */
@@ -162,6 +167,16 @@ public final class Job {
     /** Replaces an output that exists, once this job is published. */
     public Job overwrite() {
         return with(job -> job.overwrite = true);
+    }
+
+    /** Adds to the named data set that is the output, {@code data:NAME}; keys that it has already get the new values. */
+    public Job append() {
+        return with(job -> job.append = true);
+    }
+
+    /** Says where the named data sets of this job lie; without it, {@link Jangada#home} does. */
+    public Job home(Home place) {
+        return with(job -> job.home = place);
     }
 
     /** Sets the number of reduce tasks, and so of parts; without it, the plan chooses. */
@@ -297,6 +312,16 @@ public final class Job {
     /** Whether an existing output is replaced. */
     public boolean overwrites() {
         return overwrite;
+    }
+
+    /** Whether the job adds to a named data set. */
+    public boolean appends() {
+        return append;
+    }
+
+    /** The home, if one was set. */
+    public Optional<Home> home() {
+        return Optional.ofNullable(home);
     }
 
     /** Tries for each task; 0 if left to the masters. */

@@ -1,13 +1,15 @@
 package dev.jangada.client;
 
 import dev.jangada.api.JobDefinition;
+import dev.jangada.data.Home;
 import java.util.Iterator;
 import java.util.List;
 
 /** Launches a program from its main method. */
 final class Launcher {
-    private static final String USAGE = "write INPUT... --output DIR, and if you like --overwrite, --reducers N,"
-            + " --arg KEY=VALUE and --masters HOST:PORT,...";
+    private static final String USAGE =
+            "write INPUT... --output DIR, and if you like --overwrite, --append, --home PLACE, --reducers N,"
+                    + " --arg KEY=VALUE and --masters HOST:PORT,...";
 
     private final Iterator<String> words;
     private Job job;
@@ -40,6 +42,8 @@ final class Launcher {
                 job = job.input(word);
             } else if (word.equals("--overwrite")) {
                 job = job.overwrite();
+            } else if (word.equals("--append")) {
+                job = job.append();
             } else if (equals > 0) {
                 set(word.substring(0, equals), word.substring(equals + 1));
             } else if (words.hasNext()) {
@@ -54,6 +58,7 @@ final class Launcher {
         switch (name) {
             case "--output" -> job = job.output(value);
             case "--reducers" -> job = job.reducers(number(value));
+            case "--home" -> job = job.home(Home.at(value));
             case "--masters" -> masters = value;
             case "--arg" -> {
                 int equals = value.indexOf('=');

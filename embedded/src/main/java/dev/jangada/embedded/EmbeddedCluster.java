@@ -180,7 +180,8 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
                 usual.leader(),
                 usual.snapshots(),
                 usual.logFormat(),
-                usual.fatal());
+                usual.fatal(),
+                "");
     }
 
     /** None, but for the run that makes an archive of all classes which masters load at their start. */

@@ -1,11 +1,13 @@
 package dev.jangada.engine;
 
+import dev.jangada.data.Partition;
+import dev.jangada.data.Snapshot;
 import dev.jangada.engine.decode.Content;
 import dev.jangada.engine.input.FileRange;
+import dev.jangada.engine.input.ObjectReader;
 import dev.jangada.engine.input.RecordReader;
 import dev.jangada.engine.input.RecordReaders;
 import dev.jangada.engine.input.Split;
-import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.storage.InputFile;
 import java.util.ArrayList;
@@ -23,7 +25,12 @@ final class DocumentSource extends FileSource {
     }
 
     @Override
-    public RecordReader open(Split split, TaskEnvironment environment, FailureLatch latch) {
+    RecordReader openObjects(Snapshot dataSet, Partition partition) {
+        return ObjectReader.documents(dataSet, partition);
+    }
+
+    @Override
+    RecordReader openFiles(Split split, TaskEnvironment environment) {
         return RecordReaders.documents(split, environment.storage(), environment.cancellation());
     }
 

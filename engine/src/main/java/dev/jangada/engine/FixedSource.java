@@ -2,12 +2,13 @@ package dev.jangada.engine;
 
 import dev.jangada.api.Utf8;
 import dev.jangada.api.plan.SourceKind;
+import dev.jangada.data.Partition;
+import dev.jangada.data.Snapshot;
 import dev.jangada.engine.decode.Content;
 import dev.jangada.engine.input.FileRange;
 import dev.jangada.engine.input.RecordReader;
 import dev.jangada.engine.input.RecordReaders;
 import dev.jangada.engine.input.Split;
-import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.InputException;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
@@ -59,7 +60,13 @@ final class FixedSource extends FileSource {
     }
 
     @Override
-    public RecordReader open(Split split, TaskEnvironment environment, FailureLatch latch) {
+    RecordReader openObjects(Snapshot dataSet, Partition partition) throws TaskException {
+        throw new InputException("the job reads records of a fixed length, and the data set '" + dataSet.name()
+                + "' has keys and values: give it files");
+    }
+
+    @Override
+    RecordReader openFiles(Split split, TaskEnvironment environment) {
         return RecordReaders.fixed(kind.recordBytes(), split, environment.storage(), environment.cancellation());
     }
 }

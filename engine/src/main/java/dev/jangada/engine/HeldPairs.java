@@ -2,9 +2,9 @@ package dev.jangada.engine;
 
 import dev.jangada.api.ByteSink;
 import dev.jangada.api.Type;
+import dev.jangada.api.plan.KeyBytes;
 import dev.jangada.api.plan.StepResults;
 import dev.jangada.api.plan.Written;
-import dev.jangada.engine.run.KeyBytes;
 import dev.jangada.engine.run.RecordCursor;
 import dev.jangada.engine.run.Varint;
 import dev.jangada.engine.user.TypedValues;

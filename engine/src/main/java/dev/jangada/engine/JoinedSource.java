@@ -8,6 +8,7 @@ import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import java.io.IOException;
+import java.util.List;
 
 /** Merges two results whose parts are partitions of the same keys. */
 final class JoinedSource implements RecordSource {
@@ -18,8 +19,8 @@ final class JoinedSource implements RecordSource {
     }
 
     @Override
-    public SourceInput find(int number, Branch branch, PlanRequest request, TaskEnvironment environment) {
-        return NumberedSplits.ofParts(number, kind.steps(), environment);
+    public List<SourceInput> find(int number, Branch branch, PlanRequest request, TaskEnvironment environment) {
+        return List.of(NumberedSplits.ofParts(number, kind.steps(), environment));
     }
 
     @Override

@@ -1,12 +1,14 @@
 package dev.jangada.engine;
 
 import dev.jangada.api.plan.SourceKind;
+import dev.jangada.data.Partition;
+import dev.jangada.data.Snapshot;
 import dev.jangada.engine.decode.Content;
 import dev.jangada.engine.input.LineNumbering;
+import dev.jangada.engine.input.ObjectLines;
 import dev.jangada.engine.input.RecordReader;
 import dev.jangada.engine.input.RecordReaders;
 import dev.jangada.engine.input.Split;
-import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import java.io.IOException;
@@ -27,7 +29,12 @@ final class LineSource extends FileSource {
     }
 
     @Override
-    public RecordReader open(Split split, TaskEnvironment environment, FailureLatch latch) {
+    RecordReader openObjects(Snapshot dataSet, Partition partition) {
+        return new ObjectLines(dataSet, partition);
+    }
+
+    @Override
+    RecordReader openFiles(Split split, TaskEnvironment environment) {
         return RecordReaders.lines(split, environment.storage(), environment.cancellation());
     }
 

@@ -115,7 +115,9 @@ public final class MapRunner {
 
     private RecordReader open() throws IOException, TaskException {
         Optional<TextSearch> search = branch.search();
-        if (search.isPresent() && !environment.skipMode().isOn()) {
+        if (search.isPresent()
+                && task.split().data().isEmpty()
+                && !environment.skipMode().isOn()) {
             return RecordReaders.search(search.get(), task.split(), environment.storage(), environment.cancellation());
         }
         return RecordSource.of(branch.source()).open(task.split(), environment, latch);
@@ -151,6 +153,7 @@ public final class MapRunner {
         tally.add(Counter.RECORDS_SKIPPED, skipped);
         tally.add(Counter.MAP_INPUT_RECORDS, records + reader.passedOver());
         tally.add(Counter.MAP_INPUT_BYTES, reader.bytesRead());
+        tally.add(Counter.DATA_FETCHED_BYTES, reader.fetchedBytes());
         plan.graph().takeCounts().forEach(tally::addUser);
     }
 }

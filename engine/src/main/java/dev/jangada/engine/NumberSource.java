@@ -7,6 +7,7 @@ import dev.jangada.engine.input.RecordReaders;
 import dev.jangada.engine.input.Split;
 import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.TaskEnvironment;
+import java.util.List;
 
 /** Gives a number to each task, and reads nothing. */
 final class NumberSource implements RecordSource {
@@ -17,8 +18,8 @@ final class NumberSource implements RecordSource {
     }
 
     @Override
-    public SourceInput find(int number, Branch branch, PlanRequest request, TaskEnvironment environment) {
-        return new NumberedSplits(number, kind::tasks);
+    public List<SourceInput> find(int number, Branch branch, PlanRequest request, TaskEnvironment environment) {
+        return List.of(new NumberedSplits(number, kind::tasks));
     }
 
     @Override

@@ -2,8 +2,13 @@ package dev.jangada.engine;
 
 import dev.jangada.api.ByteSink;
 import dev.jangada.api.Type;
+import dev.jangada.api.Utf8;
 import dev.jangada.api.plan.JobGraph;
 import dev.jangada.api.plan.OutputFormat;
+import dev.jangada.api.plan.Sink;
+import dev.jangada.data.Partition;
+import dev.jangada.data.Schemas;
+import dev.jangada.data.TableWriter;
 import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.CounterTally;
 import dev.jangada.engine.task.OutputException;
@@ -12,6 +17,7 @@ import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.PartWriter;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +32,9 @@ final class PartOutput implements Closeable {
     private final @Nullable PartWriter writer;
     /** What the job writes to instead, if it names its outputs. */
     private final @Nullable NamedOutputs outputs;
+
+    /** Or this, if it saves a named data set. */
+    private @Nullable TableWriter table;
 
     private ByteSink buffer = new ByteSink(FIRST_BUFFER);
     private long records;
@@ -42,7 +51,22 @@ final class PartOutput implements Closeable {
             case DISCARD -> new PartOutput(format, null, null);
             case TEXT_BY_NAME -> new PartOutput(format, null, new NamedOutputs(area.createFiles(partName, attempt)));
             case TEXT, KEYS, VALUES, RAW -> new PartOutput(format, area.createPart(partName, attempt), null);
+            case TABLE -> throw new IllegalStateException("only reduces write tables");
         };
+    }
+
+    /** Starts the part of a reduce. */
+    static PartOutput start(Sink.Parts parts, OutputArea area, ReduceTask task) throws IOException {
+        if (parts.format() != OutputFormat.TABLE) {
+            return start(parts.format(), area, PartName.ofReduce(task.partition()), task.attempt());
+        }
+        PartOutput output = new PartOutput(parts.format(), null, null);
+        output.table = new TableWriter(
+                area,
+                task.attempt(),
+                new Partition(task.partition(), task.partitions()),
+                Schemas.of(parts.written().orElseThrow()));
+        return output;
     }
 
     /** Begins the outputs that the job itself names, in the first of its tasks: they are there even without records. */
@@ -108,6 +132,9 @@ final class PartOutput implements Closeable {
                 buffer.write((byte) '\n');
             }
             case RAW -> columns.value().render(value.bytes, value.offset, value.length, buffer);
+            case TABLE ->
+                Objects.requireNonNull(table)
+                        .add(Utf8.wrap(key, keyOffset, keyLength), Utf8.wrap(value.bytes, value.offset, value.length));
             case DISCARD -> throw new IllegalStateException("nothing is written");
         }
         written();
@@ -136,6 +163,8 @@ final class PartOutput implements Closeable {
         PartSummary summary;
         if (outputs != null) {
             summary = outputs.commit();
+        } else if (table != null) {
+            summary = table.commit();
         } else if (writer != null) {
             drain();
             summary = writer.commit(records);
@@ -154,6 +183,9 @@ final class PartOutput implements Closeable {
         }
         if (outputs != null) {
             outputs.close();
+        }
+        if (table != null) {
+            table.close();
         }
     }
 

@@ -59,7 +59,7 @@ public final class Planner {
         Position at = graph.resolve(from, counted, results);
         try {
             while (graph.isForHolding(at)
-                    && inputBytes(graph.plan(at, ""), request, environment) > JobGraph.MOST_HELD) {
+                    && bytes(inputs(graph.plan(at, ""), request, environment)) > JobGraph.MOST_HELD) {
                 at = graph.resolve(graph.without(at), Map.of(), results);
             }
         } catch (IOException e) {
@@ -68,15 +68,18 @@ public final class Planner {
         return at;
     }
 
-    private static long inputBytes(JobPlan plan, PlanRequest request, TaskEnvironment environment)
+    private static List<SourceInput> inputs(JobPlan plan, PlanRequest request, TaskEnvironment environment)
             throws IOException, TaskException {
-        long bytes = 0;
-        for (Branch branch : plan.branches()) {
-            bytes += RecordSource.of(branch.source())
-                    .find(0, branch, request, environment)
-                    .bytes();
+        List<SourceInput> inputs = new ArrayList<>();
+        for (int number = 0; number < plan.branches().size(); number++) {
+            Branch branch = plan.branches().get(number);
+            inputs.addAll(RecordSource.of(branch.source()).find(number, branch, request, environment));
         }
-        return bytes;
+        return inputs;
+    }
+
+    private static long bytes(List<SourceInput> inputs) {
+        return inputs.stream().mapToLong(SourceInput::bytes).sum();
     }
 
     /**
@@ -88,11 +91,8 @@ public final class Planner {
     public static StepForecast forecast(JobPlan plan, PlanRequest request, TaskEnvironment environment)
             throws TaskException {
         try {
-            List<SourceInput> inputs = new ArrayList<>();
-            for (Branch branch : plan.branches()) {
-                inputs.add(RecordSource.of(branch.source()).find(inputs.size(), branch, request, environment));
-            }
-            long bytes = inputs.stream().mapToLong(SourceInput::bytes).sum();
+            List<SourceInput> inputs = inputs(plan, request, environment);
+            long bytes = bytes(inputs);
             long splitBytes = SplitSizing.choose(plan, request, bytes);
             int maps = 0;
             for (SourceInput input : inputs) {
@@ -107,15 +107,9 @@ public final class Planner {
 
     private static PlanResult planFiles(JobPlan plan, PlanRequest request, TaskEnvironment environment)
             throws IOException, TaskException {
-        List<SourceInput> inputs = new ArrayList<>();
-        long bytes = 0;
-        int files = 0;
-        for (Branch branch : plan.branches()) {
-            SourceInput input = RecordSource.of(branch.source()).find(inputs.size(), branch, request, environment);
-            inputs.add(input);
-            bytes += input.bytes();
-            files += input.files();
-        }
+        List<SourceInput> inputs = inputs(plan, request, environment);
+        long bytes = bytes(inputs);
+        int files = inputs.stream().mapToInt(SourceInput::files).sum();
         long splitBytes = SplitSizing.choose(plan, request, bytes);
         List<Split> splits = new ArrayList<>();
         for (SourceInput input : inputs) {

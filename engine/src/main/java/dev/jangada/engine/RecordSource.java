@@ -8,6 +8,7 @@ import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import java.io.IOException;
+import java.util.List;
 
 /**
  * Supplies the records of one kind of source: finds what a planner can cut into splits, and opens a split for a map task. A new kind is a
@@ -29,16 +30,20 @@ interface RecordSource {
             return new ResultSource(result);
         } else if (kind instanceof SourceKind.Joined joined) {
             return new JoinedSource(joined);
+        } else if (kind instanceof SourceKind.Stored stored) {
+            return new StoredSource(List.of(stored));
+        } else if (kind instanceof SourceKind.StoredJoin join) {
+            return new StoredSource(List.of(join.passing(), join.held()));
         }
         throw new IllegalArgumentException("nothing reads " + kind);
     }
 
     /**
-     * Finds what there is to be read.
+     * Finds what there is to be read, in its order.
      *
      * @param number of the branch
      */
-    SourceInput find(int number, Branch branch, PlanRequest request, TaskEnvironment environment)
+    List<SourceInput> find(int number, Branch branch, PlanRequest request, TaskEnvironment environment)
             throws IOException, TaskException;
 
     /**

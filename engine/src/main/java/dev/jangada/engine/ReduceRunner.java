@@ -6,6 +6,7 @@ import dev.jangada.api.TaskContext;
 import dev.jangada.api.Type;
 import dev.jangada.api.plan.Aggregator;
 import dev.jangada.api.plan.JobPlan;
+import dev.jangada.api.plan.KeyBytes;
 import dev.jangada.api.plan.MapStage;
 import dev.jangada.api.plan.Reduction;
 import dev.jangada.api.plan.Shuffle;
@@ -15,7 +16,6 @@ import dev.jangada.engine.collect.Combinations;
 import dev.jangada.engine.collect.Longs;
 import dev.jangada.engine.run.CountingCursor;
 import dev.jangada.engine.run.GroupCursor;
-import dev.jangada.engine.run.KeyBytes;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.CounterTally;
@@ -87,8 +87,8 @@ public final class ReduceRunner {
 
     private ReduceResult writePart(Sink.Parts parts, CountingCursor sorted, ReduceTask task)
             throws IOException, TaskException {
-        String name = PartName.ofReduce(task.partition());
-        try (PartOutput output = PartOutput.start(parts.format(), environment.output(), name, task.attempt())) {
+
+        try (PartOutput output = PartOutput.start(parts, environment.output(), task)) {
             output.begin(plan.graph(), task.partition());
             end(sorted, reduce(plan.reduction().orElseThrow(), sorted, output));
             return new ReduceResult(output.commit(tally), Optional.empty(), tally.snapshot());

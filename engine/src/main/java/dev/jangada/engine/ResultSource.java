@@ -8,6 +8,7 @@ import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import java.io.IOException;
+import java.util.List;
 
 /** Reads what an earlier step has left. */
 final class ResultSource implements RecordSource {
@@ -18,8 +19,8 @@ final class ResultSource implements RecordSource {
     }
 
     @Override
-    public SourceInput find(int number, Branch branch, PlanRequest request, TaskEnvironment environment) {
-        return NumberedSplits.ofParts(number, kind.steps(), environment);
+    public List<SourceInput> find(int number, Branch branch, PlanRequest request, TaskEnvironment environment) {
+        return List.of(NumberedSplits.ofParts(number, kind.steps(), environment));
     }
 
     @Override

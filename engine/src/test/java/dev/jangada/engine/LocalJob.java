@@ -3,6 +3,7 @@ package dev.jangada.engine;
 import dev.jangada.api.Arguments;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.plan.JobGraph;
+import dev.jangada.data.PartCache;
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.Counters;
 import dev.jangada.engine.task.ProgressSink;
@@ -89,7 +90,15 @@ final class LocalJob {
         List<InputPattern> read = inputs.isEmpty() ? List.of(new InputPattern("*", "*")) : inputs;
         PlanRequest request = new PlanRequest(read, reducers, splitBytes, 2);
         TaskEnvironment environment = new TaskEnvironment(
-                work, memory, storage, storage.area(), ProgressSink.NONE, cancellation, skipMode, StepParts.NONE);
+                work,
+                memory,
+                storage,
+                storage.area(),
+                ProgressSink.NONE,
+                cancellation,
+                skipMode,
+                StepParts.NONE,
+                PartCache.NONE);
         SequentialJob job = new SequentialJob(environment, request, this::deliver);
         job.run(JobGraph.of(definition, Arguments.none()));
         steps = job.steps();

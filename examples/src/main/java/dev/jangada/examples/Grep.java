@@ -29,7 +29,7 @@ public final class Grep implements JobDefinition {
         }
     }
 
-    private static Pattern compile(String regex) {
+    static Pattern compile(String regex) {
         try {
             return Pattern.compile(regex, Pattern.UNIX_LINES);
         } catch (PatternSyntaxException e) {

@@ -13,7 +13,8 @@ import java.util.TreeSet;
 /**
  * Turns links around: lines of target, tab, and the pages that link to it, separated by commas, each once, sorted by the
  * bytes of their names. Targets stay as they are written (relative ones are not resolved), except that an escaped ampersand
- * is unescaped; {@link HtmlLinks} says what counts as a link.
+ * is unescaped; {@link HtmlLinks} says what counts as a link. Only where the name of a page is its URL, as in what {@link Crawl} saves,
+ * targets become whole URLs.
  *
  * <p>The sources of one target are held in memory.
  */
@@ -24,7 +25,11 @@ public final class LinkGraph implements JobDefinition {
         job.readDocuments()
                 .map(Type.TEXT, Type.TEXT, (page, out) -> {
                     Utf8 source = Utf8.of(page.name());
-                    new HtmlLinks(page.content()).forEach(target -> out.emit(target, source));
+                    if (WebPage.isUrl(page.name())) {
+                        WebPage.links(page.name(), page.content()).forEach(target -> out.emit(Utf8.of(target), source));
+                    } else {
+                        new HtmlLinks(page.content()).forEach(target -> out.emit(target, source));
+                    }
                 })
                 .reduce(Type.TEXT, Type.TEXT, LinkGraph::list)
                 .writeText();

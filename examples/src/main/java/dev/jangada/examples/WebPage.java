@@ -19,10 +19,20 @@ record WebPage(String url, int status, String html, List<String> links) {
 
     /** A page, with its line breaks and tabs as blanks, and its links as whole URLs. */
     static WebPage of(String url, int status, String html) {
+
+        return new WebPage(url, status, html.replaceAll("[\\r\\n\\t]", " "), links(url, Utf8.of(html)));
+    }
+
+    /** The whole URLs that the links of a page lead to. */
+    static List<String> links(String url, Utf8 html) {
         List<String> links = new ArrayList<>();
-        new HtmlLinks(Utf8.of(html))
-                .forEach(link -> resolve(url, link.toString()).ifPresent(links::add));
-        return new WebPage(url, status, html.replaceAll("[\\r\\n\\t]", " "), List.copyOf(links));
+        new HtmlLinks(html).forEach(link -> resolve(url, link.toString()).ifPresent(links::add));
+        return List.copyOf(links);
+    }
+
+    /** Whether the name of a page says where on the web it is. */
+    static boolean isUrl(String name) {
+        return name.startsWith("http://") || name.startsWith("https://");
     }
 
     /** The URL that a link in a page leads to, without what stands after {@code #}; empty if that is not on the web. */

@@ -28,20 +28,25 @@ class BuiltInJobsTest {
                         "inverted-index",
                         "kmeans",
                         "link-graph",
+                        "match",
                         "maxtemp",
                         "noop",
                         "pagerank",
                         "pause",
+                        "put",
                         "sessions",
                         "sort",
                         "term-vector",
                         "tf-idf",
                         "top-urls",
                         "url-frequency",
+                        "url-index",
                         "visits-by-country",
                         "wordcount");
         for (BuiltInJobs.BuiltInJob job : BuiltInJobs.all().values()) {
-            Arguments arguments = job.name().equals("grep") ? Arguments.of(Map.of("pattern", "x")) : Arguments.none();
+            Arguments arguments = job.arguments().startsWith("--arg pattern")
+                    ? Arguments.of(Map.of("pattern", "x"))
+                    : Arguments.none();
             JobPlan plan = JobPlan.of(Class.forName(job.className()), arguments);
 
             assertThat(job.about()).isNotEmpty();

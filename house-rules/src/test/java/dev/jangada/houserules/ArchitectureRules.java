@@ -56,12 +56,15 @@ final class ArchitectureRules {
         modules.put("protocol", List.of("api"));
         modules.put("core", List.of("api"));
         modules.put("storage", List.of("api"));
-        modules.put("engine", List.of("api", "storage"));
+        modules.put("data", List.of("api", "storage"));
+        modules.put("engine", List.of("api", "data", "storage"));
         modules.put("master", List.of("api", "core", "protocol"));
-        modules.put("worker", List.of("api", "engine", "protocol", "storage"));
-        modules.put("client", List.of("api", "protocol"));
+        modules.put("worker", List.of("api", "data", "engine", "protocol", "storage"));
+        modules.put("client", List.of("api", "data", "protocol", "storage"));
         modules.put("embedded", List.of("client", "master", "storage", "worker"));
-        modules.put("cli", List.of("api", "client", "embedded", "engine", "master", "protocol", "storage", "worker"));
+        modules.put(
+                "cli",
+                List.of("api", "client", "data", "embedded", "engine", "master", "protocol", "storage", "worker"));
         modules.put("simulator", List.of("api", "core", "master", "protocol", "worker"));
         modules.put("examples", List.of("api"));
         modules.put(
@@ -80,7 +83,17 @@ final class ArchitectureRules {
                         "worker"));
         modules.put(
                 "benchmarks",
-                List.of("api", "client", "core", "engine", "examples", "master", "protocol", "storage", "worker"));
+                List.of(
+                        "api",
+                        "client",
+                        "core",
+                        "data",
+                        "engine",
+                        "examples",
+                        "master",
+                        "protocol",
+                        "storage",
+                        "worker"));
         return modules;
     }
 

@@ -125,7 +125,7 @@ public final class Master implements AutoCloseable {
             throws MasterStartException {
         MasterAddress self = configuration.self();
         String cluster = replica.clusterId();
-        MasterSelf describe = new MasterSelf(replica, self);
+        MasterSelf describe = new MasterSelf(replica, self, configuration.home());
         JobWatches watches = new JobWatches(replica, cluster);
         parts.push(watches);
         CurrentLeadership seat = new CurrentLeadership(

@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param logFormat the latest log format that it takes part in; less than {@link LogFormat#LATEST} only to keep the way back
  *     to an older version open
  * @param fatal what ends the master when it must not go on
+ * @param home the place of named data sets, which it only tells to clients; empty if the cluster has none
  */
 public record MasterConfiguration(
         @Nullable String clusterId,
@@ -50,7 +51,8 @@ public record MasterConfiguration(
         LeaderSettings leader,
         @Nullable SnapshotInterval snapshots,
         int logFormat,
-        Fatal fatal) {
+        Fatal fatal,
+        String home) {
     public MasterConfiguration {
         founders = List.copyOf(founders);
     }
@@ -74,14 +76,15 @@ public record MasterConfiguration(
                 LeaderSettings.DEFAULT,
                 null,
                 LogFormat.LATEST,
-                fatal);
+                fatal,
+                "");
     }
 
     /** The same with other addresses. */
     MasterConfiguration at(MasterAddress addresses) {
         return new MasterConfiguration(
                 clusterId, addresses, founders, directory, mode, bindHost, insecure, leader, snapshots, logFormat,
-                fatal);
+                fatal, home);
     }
 
     /** The masters of a new group. */

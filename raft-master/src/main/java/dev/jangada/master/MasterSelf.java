@@ -18,10 +18,12 @@ final class MasterSelf implements Supplier<MasterInfo> {
     private final RatisNode replica;
     private final MasterAddress self;
     private final String version;
+    private final String home;
     private StateDigest digest;
     private long hashedAt;
 
-    MasterSelf(RatisNode replica, MasterAddress self) {
+    MasterSelf(RatisNode replica, MasterAddress self, String home) {
+        this.home = home;
         this.replica = replica;
         this.self = self;
         String packaged = MasterSelf.class.getPackage().getImplementationVersion();
@@ -46,6 +48,7 @@ final class MasterSelf implements Supplier<MasterInfo> {
                 .setStateHash(state.hex())
                 .setAlive(here.alive())
                 .setVersion(version)
+                .setHome(home)
                 .setKnownFormat(replica.knownFormats().own())
                 .setAgreedFormat(replica.read(ClusterState::format))
                 .build();

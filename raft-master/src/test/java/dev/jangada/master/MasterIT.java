@@ -182,7 +182,8 @@ class MasterIT {
                 LeaderSettings.DEFAULT,
                 null,
                 LogFormat.LATEST,
-                FATAL);
+                FATAL,
+                "");
         assertThat(wrong.problems())
                 .anyMatch(problem -> problem.contains("plaintext"))
                 .anyMatch(problem -> problem.contains("nonsense"))

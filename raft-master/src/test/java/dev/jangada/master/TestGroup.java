@@ -37,7 +37,8 @@ public final class TestGroup implements AutoCloseable {
                     LeaderSettings.DEFAULT,
                     null,
                     LogFormat.LATEST,
-                    FATAL)));
+                    FATAL,
+                    "")));
         }
         Awaitility.await().atMost(Duration.ofSeconds(30)).until(group::hasLeader);
         return group;

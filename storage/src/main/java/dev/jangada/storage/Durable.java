@@ -1,6 +1,7 @@
 package dev.jangada.storage;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystems;
@@ -14,6 +15,8 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** File operations that survive a power cut, or may be repeated. */
@@ -55,6 +58,33 @@ final class Durable {
                 syncDirectory(parent);
             }
         }
+    }
+
+    /**
+     * Creates a file unless there is one; it appears whole. On the machine's file system that takes a hard link, since a rename replaces
+     * what is there. Others have no links, and a plain move that refuses in one step.
+     */
+    static void createOnce(Path file, byte[] content) throws IOException {
+        Path draft = file.resolveSibling(".~new-" + UUID.randomUUID());
+        try {
+            try (FileChannel channel =
+                    FileChannel.open(draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                for (ByteBuffer bytes = ByteBuffer.wrap(content); bytes.hasRemaining(); ) {
+                    channel.write(bytes);
+                }
+                channel.force(true);
+            }
+            if (file.getFileSystem() == FileSystems.getDefault()) {
+                Files.createLink(file, draft);
+            } else {
+                Files.move(draft, file);
+            }
+        } catch (FileAlreadyExistsException e) {
+            // Somebody else was first.
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+        syncDirectory(Objects.requireNonNull(file.getParent()));
     }
 
     /** Renames in one step; the target may be a file or an empty directory. */

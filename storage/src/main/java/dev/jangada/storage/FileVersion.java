@@ -1,11 +1,14 @@
 package dev.jangada.storage;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
 import java.util.Objects;
+import java.util.zip.CRC32C;
 
 /**
  * Tells by a number whether a file is still the one that was listed. Its upper half says length and time of the last change, which
@@ -45,6 +48,20 @@ final class FileVersion {
         } catch (UnsupportedOperationException | IllegalArgumentException e) {
             return ANYWHERE;
         }
+    }
+
+    /** One version for many files: its upper half is made of their names and upper halves, and its lower half of theirs. */
+    static long ofAll(List<InputFile> files) {
+        CRC32C content = new CRC32C();
+        long state = 0;
+        for (InputFile file : files) {
+            content.update((file.path() + "\0" + file.length() + "\0" + (file.version() >>> Integer.SIZE) + "\n")
+                    .getBytes(StandardCharsets.UTF_8));
+            state = (state + (int) file.version()) * MIX;
+        }
+        return (Math.max(1, content.getValue()) << Integer.SIZE)
+                | ((long) HERE << HALF)
+                | (state >>> (Long.SIZE - HALF));
     }
 
     /** Whether two versions may be of one file that nobody has changed in between. */

@@ -1,5 +1,7 @@
 package dev.jangada.storage;
 
+import java.util.List;
+
 /**
  * A file to be read by a job.
  *
@@ -16,5 +18,15 @@ public record InputFile(String path, String displayName, long length, long versi
         if (length < 0) {
             throw new IllegalArgumentException("the length of " + path + " is negative: " + length);
         }
+    }
+
+    /** A number for the names and versions of files; never 0. Compare two with {@link #isSameState}. */
+    public static long state(List<InputFile> files) {
+        return FileVersion.ofAll(files);
+    }
+
+    /** Whether two {@link #state states} may be of the same files, which nobody has changed, wherever they were listed. */
+    public static boolean isSameState(long one, long other) {
+        return FileVersion.isSame(one, other);
     }
 }

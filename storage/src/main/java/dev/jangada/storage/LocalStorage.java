@@ -75,4 +75,9 @@ final class LocalStorage implements Storage {
         }
         return target.startsWith(base) && glob.touches(base.relativize(target));
     }
+
+    @Override
+    public MetadataStore metadata(String place) {
+        return new LocalMetadata(paths);
+    }
 }

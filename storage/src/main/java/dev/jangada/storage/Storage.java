@@ -76,4 +76,14 @@ public interface Storage {
     default OutputVerification verify(String output) throws StorageException {
         throw StorageException.permanent("Cannot verify " + output + ": its storage keeps no checksums of outputs.");
     }
+
+    /**
+     * Small files at and below a place.
+     *
+     * @throws StorageException if files can't be created there so that only one of several writers succeeds
+     */
+    default MetadataStore metadata(String place) throws StorageException {
+        throw StorageException.permanent(
+                "Cannot keep data sets at " + place + ": choose a home on a disk, in S3 or in HDFS.");
+    }
 }

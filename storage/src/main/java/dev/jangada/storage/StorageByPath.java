@@ -48,4 +48,9 @@ final class StorageByPath implements Storage {
     public OutputVerification verify(String output) throws StorageException {
         return Storages.forPath(output).verify(output);
     }
+
+    @Override
+    public MetadataStore metadata(String place) throws StorageException {
+        return Storages.forPath(place).metadata(place);
+    }
 }

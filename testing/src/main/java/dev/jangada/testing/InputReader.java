@@ -17,9 +17,16 @@ final class InputReader {
     private final InputNames names;
     private final List<InputFile> files;
 
-    InputReader(InputNames names, List<InputFile> files) {
+    private final StoredObjects objects;
+
+    InputReader(InputNames names, List<InputFile> files, StoredObjects objects) {
+        this.objects = objects;
         this.names = names;
         this.files = files;
+    }
+
+    StoredObjects objects() {
+        return objects;
     }
 
     /** The records that a source reads, in the order of the inputs. */

@@ -9,8 +9,10 @@ import dev.jangada.api.plan.MapStage;
 import dev.jangada.api.plan.Node;
 import dev.jangada.api.plan.RecordStep;
 import dev.jangada.api.plan.Reduction;
+import dev.jangada.api.plan.SourceKind;
 import dev.jangada.api.plan.Written;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -83,14 +85,20 @@ final class Interpreter {
     private void each(Node node, Stage out) {
         boolean isLoop = node instanceof Node.RoundInput || node instanceof Node.Loop;
         if (isLoop || (program.isKept(node) && !(node instanceof Node.Read))) {
-            kept(node, out);
+            decoded(all(node), program.graph().typesOf(node), "a data set that is used twice", out);
         } else {
             compute(node, out);
         }
     }
 
     private void compute(Node node, Stage out) {
-        if (node instanceof Node.Read read) {
+        if (node instanceof Node.Read read && read.source() instanceof SourceKind.Stored stored) {
+            List<Shuffle.Encoded> objects = inputs.objects().of(stored);
+            if (variation.order()) {
+                Collections.reverse(objects);
+            }
+            decoded(objects, stored.types(), "the data set '" + stored.name() + "'", out);
+        } else if (node instanceof Node.Read read) {
             read(read, out);
         } else if (node instanceof Node.Step step) {
             each(step.before(), element -> apply(attempt.own(step).step(), element, out));
@@ -175,9 +183,7 @@ final class Interpreter {
         return false;
     }
 
-    private void kept(Node node, Stage out) {
-        List<Shuffle.Encoded> all = all(node);
-        Written types = program.graph().typesOf(node);
+    private void decoded(List<Shuffle.Encoded> all, Written types, String what, Stage out) {
         for (int i = 0; i < all.size(); i++) {
             if (variation.begins(i, all.size())) {
                 begin();
@@ -186,7 +192,7 @@ final class Interpreter {
             attempt.call(
                     out,
                     Computed.decode(types, all.get(i)),
-                    () -> "a function failed at record " + number + " of a data set that is used twice");
+                    () -> "a function failed at record " + number + " of " + what);
         }
     }
 

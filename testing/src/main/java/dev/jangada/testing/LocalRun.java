@@ -41,6 +41,8 @@ public final class LocalRun {
     private final Set<String> inputNames = new TreeSet<>();
     private final List<InputFile> inputs = new ArrayList<>();
 
+    private final Map<String, Map<?, ?>> dataSets = new TreeMap<>();
+
     private LocalRun(JobDefinition definition) {
         this.definition = definition;
     }
@@ -93,6 +95,12 @@ public final class LocalRun {
         return this;
     }
 
+    /** Gives the objects of a named data set that the program loads. What it saves is the result's output: key, tab and value. */
+    public LocalRun data(String name, Map<?, ?> objects) {
+        dataSets.put(name, Map.copyOf(objects));
+        return this;
+    }
+
     /**
      * Runs the program.
      *
@@ -104,7 +112,7 @@ public final class LocalRun {
         Program program = new Program(definition, arguments);
         checkInputs(program.inputNames());
         Utf8.takeMisuse(); // of an earlier run
-        InputReader reader = new InputReader(program.inputNames(), inputs);
+        InputReader reader = new InputReader(program.inputNames(), inputs, new StoredObjects(dataSets));
         Interpreter.Outcome first = Interpreter.run(program, reader, Variation.NONE);
         Optional<LocalRunException> difference = difference(program, reader, first, Variation.ALL);
         if (difference.isPresent()) {

@@ -5,6 +5,7 @@ import dev.jangada.api.PrintableText;
 import dev.jangada.api.RecordType;
 import dev.jangada.api.Type;
 import dev.jangada.api.Utf8;
+import dev.jangada.api.plan.Encoding;
 import dev.jangada.api.plan.Ending;
 import dev.jangada.api.plan.Named;
 import dev.jangada.api.plan.OutputFormat;
@@ -12,19 +13,24 @@ import dev.jangada.api.plan.OutputNames;
 import dev.jangada.api.plan.Pair;
 import dev.jangada.api.plan.Written;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Renders what a program writes, and refuses what whoever reads its lines would take for others. */
 final class OutputLines {
     private final @Nullable Written types;
     private final boolean isRaw;
+    private final boolean isSaved;
+    private final Set<Utf8> savedKeys = new HashSet<>();
     private final List<OutputRecord> records;
 
     /** With the list that takes what is written. */
     OutputLines(Ending end, List<OutputRecord> records) {
         this.types = end.written().orElse(null);
         this.isRaw = end.format() == OutputFormat.RAW;
+        this.isSaved = end.format() == OutputFormat.TABLE;
         this.records = records;
     }
 
@@ -48,6 +54,10 @@ final class OutputLines {
             value = pair.value();
             Type<Object> keyType = types.keyType().get();
             render(keyType, pair.key(), isText(keyType), line);
+            if (isSaved && !savedKeys.add(Encoding.of(keyType, pair.key()))) {
+                throw new LocalRunException("the key " + shown(0, line)
+                        + " has several values, and a data set has one for each key: reduce them to one");
+            }
             line.write((byte) '\t');
         }
         render(types.valueType(), value, false, line);
@@ -64,7 +74,7 @@ final class OutputLines {
     private void render(Type<Object> type, Object value, boolean isOneColumn, ByteSink line) {
         byte[] encoded = Shuffle.encode(type, value).toByteArray();
         int start = line.length();
-        if (isRaw) {
+        if (isRaw || isSaved) {
             type.render(encoded, 0, encoded.length, line);
             return;
         }

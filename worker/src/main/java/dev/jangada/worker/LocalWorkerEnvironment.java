@@ -99,7 +99,8 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
                 directory.path(),
                 configuration.slots(),
                 configuration.attemptMemoryBytes(),
-                directory.memory());
+                directory.memory(),
+                configuration.cacheBytes());
         JobRuntime.Surroundings surroundings = new JobRuntime.Surroundings(site, artifacts::paths, files);
         ExecutorSettings settings = configuration.executors();
         return switch (settings.kind()) {

@@ -83,9 +83,7 @@ public final class Worker implements AutoCloseable {
         }
         Worker worker = null;
         try {
-            if (configuration.keepsOutputsInMemory()) {
-                directory.useMemory(MEMORY_FILE_SYSTEM);
-            }
+            offerMemory(configuration, directory);
             worker = assemble(configuration, directory);
         } catch (WorkerDirectoryException e) {
             throw new WorkerStartException(String.valueOf(e.getMessage()), e);
@@ -96,6 +94,20 @@ public final class Worker implements AutoCloseable {
         }
         worker.session.start();
         return worker;
+    }
+
+    /** Only a worker that was told to keep outputs in memory needs it; to others it is a wish of some jobs. */
+    private static void offerMemory(WorkerConfiguration configuration, WorkerDirectory directory)
+            throws WorkerDirectoryException {
+        if (configuration.keepsOutputsInMemory()) {
+            directory.useMemory(MEMORY_FILE_SYSTEM, true);
+        } else if (configuration.executors().kind() == ExecutorKind.CHILD_JVM) {
+            try {
+                directory.useMemory(MEMORY_FILE_SYSTEM, false);
+            } catch (WorkerDirectoryException e) {
+                LOG.info("jobs that ask for memory use the disk: {}", e.getMessage());
+            }
+        }
     }
 
     private static Worker assemble(WorkerConfiguration configuration, WorkerDirectory directory)

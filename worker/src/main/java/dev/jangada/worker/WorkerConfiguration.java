@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
  * @param drainGrace how long a draining worker waits for what runs before it gives it back
  * @param machine the name of the machine: workers of the same name read each other's files; empty to find out
  * @param keepsOutputsInMemory whether map outputs are in a memory file system while it has room
+ * @param cacheBytes what copies of named data sets may take of its disk
  */
 public record WorkerConfiguration(
         String id,
@@ -28,7 +29,8 @@ public record WorkerConfiguration(
         ExecutorSettings executors,
         Duration drainGrace,
         String machine,
-        boolean keepsOutputsInMemory) {
+        boolean keepsOutputsInMemory,
+        long cacheBytes) {
 
     static final int HIGHEST_PORT = 65_535;
 
@@ -47,25 +49,35 @@ public record WorkerConfiguration(
         int slots = Math.max(1, Runtime.getRuntime().availableProcessors());
         ExecutorSettings executors = ExecutorSettings.childJvms(slots);
         return new WorkerConfiguration(
-                id, masters, directory, slots, DataPort.ofLoopback(), executors, DRAIN_GRACE, "", false);
+                id, masters, directory, slots, DataPort.ofLoopback(), executors, DRAIN_GRACE, "", false, 0);
     }
 
     /** The same in the caller's process: for embedded use. */
     public WorkerConfiguration inProcess(int slotCount) {
         ExecutorSettings own = ExecutorSettings.ownProcess();
         return new WorkerConfiguration(
-                id, masters, directory, slotCount, dataPort, own, drainGrace, machine, keepsOutputsInMemory);
+                id,
+                masters,
+                directory,
+                slotCount,
+                dataPort,
+                own,
+                drainGrace,
+                machine,
+                keepsOutputsInMemory,
+                cacheBytes);
     }
 
     /** The same with another grace for draining. */
     public WorkerConfiguration drainGrace(Duration grace) {
         return new WorkerConfiguration(
-                id, masters, directory, slots, dataPort, executors, grace, machine, keepsOutputsInMemory);
+                id, masters, directory, slots, dataPort, executors, grace, machine, keepsOutputsInMemory, cacheBytes);
     }
 
     /** The same with map outputs in memory while there is room. */
     public WorkerConfiguration outputsInMemory() {
-        return new WorkerConfiguration(id, masters, directory, slots, dataPort, executors, drainGrace, machine, true);
+        return new WorkerConfiguration(
+                id, masters, directory, slots, dataPort, executors, drainGrace, machine, true, cacheBytes);
     }
 
     /** About how much heap the buffers of one attempt may take; as much is left to user code. */

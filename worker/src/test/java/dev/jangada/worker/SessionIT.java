@@ -277,7 +277,8 @@ class SessionIT {
                 new ExecutorSettings(ExecutorKind.IN_PROCESS, 1, List.of(), -1, Set.of()),
                 Duration.ZERO,
                 "",
-                false);
+                false,
+                0);
 
         assertThatThrownBy(() -> Worker.start(wrong))
                 .isInstanceOf(WorkerStartException.class)

@@ -11,13 +11,16 @@ import java.util.Iterator;
 public record Call(String method, String line) {
     private static final String OURS = Call.class.getPackageName() + ".";
 
+    private static final String EXEC = "dev.jangada.api.Exec";
+
     /** The call that the program is in. */
     static Call present() {
         return StackWalker.getInstance().walk(frames -> {
             String method = "";
             for (Iterator<StackWalker.StackFrame> all = frames.iterator(); all.hasNext(); ) {
                 StackWalker.StackFrame frame = all.next();
-                if (!frame.getClassName().startsWith(OURS)) {
+                if (!frame.getClassName().startsWith(OURS)
+                        && !frame.getClassName().startsWith(EXEC)) {
                     String file = frame.getFileName();
                     return new Call(method, file == null ? "" : file + ":" + frame.getLineNumber());
                 }

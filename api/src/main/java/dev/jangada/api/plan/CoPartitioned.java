@@ -2,6 +2,7 @@ package dev.jangada.api.plan;
 
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -31,11 +32,27 @@ final class CoPartitioned {
         } while (all.hasChanging());
         Set<Node> joins = identitySet();
         for (Node node : nodes.all()) {
-            if (node instanceof Node.Grouping grouping && all.isJoin(grouping)) {
+            if (node instanceof Node.Grouping grouping
+                    && (all.isJoin(grouping) || stored(grouping).isPresent())) {
                 joins.add(node);
             }
         }
         return joins;
+    }
+
+    /** What a node reads, if it is a join of two whole named data sets. */
+    static Optional<SourceKind.StoredJoin> stored(Node node) {
+        if (node instanceof Node.Grouping join
+                && Join.is(join)
+                && join.madeOf().get(0) instanceof Node.Read first
+                && first.source() instanceof SourceKind.Stored passing
+                && join.madeOf().get(1) instanceof Node.Read second
+                && second.source() instanceof SourceKind.Stored held
+                && passing.keys().isEmpty()
+                && held.keys().isEmpty()) {
+            return Optional.of(new SourceKind.StoredJoin(passing, held));
+        }
+        return Optional.empty();
     }
 
     /** Finds what lies in partitions of its keys if loops leave it so. What a node is made of comes before it. */
@@ -74,13 +91,13 @@ final class CoPartitioned {
         return Join.is(grouping) && grouping.sides().stream().allMatch(side -> found.contains(side.pairs()));
     }
 
-    private static boolean isPlain(Node.Grouping grouping) {
+    static boolean isPlain(Node.Grouping grouping) {
         return grouping.stage().partitioning() instanceof Partitioning.ByHash
                 && grouping.stage().grouping().isEmpty()
                 && grouping.reduction().keepsKeys();
     }
 
-    private static boolean keepsKeys(RecordStep step) {
+    static boolean keepsKeys(RecordStep step) {
         return step instanceof RecordStep.Filter
                 || (step instanceof RecordStep.Map map && (Object) map.function() instanceof Pair.ValueMapper);
     }

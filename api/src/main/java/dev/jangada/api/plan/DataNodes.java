@@ -15,8 +15,13 @@ final class DataNodes {
 
     /** Adds a node, after those that it is made of; does nothing if it is known. */
     void add(Node node, Optional<ElementType> keyType, ElementType valueType) {
+        add(node, keyType, valueType, Call.present());
+    }
+
+    /** Adds a node for an earlier call of the program. */
+    void add(Node node, Optional<ElementType> keyType, ElementType valueType, Call call) {
         if (!entries.containsKey(node)) {
-            entries.put(node, new Entry(inOrder.size(), keyType, valueType, Call.present(), new ArrayList<>()));
+            entries.put(node, new Entry(inOrder.size(), keyType, valueType, call, new ArrayList<>()));
             inOrder.add(node);
             node.madeOf().forEach(source -> entry(source).users().add(node));
         }

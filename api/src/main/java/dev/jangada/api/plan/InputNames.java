@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Assigns the inputs that a job is given to what its definition reads. An input has a name when it begins with one that the
@@ -14,6 +15,8 @@ import java.util.Set;
  * @param readsOthers whether it reads inputs without a name, too
  */
 public record InputNames(Set<String> names, boolean readsOthers) {
+    /** Begins the name of an input that the definition gives itself, by {@code load}. */
+    static final String LOADED = "load:";
 
     /**
      * An input.
@@ -29,10 +32,24 @@ public record InputNames(Set<String> names, boolean readsOthers) {
         return new InputNames(names, branches.stream().anyMatch(branch -> branch.reads("")));
     }
 
+    /** What the user has given, and the data sets that the definition loads. */
+    public List<String> withLoaded(List<String> given) {
+        return Stream.concat(given.stream(), names.stream().filter(name -> name.startsWith(LOADED)))
+                .toList();
+    }
+
+    /** The names by which users give inputs. */
+    private List<String> asked() {
+        return names.stream().filter(name -> !name.startsWith(LOADED)).toList();
+    }
+
     /** Takes apart what the user has given. */
     public Input input(String given) {
+        if (given.startsWith(LOADED) && names.contains(given)) {
+            return new Input(given, DataSetNames.PREFIX + given.substring(LOADED.length()));
+        }
         int sign = given.indexOf('=');
-        return sign > 0 && names.contains(given.substring(0, sign))
+        return sign > 0 && asked().contains(given.substring(0, sign))
                 ? new Input(given.substring(0, sign), given.substring(sign + 1))
                 : new Input("", given);
     }
@@ -45,7 +62,7 @@ public record InputNames(Set<String> names, boolean readsOthers) {
      * @throws JobDefinitionException with a sentence that says what to do
      */
     public void check(String job, Collection<String> given) {
-        Set<String> missing = new LinkedHashSet<>(names);
+        Set<String> missing = new LinkedHashSet<>(asked());
         boolean hasOthers = false;
         for (String each : given) {
             Input input = input(each);
@@ -69,21 +86,21 @@ public record InputNames(Set<String> names, boolean readsOthers) {
     }
 
     private String unread(String job, String input) {
-        return names.isEmpty()
+        return asked().isEmpty()
                 ? job + " reads no input: leave out " + input
                 : job + " reads " + list() + ", and " + input + " is none of them: put its name before it, as in "
-                        + names.iterator().next() + "=PATH";
+                        + asked().get(0) + "=PATH";
     }
 
     /** Checks that an input which was given by its name is read. */
     public void checkRead(String job, String name) {
         if (!names.contains(name)) {
-            throw new JobDefinitionException(
-                    job + " reads no input '" + name + "': it reads " + (names.isEmpty() ? "none by a name" : list()));
+            throw new JobDefinitionException(job + " reads no input '" + name + "': it reads "
+                    + (asked().isEmpty() ? "none by a name" : list()));
         }
     }
 
     private String list() {
-        return "'" + String.join("', '", names) + "'";
+        return "'" + String.join("', '", asked()) + "'";
     }
 }

@@ -8,8 +8,6 @@ import dev.jangada.api.plan.Schedule.EndOfRound;
 import dev.jangada.api.plan.Schedule.Entry;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +17,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,30 +31,27 @@ public final class JobGraph {
     private final List<Ending> ends;
     private final List<String> outputNames;
     private final List<JobValue<?>> values;
-    private final boolean isDeterministic;
+    private final JobTraits traits;
     private final Schedule schedule;
     private final List<Entry> entries;
+    private final ResultLifetimes lifetimes;
     private final int shape;
     private int unsettled;
     /** What functions look at while they run. */
     private StepResults results = StepResults.NONE;
 
-    JobGraph(
-            DataNodes nodes,
-            List<Ending> ends,
-            List<String> outputNames,
-            List<JobValue<?>> values,
-            boolean isDeterministic) {
+    JobGraph(DataNodes nodes, List<Ending> ends, List<String> outputNames, List<JobValue<?>> values, JobTraits traits) {
         this.nodes = nodes;
         this.ends = List.copyOf(ends);
         this.outputNames = outputNames;
         this.values = List.copyOf(values);
-        this.isDeterministic = isDeterministic;
+        this.traits = traits;
         this.schedule = Schedule.of(
                 nodes,
                 ends.stream().map(Ending::data).toList(),
                 values.stream().flatMap(value -> value.source().stream()).toList());
         this.entries = schedule.entries();
+        this.lifetimes = new ResultLifetimes(nodes, schedule, this.ends, this.values);
         this.shape = Shape.of(nodes, ends, values);
         checkSteps();
     }
@@ -84,7 +78,7 @@ public final class JobGraph {
         SortedMap<Integer, String> made = new TreeMap<>();
         nodes.all().forEach(node -> made.put(nodes.number(node), ""));
         for (int i = 0; i <= entries.size(); i++) {
-            if (i == entries.size() ? !isWrittenBefore() : entries.get(i) instanceof Compute) {
+            if (i == entries.size() ? !schedule.isWrittenBefore() : entries.get(i) instanceof Compute) {
                 cut(i, made, Map.of());
             }
         }
@@ -127,7 +121,21 @@ public final class JobGraph {
 
     /** Whether the functions give the same when they run again. */
     public boolean deterministic() {
-        return isDeterministic;
+        return traits.deterministic();
+    }
+
+    /** What the definition says about the job as a whole. */
+    public JobTraits traits() {
+        return traits;
+    }
+
+    /**
+     * The same job with a named data set as its output; this graph is of no use afterwards.
+     *
+     * @throws JobDefinitionException when what it writes can't be one
+     */
+    public JobGraph intoDataSet() {
+        return new JobGraph(nodes, List.of(TableEnding.of(nodes, ends.get(0), values)), outputNames, values, traits);
     }
 
     /**
@@ -151,7 +159,7 @@ public final class JobGraph {
 
     /** Whether the first step is the last. */
     public boolean isOneStep() {
-        return isMapOnly() || (entries.size() == 1 && isWrittenBefore());
+        return isMapOnly() || (entries.size() == 1 && schedule.isWrittenBefore());
     }
 
     /** Whether some records come from no input. */
@@ -313,22 +321,12 @@ public final class JobGraph {
     /** What has to be written of a round that has just ended. */
     private SortedMap<Integer, List<String>> withRound(Node.Loop loop, Position at) {
         SortedMap<Integer, List<String>> written = new TreeMap<>(at.written());
-        for (int end : endsOf(loop)) {
+        for (int end : lifetimes.endsOf(loop)) {
             List<String> steps = new ArrayList<>(written.getOrDefault(end, List.of()));
             steps.add(result(ends.get(end).data(), at));
             written.put(end, steps);
         }
         return written;
-    }
-
-    /** The outputs that are written in the body of a loop. */
-    private List<Integer> endsOf(Node.Loop loop) {
-        return IntStream.range(0, ends.size())
-                .filter(end -> schedule.loopOf(ends.get(end).data())
-                        .filter(found -> nodes.number(found) == nodes.number(loop))
-                        .isPresent())
-                .boxed()
-                .toList();
     }
 
     private String result(Node node, Position at) {
@@ -385,7 +383,7 @@ public final class JobGraph {
         List<Entry> after = entries.subList(at.next() + 1, entries.size());
         return after.stream().anyMatch(entry -> entry instanceof EndOfRound || schedule.isForHolding(entry))
                 ? OptionalInt.empty()
-                : OptionalInt.of(after.size() + (isWrittenBefore() ? 0 : 1));
+                : OptionalInt.of(after.size() + (schedule.isWrittenBefore() ? 0 : 1));
     }
 
     private StepLabel label(int index) {
@@ -416,12 +414,6 @@ public final class JobGraph {
                 : cutter.last(ends, written);
     }
 
-    private boolean isWrittenBefore() {
-        return !entries.isEmpty()
-                && entries.get(entries.size() - 1) instanceof Compute last
-                && last.way().end().isEmpty();
-    }
-
     private NextStep next(Position at, String step) {
         Compute done = (Compute) entries.get(at.next());
         Node left = done.way().grouping().isPresent()
@@ -430,68 +422,11 @@ public final class JobGraph {
         SortedMap<Integer, String> made = new TreeMap<>(at.made());
         made.put(nodes.number(left), step);
         int next = at.next() + 1;
-        made.keySet().retainAll(needed(next, made));
+        made.keySet().retainAll(lifetimes.needed(next, made));
         Set<String> keeps = new LinkedHashSet<>(made.values());
         keeps.remove(step);
         at.written().values().forEach(keeps::addAll);
         Position after = at.moved(next, at.round(), made, at.written()).withCounts(at.counts());
         return new NextStep(after, new ArrayList<>(keeps));
-    }
-
-    /** The numbers of the nodes whose results are read from an entry on, or by the next round of the loop that it is in. */
-    private Set<Integer> needed(int next, SortedMap<Integer, String> made) {
-        Set<Integer> needed = new HashSet<>();
-        for (int i = next; i <= entries.size(); i++) {
-            for (Node node : read(i)) {
-                needed.add(StepCutter.key(nodes, node, made));
-            }
-        }
-        for (int i = next; i < entries.size(); i++) {
-            if (entries.get(i) instanceof EndOfRound loop && loop.first() <= next) {
-                int begin = nodes.number(loop.node().input());
-                for (int inLoop = loop.first(); inLoop <= i; inLoop++) {
-                    read(inLoop).stream()
-                            .map(nodes::number)
-                            .filter(number -> number < begin)
-                            .forEach(needed::add);
-                }
-            }
-        }
-        return needed;
-    }
-
-    /** The nodes whose results an entry of the schedule may read; the last step stands behind it. */
-    private Set<Node> read(int index) {
-        Set<Node> read = Collections.newSetFromMap(new IdentityHashMap<>());
-        int order = index < entries.size() ? entries.get(index).order() : Integer.MAX_VALUE;
-        for (JobValue<?> value : values) {
-            if (value.definedBefore() <= order) {
-                value.source().ifPresent(read::add);
-            }
-        }
-        if (index == entries.size()) {
-            if (!isWrittenBefore()) {
-                ends.stream()
-                        .map(Ending::data)
-                        .filter(data -> schedule.loopOf(data).isEmpty())
-                        .forEach(data -> addOrigins(data, read));
-            }
-        } else if (entries.get(index) instanceof EndOfRound round) {
-            read.add(round.node().end());
-            endsOf(round.node()).forEach(end -> read.add(ends.get(end).data()));
-        } else {
-            Node node = entries.get(index).node();
-            node.madeOf().forEach(source -> addOrigins(source, read));
-            schedule.small(node).ifPresent(read::add);
-        }
-        return read;
-    }
-
-    private void addOrigins(Node node, Set<Node> origins) {
-        if (schedule.isOrigin(node)) {
-            origins.add(node);
-        } else {
-            node.madeOf().forEach(source -> addOrigins(source, origins));
-        }
     }
 }

@@ -12,6 +12,8 @@ public enum OutputFormat {
     VALUES,
     /** The bytes of values (in a map-only job, of records) with nothing between. */
     RAW,
+    /** Pairs as they are encoded, sorted and with an index: the parts of a named data set. */
+    TABLE,
     /** Nothing is written, and there are no parts. */
     DISCARD
 }

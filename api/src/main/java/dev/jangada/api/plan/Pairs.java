@@ -444,4 +444,14 @@ final class Pairs<K, V> implements Keyed<K, V> {
     public void discard() {
         job.end(Ending.of(use(), Optional.empty(), OutputFormat.DISCARD));
     }
+
+    @Override
+    public void save(String name) {
+        job.save(use(), types(), new Saving(name, false));
+    }
+
+    @Override
+    public void append(String name) {
+        job.save(use(), types(), new Saving(name, true));
+    }
 }

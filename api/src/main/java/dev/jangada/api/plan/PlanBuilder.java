@@ -6,17 +6,22 @@ import dev.jangada.api.DataSet;
 import dev.jangada.api.Document;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinitionException;
+import dev.jangada.api.Keyed;
 import dev.jangada.api.RecordType;
 import dev.jangada.api.Shared;
 import dev.jangada.api.Type;
 import dev.jangada.api.Utf8;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
@@ -41,6 +46,8 @@ final class PlanBuilder implements JobBuilder {
 
     private boolean reads;
     private boolean deterministic = true;
+    private boolean inMemory;
+    private Optional<Saving> saving = Optional.empty();
     private final List<Ending> ends = new ArrayList<>();
     private final Set<String> outputNames = new LinkedHashSet<>();
 
@@ -61,7 +68,9 @@ final class PlanBuilder implements JobBuilder {
                     "the job makes a data set that it doesn't use: filter, map and all others leave"
                             + " theirs as it is and return a new one; go on with that, or leave out what made it");
         }
-        return new JobGraph(nodes, ends, List.copyOf(outputNames), values, deterministic);
+        JobGraph graph = new JobGraph(
+                nodes, ends, List.copyOf(outputNames), values, new JobTraits(deterministic, inMemory, saving));
+        return saving.isPresent() ? graph.intoDataSet() : graph;
     }
 
     @Override
@@ -105,6 +114,28 @@ final class PlanBuilder implements JobBuilder {
     }
 
     @Override
+    public <K, V> Keyed<K, V> load(String name, Class<K> keyClass, Class<V> valueClass) {
+        return stored(name, Type.of(keyClass), Type.of(valueClass), Optional.empty());
+    }
+
+    @Override
+    public <K, V> Keyed<K, V> load(String name, Class<K> keyClass, Class<V> valueClass, Collection<? extends K> keys) {
+        Type<K> keyType = Type.of(keyClass);
+        SortedSet<Utf8> encoded = new TreeSet<>();
+        keys.forEach(key -> encoded.add(Encoding.of(keyType, key)));
+        return stored(name, keyType, Type.of(valueClass), Optional.of(encoded));
+    }
+
+    private <K, V> Keyed<K, V> stored(String name, Type<K> keyType, Type<V> valueType, Optional<SortedSet<Utf8>> keys) {
+        ElementType key = ElementType.of(keyType);
+        ElementType value = ElementType.of(valueType);
+        var source = new SourceKind.Stored(
+                DataSetNames.check(name), new Written(Optional.of(key.type()), value.type()), keys);
+        reads = true;
+        return made(new Pairs<>(this, new Node.Read(source, List.of(source.input())), key, value));
+    }
+
+    @Override
     public DataSet<Long> generate(int tasks) {
         if (tasks < 1 || tasks > MOST_TASKS) {
             throw new JobDefinitionException("generate(" + tasks + "): a job has 1 to " + MOST_TASKS + " tasks");
@@ -141,6 +172,12 @@ final class PlanBuilder implements JobBuilder {
     @Override
     public JobBuilder nonDeterministic() {
         deterministic = false;
+        return this;
+    }
+
+    @Override
+    public JobBuilder inMemory() {
+        inMemory = true;
         return this;
     }
 
@@ -191,8 +228,22 @@ final class PlanBuilder implements JobBuilder {
         unused.remove(dataSet);
     }
 
+    /** Makes pairs that have been used for it a named data set. */
+    void save(Node pairs, Written types, Saving target) {
+        if (isInLoop) {
+            throw new JobDefinitionException(
+                    "a data set is saved when the job ends, not in each round: save what rounds(...) returns");
+        }
+        saving = Optional.of(target);
+        end(Ending.of(pairs, Optional.of(types), OutputFormat.TABLE));
+    }
+
     /** Writes a data set that has been used for it. */
     void end(Ending end) {
+        if (saving.isPresent() && !ends.isEmpty()) {
+            throw new JobDefinitionException(
+                    "a job that saves a data set has no other output, since the two could not appear at once: make two jobs of it");
+        }
         boolean isAlone = end.naming().isEmpty() || (isInLoop && end.format() != OutputFormat.TEXT_BY_NAME);
         if (!ends.isEmpty() && (isAlone || ends.get(0).naming().isEmpty())) {
             throw new JobDefinitionException(

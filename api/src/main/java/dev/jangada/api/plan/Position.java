@@ -17,6 +17,7 @@ import java.util.TreeMap;
  *
  * @param partitions how many reduces each step has; 0 before that is decided
  * @param inputs in which state the inputs were when the job began; 0 before that
+ * @param versions of the named data sets that the job reads, by their names
  * @param shape of the {@link JobGraph} by which the job began; 0 before that
  * @param next the entry of the {@link Schedule} that is computed next
  * @param round how many rounds of the present loop are done
@@ -27,6 +28,7 @@ import java.util.TreeMap;
 public record Position(
         int partitions,
         long inputs,
+        SortedMap<String, Long> versions,
         int shape,
         int next,
         int round,
@@ -35,12 +37,21 @@ public record Position(
         SortedMap<String, Long> counts) {
     /** The beginning of each job. */
     public static final Position START = new Position(
-            0, 0, 0, 0, 0, Collections.emptySortedMap(), Collections.emptySortedMap(), Collections.emptySortedMap());
+            0,
+            0,
+            Collections.emptySortedMap(),
+            0,
+            0,
+            0,
+            Collections.emptySortedMap(),
+            Collections.emptySortedMap(),
+            Collections.emptySortedMap());
 
     private static final byte VERSION = 1;
 
     /** Copies the maps. */
     public Position {
+        versions = Collections.unmodifiableSortedMap(new TreeMap<>(versions));
         made = Collections.unmodifiableSortedMap(new TreeMap<>(made));
         written = Collections.unmodifiableSortedMap(new TreeMap<>(written));
         counts = Collections.unmodifiableSortedMap(new TreeMap<>(counts));
@@ -54,18 +65,24 @@ public record Position(
      * @param graph the shape of the graph
      */
     public Position begun(int reduces, long state, int graph) {
-        return new Position(reduces, state, graph, next, round, made, written, counts);
+        return new Position(reduces, state, versions, graph, next, round, made, written, counts);
+    }
+
+    /** The same for a job that reads these versions of named data sets. */
+    public Position reading(SortedMap<String, Long> pinned) {
+        return new Position(partitions, inputs, pinned, shape, next, round, made, written, counts);
     }
 
     /** The same with other counts of the present round. */
     Position withCounts(SortedMap<String, Long> now) {
-        return new Position(partitions, inputs, shape, next, round, made, written, now);
+        return new Position(partitions, inputs, versions, shape, next, round, made, written, now);
     }
 
     /** Another entry, with nothing counted yet. */
     Position moved(
             int entry, int rounds, SortedMap<Integer, String> results, SortedMap<Integer, List<String>> outputs) {
-        return new Position(partitions, inputs, shape, entry, rounds, results, outputs, Collections.emptySortedMap());
+        return new Position(
+                partitions, inputs, versions, shape, entry, rounds, results, outputs, Collections.emptySortedMap());
     }
 
     /** As bytes. */
@@ -91,10 +108,9 @@ public record Position(
                     out.writeUTF(step);
                 }
             }
-            out.writeInt(counts.size());
-            for (var each : counts.entrySet()) {
-                out.writeUTF(each.getKey());
-                out.writeLong(each.getValue());
+            write(counts, out);
+            if (!versions.isEmpty()) {
+                write(versions, out); // Other jobs stay readable for workers that know no data sets.
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -133,16 +149,30 @@ public record Position(
                     steps.add(in.readUTF());
                 }
             }
-            SortedMap<String, Long> counts = new TreeMap<>();
-            for (int left = in.readInt(); left > 0; left--) {
-                counts.put(in.readUTF(), in.readLong());
-            }
+            SortedMap<String, Long> counts = read(in);
+            SortedMap<String, Long> versions = in.available() > 0 ? read(in) : new TreeMap<>();
             if (in.read() >= 0) {
                 throw new IllegalArgumentException("a position has bytes behind its end");
             }
-            return new Position(partitions, inputs, shape, next, round, made, written, counts);
+            return new Position(partitions, inputs, versions, shape, next, round, made, written, counts);
         } catch (IOException e) {
             throw new IllegalArgumentException("a position ends too early", e);
         }
+    }
+
+    private static void write(SortedMap<String, Long> numbers, DataOutputStream out) throws IOException {
+        out.writeInt(numbers.size());
+        for (var each : numbers.entrySet()) {
+            out.writeUTF(each.getKey());
+            out.writeLong(each.getValue());
+        }
+    }
+
+    private static SortedMap<String, Long> read(DataInputStream in) throws IOException {
+        SortedMap<String, Long> numbers = new TreeMap<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            numbers.put(in.readUTF(), in.readLong());
+        }
+        return numbers;
     }
 }

@@ -112,7 +112,7 @@ final class Schedule {
             if (!isRead && (users.size() > 1 || users.stream().anyMatch(user -> isRepeatedFor(node, user)))) {
                 kept.add(node);
             }
-            if (joined.contains(node)) {
+            if (joined.contains(node) && CoPartitioned.stored(node).isEmpty()) {
                 kept.addAll(node.madeOf());
             }
         }
@@ -283,5 +283,12 @@ final class Schedule {
     /** Whether what a node makes is kept for others as it is. */
     boolean isKept(Node node) {
         return kept.contains(node);
+    }
+
+    /** Whether the last entry writes the output, so that no step follows it. */
+    boolean isWrittenBefore() {
+        return !entries.isEmpty()
+                && entries.get(entries.size() - 1) instanceof Compute last
+                && last.way().end().isEmpty();
     }
 }

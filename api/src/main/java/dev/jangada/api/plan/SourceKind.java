@@ -1,6 +1,9 @@
 package dev.jangada.api.plan;
 
+import dev.jangada.api.Utf8;
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
 
 /** Names the kind of source that a job's records are read from. */
 public sealed interface SourceKind {
@@ -31,6 +34,29 @@ public sealed interface SourceKind {
 
     /** Whole files. */
     record Documents() implements SourceKind {}
+
+    /**
+     * The objects of a named data set, as pairs.
+     *
+     * @param name its name
+     * @param types what the program takes keys and values for
+     * @param keys which objects, by their encoded keys; absent for all
+     */
+    record Stored(String name, Written types, Optional<SortedSet<Utf8>> keys) implements SourceKind {
+        /** The name of the input that stands for it. */
+        public String input() {
+            return InputNames.LOADED + name;
+        }
+
+        /** The same for each graph of a definition. */
+        @Override
+        public String toString() {
+            return name + keys.map(Object::hashCode);
+        }
+    }
+
+    /** Two named data sets, merged where they lie. Gives a {@link Group} for each key, as {@link Joined} does. */
+    record StoredJoin(Stored passing, Stored held) implements SourceKind {}
 
     /**
      * No input: one number per task.

@@ -174,14 +174,23 @@ final class StepCutter {
         } else if (node instanceof Node.Grouping join && schedule.grouping(join).isEmpty()) {
             List<RecordStep> longer = new ArrayList<>(List.of(Join.ofGroups(join)));
             longer.addAll(steps);
-            SourceKind.Result passing = result(join.sides().get(0).pairs());
-            SourceKind.Result held = result(join.sides().get(1).pairs());
-            branches.add(branch(new SourceKind.Joined(passing, held), List.of(), longer, function));
+            List<String> inputs = CoPartitioned.stored(join)
+                    .map(both -> List.of(both.passing().input(), both.held().input()))
+                    .orElse(List.of());
+            branches.add(branch(together(join), inputs, longer, function));
         } else if (node instanceof Node.Read read) {
             branches.add(branch(read.source(), read.inputs(), steps, function));
         } else {
             throw new IllegalStateException("made in a step of its own: " + node.getClass());
         }
+    }
+
+    /** Both data sets of a join that moves nothing. */
+    private SourceKind together(Node.Grouping join) {
+        return CoPartitioned.stored(join)
+                .<SourceKind>map(stored -> stored)
+                .orElseGet(() -> new SourceKind.Joined(
+                        result(join.madeOf().get(0)), result(join.madeOf().get(1))));
     }
 
     /** Which step has left what a node made. */

@@ -39,7 +39,8 @@ final class ClusterFile {
                     workers,
                     root.required("slots").asInt(),
                     text(root, "executor"),
-                    root.required("founded").asBoolean()));
+                    root.required("founded").asBoolean(),
+                    root.path("home").asText()));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException | IllegalArgumentException e) {
@@ -69,6 +70,7 @@ final class ClusterFile {
         root.put("slots", plan.slots());
         root.put("executor", plan.executor());
         root.put("founded", plan.founded());
+        root.put("home", plan.home());
         Path temporary = directory.resolve(NAME + ".new");
         try {
             Files.write(temporary, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(root));

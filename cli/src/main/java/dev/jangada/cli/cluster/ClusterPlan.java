@@ -12,9 +12,16 @@ import java.util.stream.Collectors;
  * @param slots attempts at a time for each worker; 0 leaves it to the worker
  * @param executor {@code process} or {@code in-process}: where user code runs
  * @param founded whether its masters have once agreed on a leader; from then on none may start from nothing
+ * @param home where its named data sets lie; empty if it has none
  */
 public record ClusterPlan(
-        String clusterId, List<MasterNode> masters, List<String> workers, int slots, String executor, boolean founded) {
+        String clusterId,
+        List<MasterNode> masters,
+        List<String> workers,
+        int slots,
+        String executor,
+        boolean founded,
+        String home) {
 
     /** Copies the lists. */
     public ClusterPlan {
@@ -45,6 +52,10 @@ public record ClusterPlan(
 
     /** The same, with leaders seen. */
     ClusterPlan asFounded() {
-        return new ClusterPlan(clusterId, masters, workers, slots, executor, true);
+        return new ClusterPlan(clusterId, masters, workers, slots, executor, true, home);
+    }
+
+    ClusterPlan withHome(String place) {
+        return new ClusterPlan(clusterId, masters, workers, slots, executor, founded, place);
     }
 }

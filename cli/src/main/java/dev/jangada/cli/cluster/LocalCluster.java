@@ -125,7 +125,7 @@ public final class LocalCluster {
             workers.add("w" + number);
         }
         String id = "local-" + UUID.randomUUID().toString().substring(0, 8);
-        ClusterPlan plan = new ClusterPlan(id, masters, workers, size.slots(), size.executor(), false);
+        ClusterPlan plan = new ClusterPlan(id, masters, workers, size.slots(), size.executor(), false, "");
         ClusterFile.write(directory, plan);
         return new LocalCluster(directory, plan, progress);
     }
@@ -133,6 +133,19 @@ public final class LocalCluster {
     /** Starts processes differently from now on; the function is given the name of a process. */
     public void launchWith(Function<String, NodeOptions> optionsOfNode) {
         options = optionsOfNode;
+    }
+
+    /** Gives it a home for named data sets; its masters must not be running with another one. */
+    public void keepDataIn(String place) {
+        if (!plan.home().isEmpty()
+                && !plan.home().equals(place)
+                && plan.masters().stream()
+                        .anyMatch(master -> process(master.id()).running().isPresent())) {
+            throw new LocalClusterException("the cluster in " + directory + " runs with the home " + plan.home()
+                    + ": stop it before you start it with another one");
+        }
+        plan = plan.withHome(place);
+        ClusterFile.write(directory, plan);
     }
 
     /** What it consists of. */
@@ -214,6 +227,9 @@ public final class LocalCluster {
                 .collect(Collectors.joining(","));
         arguments.addAll(List.of("master", "--id", name, "--directory", home, "--group", group));
         arguments.addAll(List.of("--cluster-id", plan.clusterId()));
+        if (!plan.home().isEmpty()) {
+            arguments.addAll(List.of("--home", plan.home()));
+        }
         if (!plan.founded()) {
             arguments.add("--bootstrap");
         }

@@ -1,6 +1,8 @@
 package dev.jangada.client.rpc;
 
+import dev.jangada.client.InvalidJobException;
 import dev.jangada.client.RefusedException;
+import dev.jangada.data.Home;
 import dev.jangada.protocol.v1.CancelJobRequest;
 import dev.jangada.protocol.v1.ChangeMastersRequest;
 import dev.jangada.protocol.v1.ChangeMastersResponse;
@@ -18,6 +20,7 @@ import dev.jangada.protocol.v1.ListJobsResponse;
 import dev.jangada.protocol.v1.ListMastersRequest;
 import dev.jangada.protocol.v1.ListMastersResponse;
 import dev.jangada.protocol.v1.ListWorkersRequest;
+import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.NewMaster;
 import dev.jangada.protocol.v1.RequestHeader;
 import dev.jangada.protocol.v1.ResponseHeader;
@@ -303,5 +306,29 @@ public final class MasterClient implements AutoCloseable {
     @FunctionalInterface
     private interface Call<T> {
         T on(ClientBlockingStub stub, RequestHeader header);
+    }
+
+    /**
+     * The home of named data sets that the masters were started with.
+     *
+     * @throws InvalidJobException when they have none, or not all the same
+     */
+    public Home home() {
+        List<String> homes = masterList().getMastersList().stream()
+                .map(MasterInfo::getHome)
+                .filter(home -> !home.isEmpty())
+                .distinct()
+                .toList();
+        if (homes.size() != 1) {
+            throw new InvalidJobException(
+                    InvalidJobException.Fault.REQUEST,
+                    (homes.isEmpty()
+                                    ? "this cluster has no home for named data sets"
+                                    : "the masters have different homes, " + String.join(" and ", homes))
+                            + ": name a place that all workers reach with --home or " + Home.VARIABLE
+                            + ", here or for all masters",
+                    null);
+        }
+        return Home.at(homes.get(0));
     }
 }

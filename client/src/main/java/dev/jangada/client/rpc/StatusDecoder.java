@@ -9,6 +9,7 @@ import dev.jangada.client.OutputPart;
 import dev.jangada.client.Stage;
 import dev.jangada.client.StageProgress;
 import dev.jangada.client.WorkerStatus;
+import dev.jangada.data.DataSetAddress;
 import dev.jangada.protocol.v1.Argument;
 import dev.jangada.protocol.v1.AttemptInfo;
 import dev.jangada.protocol.v1.ExplainJobResponse;
@@ -67,7 +68,7 @@ public final class StatusDecoder {
                 info.getStagesList().stream().map(StatusDecoder::stage).toList(),
                 new TreeMap<>(info.getCountersMap()),
                 info.getPartsList().stream().map(StatusDecoder::part).toList(),
-                info.hasOutput() ? Optional.of(info.getOutput()) : Optional.empty(),
+                info.hasOutput() ? Optional.of(DataSetAddress.shown(info.getOutput())) : Optional.empty(),
                 info.getInputsList().stream().map(StatusDecoder::input).toList(),
                 arguments,
                 new JobStatus.Times(

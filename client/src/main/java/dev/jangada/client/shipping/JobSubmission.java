@@ -2,17 +2,15 @@ package dev.jangada.client.shipping;
 
 import dev.jangada.api.Arguments;
 import dev.jangada.api.JobDefinitionException;
-import dev.jangada.api.plan.InputNames;
 import dev.jangada.api.plan.JobGraph;
 import dev.jangada.api.plan.JobPlan;
 import dev.jangada.api.plan.LinkageAdvice;
-import dev.jangada.api.plan.OutputFormat;
 import dev.jangada.api.plan.PlannedClasses;
 import dev.jangada.client.InvalidJobException;
 import dev.jangada.client.InvalidJobException.Fault;
 import dev.jangada.client.Job;
+import dev.jangada.data.Home;
 import dev.jangada.protocol.v1.Argument;
-import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobOptions;
 import dev.jangada.protocol.v1.JobRequest;
 import java.io.IOException;
@@ -25,6 +23,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * A job ready to be sent: checked by planning it here, with absolute paths and the classes that the cluster needs.
@@ -42,19 +41,19 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts) {
      * Checks and packs a job.
      *
      * @param embedded whether it is to run in this JVM, where the class path is at hand
+     * @param home asked only if the job uses a named data set and has no home of its own
      * @throws InvalidJobException when it cannot be run as described
      */
-    public static JobSubmission of(Job job, boolean embedded) {
+    public static JobSubmission of(Job job, boolean embedded, Supplier<Home> home) {
         checkFiles(job);
         Map<String, byte[]> artifacts = artifacts(job, embedded);
         JobPlan plan = plan(job, artifacts, embedded);
         try {
-            checkPlaces(job, plan);
-        } catch (InvalidJobException e) {
+            return new JobSubmission(withPlaces(request(job, artifacts, embedded), job, plan, home, true), artifacts);
+        } catch (RuntimeException e) {
             PlannedClasses.discard(artifacts.keySet());
             throw e;
         }
-        return new JobSubmission(request(job, plan.inputNames(), artifacts, embedded), artifacts);
     }
 
     /**
@@ -63,40 +62,16 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts) {
      *
      * @throws InvalidJobException when it is not well defined
      */
-    public static Preview preview(Job job) {
+    public static Preview preview(Job job, Supplier<Home> home) {
         checkFiles(job);
         Map<String, byte[]> artifacts = artifacts(job, true);
         JobPlan plan = plan(job, artifacts, true);
-        checkInputs(job, plan);
-        return new Preview(plan.graph(), request(job, plan.inputNames(), artifacts, true));
+
+        return new Preview(plan.graph(), withPlaces(request(job, artifacts, true), job, plan, home, false));
     }
 
     /** Shows what a definition describes, and what would be submitted. */
     public record Preview(JobGraph graph, JobRequest request) {}
-
-    private static void checkInputs(Job job, JobPlan plan) {
-        try {
-            InputNames names = plan.inputNames();
-            job.inputNames().forEach(name -> names.checkRead(job.name(), name));
-            names.check(job.name(), job.inputs());
-        } catch (JobDefinitionException e) {
-            throw new InvalidJobException(Fault.REQUEST, String.valueOf(e.getMessage()), e);
-        }
-    }
-
-    private static void checkPlaces(Job job, JobPlan plan) {
-        checkInputs(job, plan);
-        if (plan.output() != OutputFormat.DISCARD && job.outputPath().isEmpty()) {
-            throw new InvalidJobException(
-                    Fault.REQUEST, job.name() + " writes output and was given no place: add --output DIR", null);
-        }
-        if (plan.output() == OutputFormat.DISCARD && job.outputPath().isPresent()) {
-            throw new InvalidJobException(
-                    Fault.REQUEST,
-                    job.name() + " discards its output, so nothing would be written: leave out --output",
-                    null);
-        }
-    }
 
     private static void checkFiles(Job job) {
         job.jar().ifPresent(JobSubmission::checkJar);
@@ -186,7 +161,7 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts) {
         }
     }
 
-    private static JobRequest request(Job job, InputNames names, Map<String, byte[]> artifacts, boolean embedded) {
+    private static JobRequest.Builder request(Job job, Map<String, byte[]> artifacts, boolean embedded) {
         JobRequest.Builder request = JobRequest.newBuilder()
                 .setName(job.name())
                 .setDefinition(job.definition())
@@ -195,12 +170,20 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts) {
         job.arguments()
                 .forEach((key, value) ->
                         request.addArguments(Argument.newBuilder().setKey(key).setValue(value)));
-        for (String input : job.inputs()) {
-            String place = names.input(input).place();
-            request.addInputs(
-                    InputPath.newBuilder().setPath(AbsolutePaths.of(place)).setDisplayName(input));
+        return request;
+    }
+
+    private static JobRequest withPlaces(
+            JobRequest.Builder request, Job job, JobPlan plan, Supplier<Home> home, boolean withOutput) {
+        try {
+            JobPlaces places = new JobPlaces(job, plan.graph(), home);
+            places.addInputs(request);
+            if (withOutput) {
+                places.addOutput(request);
+            }
+        } catch (JobDefinitionException e) {
+            throw new InvalidJobException(Fault.REQUEST, String.valueOf(e.getMessage()), e);
         }
-        job.outputPath().ifPresent(output -> request.setOutput(AbsolutePaths.of(output)));
         JobRequest whole = request.build();
         if (whole.getSerializedSize() > LARGEST_REQUEST) {
             throw new InvalidJobException(

@@ -9,6 +9,7 @@ import dev.jangada.client.InvalidJobException;
 import dev.jangada.client.InvalidJobException.Fault;
 import dev.jangada.client.Job;
 import dev.jangada.core.state.Limits;
+import dev.jangada.data.Home;
 import dev.jangada.protocol.v1.JobOptions;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,6 +28,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class JobSubmissionTest {
+
+    private static final Home HOME = Home.at("/data");
+
     @TempDir
     private Path directory;
 
@@ -81,7 +85,7 @@ class JobSubmissionTest {
 
     private static void assertInvalid(Job job, Fault fault, String complaint) {
         assertThatExceptionOfType(InvalidJobException.class)
-                .isThrownBy(() -> JobSubmission.of(job, false))
+                .isThrownBy(() -> JobSubmission.of(job, false, () -> HOME))
                 .withMessageContaining(complaint)
                 .matches(e -> e.fault() == fault, "fault " + fault);
     }
@@ -99,16 +103,19 @@ class JobSubmissionTest {
     @Test
     void asManyTasksAreGeneratedAsMastersTake() {
         Job most = Job.builtIn("noop").arg("tasks", String.valueOf(Limits.TASKS_PER_JOB));
-        assertThat(JobSubmission.of(most, true).request().getDefinition()).isEqualTo("builtin:noop");
+        assertThat(JobSubmission.of(most, true, () -> HOME).request().getDefinition())
+                .isEqualTo("builtin:noop");
         Job more = Job.builtIn("noop").arg("tasks", String.valueOf(Limits.TASKS_PER_JOB + 1));
         assertThatExceptionOfType(InvalidJobException.class)
-                .isThrownBy(() -> JobSubmission.of(more, true))
+                .isThrownBy(() -> JobSubmission.of(more, true, () -> HOME))
                 .withMessageContaining("1 to " + Limits.TASKS_PER_JOB);
     }
 
     @Test
     void patienceTravelsWithTheRequest() {
-        JobOptions usual = JobSubmission.of(Job.builtIn("noop"), true).request().getOptions();
+        JobOptions usual = JobSubmission.of(Job.builtIn("noop"), true, () -> HOME)
+                .request()
+                .getOptions();
         assertThat(usual.getBackups()).isTrue();
         assertThat(usual.hasAttemptTimeoutMillis()).isFalse();
         Job job = Job.builtIn("noop")
@@ -116,7 +123,7 @@ class JobSubmissionTest {
                 .attemptTimeout(Duration.ofSeconds(90))
                 .deadline(Duration.ofHours(2))
                 .skippableRecords(3);
-        JobOptions options = JobSubmission.of(job, true).request().getOptions();
+        JobOptions options = JobSubmission.of(job, true, () -> HOME).request().getOptions();
         assertThat(options.getBackups()).isFalse();
         assertThat(options.getAttemptTimeoutMillis()).isEqualTo(90_000);
         assertThat(options.getDeadlineMillis()).isEqualTo(7_200_000);
@@ -153,7 +160,7 @@ class JobSubmissionTest {
 
     @Test
     void classOfAProjectBringsItsDirectoryButNotTheFramework() {
-        JobSubmission shipment = JobSubmission.of(Job.of(Copy.class).input("a").output("b"), false);
+        JobSubmission shipment = JobSubmission.of(Job.of(Copy.class).input("a").output("b"), false, () -> HOME);
         assertThat(shipment.request().getDefinition()).isEqualTo(Copy.class.getName());
         assertThat(shipment.request().getArtifactsList())
                 .containsExactlyElementsOf(shipment.artifacts().keySet());
@@ -170,10 +177,10 @@ class JobSubmissionTest {
 
     @Test
     void embeddedAndBuiltInJobsBringNothing() {
-        assertThat(JobSubmission.of(Job.of(Copy.class).input("a").output("b"), true)
+        assertThat(JobSubmission.of(Job.of(Copy.class).input("a").output("b"), true, () -> HOME)
                         .artifacts())
                 .isEmpty();
-        assertThat(JobSubmission.of(Job.builtIn("wordcount").input("a").output("b"), false)
+        assertThat(JobSubmission.of(Job.builtIn("wordcount").input("a").output("b"), false, () -> HOME)
                         .artifacts())
                 .isEmpty();
     }
@@ -185,7 +192,8 @@ class JobSubmissionTest {
                                 .input("./logs/*.txt")
                                 .input("s3://bucket/x")
                                 .output("out/"),
-                        false)
+                        false,
+                        () -> HOME)
                 .request();
         Path here = Path.of("").toAbsolutePath();
         assertThat(request.getInputs(0).getPath()).isEqualTo(here + "/logs/*.txt");
@@ -201,12 +209,17 @@ class JobSubmissionTest {
             Job.of(ReadsUsers.class).input("users", "u.tsv"),
             Job.of(ReadsUsers.class).input("users=u.tsv")
         }) {
-            var input = JobSubmission.of(job.output("b"), true).request().getInputs(0);
+            var input = JobSubmission.of(job.output("b"), true, () -> HOME)
+                    .request()
+                    .getInputs(0);
             assertThat(input.getPath()).isEqualTo(here + "/u.tsv");
             assertThat(input.getDisplayName()).isEqualTo("users=u.tsv");
         }
         Job plain = Job.of(Copy.class).output("b").input("day=1");
-        assertThat(JobSubmission.of(plain, true).request().getInputs(0).getPath())
+        assertThat(JobSubmission.of(plain, true, () -> HOME)
+                        .request()
+                        .getInputs(0)
+                        .getPath())
                 .isEqualTo(here + "/day=1");
 
         Job users = Job.of(ReadsUsers.class).output("b");
@@ -227,7 +240,9 @@ class JobSubmissionTest {
         assertInvalid(Job.builtIn("grep").input("a").output("b"), Fault.REQUEST, "'pattern' is missing");
         assertInvalid(
                 Job.jar(directory.resolve("no.jar"), "X").input("a").output("b"), Fault.REQUEST, "does not exist");
-        assertThat(JobSubmission.of(Job.builtIn("noop"), false).request().hasOutput())
+        assertThat(JobSubmission.of(Job.builtIn("noop"), false, () -> HOME)
+                        .request()
+                        .hasOutput())
                 .isFalse();
     }
 
@@ -255,7 +270,7 @@ class JobSubmissionTest {
         try (InputStream bytes = OfItsJar.class.getClassLoader().getResourceAsStream(entry)) {
             Path jar = jarWith(entry, Objects.requireNonNull(bytes).readAllBytes());
             JobSubmission shipment =
-                    JobSubmission.of(Job.jar(jar, name).input("a").output("b"), false);
+                    JobSubmission.of(Job.jar(jar, name).input("a").output("b"), false, () -> HOME);
             assertThat(shipment.request().getDefinition()).isEqualTo(name);
         }
     }
@@ -269,7 +284,7 @@ class JobSubmissionTest {
             Path jar = jarWith(entry, Objects.requireNonNull(bytes).readAllBytes());
             Job job = Job.jar(jar, name).input("a").output("b");
             for (int i = 0; i < 3; i++) {
-                assertThat(JobSubmission.of(job, false).request().getDefinition())
+                assertThat(JobSubmission.of(job, false, () -> HOME).request().getDefinition())
                         .isEqualTo(name);
             }
         } finally {

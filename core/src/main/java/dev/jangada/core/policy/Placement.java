@@ -17,8 +17,10 @@ import dev.jangada.core.state.Worker;
 import dev.jangada.core.state.WorkerState;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Assigns ready tasks to workers. Fair: the job with the fewest live attempts comes first. Within a job, tasks that
- * publish or clean up come first, then planning, then reduces, then maps by index. The worker with the most free places
+ * publish or clean up come first, then planning, then reduces, then maps by index, or by their {@link Affinity}. The worker with the most free places
  * comes first, but one on which the task failed comes last, and so does, for kinds of tasks that never get a backup, one
  * that a backup has overtaken in the same job; excluded workers get no task. Cleaning up goes where it must ({@link
  * CleanupPlace}). Costs O((jobs + assignments + waiting tasks) log (jobs + workers)), and for kinds without backups the
@@ -47,6 +49,7 @@ public final class Placement {
             Comparator.comparingInt((Place place) -> -place.free).thenComparing(place -> place.worker));
     private final PriorityQueue<Queue> jobs = new PriorityQueue<>(
             Comparator.comparingInt((Queue queue) -> queue.live).thenComparingInt(queue -> queue.order));
+    private final Map<WorkerRef, Place> placeOf = new LinkedHashMap<>();
     private final List<Command.AssignAttempt> assigned = new ArrayList<>();
 
     private Placement(ClusterState state, Set<TaskId> inFlight, long nowMillis, Exclusion exclusion) {
@@ -108,7 +111,9 @@ public final class Placement {
                     .filter(WorkerState.ACTIVE::equals)
                     .isPresent();
             if (active && each.free() > 0) {
-                places.add(new Place(each.worker(), each.free()));
+                Place place = new Place(each.worker(), each.free());
+                places.add(place);
+                placeOf.put(place.worker, place);
             }
         }
     }
@@ -119,7 +124,7 @@ public final class Placement {
         }
         int order = 0;
         for (Job job : state.liveJobs()) {
-            Queue queue = new Queue(job, order++);
+            Queue queue = new Queue(job, order++, Affinity.of(state, job));
             if (queue.hasReady()) {
                 jobs.add(queue);
             }
@@ -129,6 +134,11 @@ public final class Placement {
     private void run(int limit) {
         while (assigned.size() < limit && !places.isEmpty() && !jobs.isEmpty()) {
             Queue queue = jobs.remove();
+            if (placeNearData(queue)) {
+                queue.live++;
+                jobs.add(queue);
+                continue;
+            }
             TaskId task = next(queue);
             if (task != null) {
                 if (place(queue.job, task)) {
@@ -137,6 +147,27 @@ public final class Placement {
                 }
             }
         }
+    }
+
+    /** Places a task that was never tried with the worker that it prefers, if no other one has more free places. */
+    private boolean placeNearData(Queue queue) {
+        for (var preferred : queue.preferred.entrySet()) {
+            TaskId task = preferred.getKey();
+            Place place = placeOf.get(preferred.getValue());
+            boolean isFree = place != null && place.free == places.element().free;
+            if (place != null
+                    && isFree
+                    && !inFlight.contains(task)
+                    && queue.job.task(task).isEmpty()
+                    && exclusion.from(queue.job.id(), place.worker.worker()).isEmpty()) {
+                queue.preferred.remove(task);
+                queue.placedEarly.add(task);
+                places.remove(place);
+                assign(task, place, "it is the one to cache this partition");
+                return true;
+            }
+        }
+        return false;
     }
 
     /** The next task of the job that may be placed now; null if there is none. */
@@ -152,7 +183,8 @@ public final class Placement {
             Optional<Task> tried = stage.task(index);
             if (inFlight.contains(task)) {
                 queue.live++;
-            } else if (tried.isEmpty() || notBefore(tried.get()) <= nowMillis) {
+            } else if (!queue.placedEarly.contains(task) && (tried.isEmpty() || notBefore(tried.get()) <= nowMillis)) {
+                queue.preferred.remove(task);
                 return task;
             }
         }
@@ -257,11 +289,14 @@ public final class Placement {
     private static final class Queue {
         private final Job job;
         private final int order;
+        private final Map<TaskId, WorkerRef> preferred;
+        private final Set<TaskId> placedEarly = new LinkedHashSet<>();
         private int live;
         private int kind;
         private int index;
 
-        Queue(Job job, int order) {
+        Queue(Job job, int order, Map<TaskId, WorkerRef> preferred) {
+            this.preferred = preferred;
             this.job = job;
             this.order = order;
             this.live = job.counts().live();

@@ -70,11 +70,15 @@ final class World {
     }
 
     JobId planned(WorkerRef worker, int maps, int reduces, JobSpec.Options options) {
+        return planned(worker, Collections.nCopies(maps, Blob.EMPTY), reduces, options);
+    }
+
+    JobId planned(WorkerRef worker, List<Blob> splits, int reduces, JobSpec.Options options) {
         JobId job = submit(options);
         AttemptId plan = new TaskId(job, TaskKind.PLAN, 0).attempt(0);
         assign(plan.task(), worker);
-        apply(new Command.AddSplits(plan, worker, 0, Collections.nCopies(maps, Blob.EMPTY)));
-        PlanSummary summary = new PlanSummary(maps, reduces, true, false, Blob.EMPTY, 1, 1);
+        apply(new Command.AddSplits(plan, worker, 0, splits));
+        PlanSummary summary = new PlanSummary(splits.size(), reduces, true, false, Blob.EMPTY, 1, 1);
         apply(new Command.CommitAttempt(plan, worker, new AttemptResult.Planned(summary)));
         return job;
     }

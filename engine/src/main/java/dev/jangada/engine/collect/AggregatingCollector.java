@@ -1,7 +1,7 @@
 package dev.jangada.engine.collect;
 
 import dev.jangada.api.plan.Aggregator;
-import dev.jangada.engine.run.KeyBytes;
+import dev.jangada.api.plan.KeyBytes;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.CounterTally;

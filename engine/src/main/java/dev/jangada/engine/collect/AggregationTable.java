@@ -1,7 +1,7 @@
 package dev.jangada.engine.collect;
 
 import dev.jangada.api.plan.Aggregator;
-import dev.jangada.engine.run.KeyBytes;
+import dev.jangada.api.plan.KeyBytes;
 import dev.jangada.engine.run.RunWriter;
 import dev.jangada.engine.task.TaskException;
 import java.io.IOException;

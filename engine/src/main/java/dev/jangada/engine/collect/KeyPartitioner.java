@@ -2,10 +2,10 @@ package dev.jangada.engine.collect;
 
 import dev.jangada.api.Partitioner;
 import dev.jangada.api.Type;
+import dev.jangada.api.plan.KeyBytes;
 import dev.jangada.api.plan.MapStage;
 import dev.jangada.api.plan.OrderedKeyType;
 import dev.jangada.api.plan.Partitioning;
-import dev.jangada.engine.run.KeyBytes;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.task.UserCodeException;
 import dev.jangada.engine.user.KeyText;

@@ -1,7 +1,7 @@
 package dev.jangada.engine.collect;
 
 import dev.jangada.api.ByteSink;
-import dev.jangada.engine.run.KeyBytes;
+import dev.jangada.api.plan.KeyBytes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

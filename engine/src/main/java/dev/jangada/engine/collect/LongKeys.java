@@ -1,7 +1,7 @@
 package dev.jangada.engine.collect;
 
 import dev.jangada.api.ByteSink;
-import dev.jangada.engine.run.KeyBytes;
+import dev.jangada.api.plan.KeyBytes;
 
 /** A batch of longer keys with a number each, which wait to be added to an {@link AggregationTable}. Owned by one thread. */
 final class LongKeys {

@@ -2,8 +2,8 @@ package dev.jangada.engine.collect;
 
 import dev.jangada.api.Type;
 import dev.jangada.api.plan.Aggregator;
+import dev.jangada.api.plan.KeyBytes;
 import dev.jangada.engine.run.GroupCursor;
-import dev.jangada.engine.run.KeyBytes;
 import dev.jangada.engine.run.RecordCursor;
 import dev.jangada.engine.task.CorruptSegmentException;
 import dev.jangada.engine.task.JobContractException;

@@ -1,6 +1,6 @@
 package dev.jangada.engine.collect;
 
-import dev.jangada.engine.run.KeyBytes;
+import dev.jangada.api.plan.KeyBytes;
 import dev.jangada.engine.run.RecordCursor;
 import dev.jangada.engine.run.Varint;
 import java.util.Arrays;

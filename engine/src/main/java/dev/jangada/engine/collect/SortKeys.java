@@ -1,6 +1,6 @@
 package dev.jangada.engine.collect;
 
-import dev.jangada.engine.run.KeyBytes;
+import dev.jangada.api.plan.KeyBytes;
 
 /** Keys that {@link KeySorter} can ask for by id. */
 interface SortKeys {

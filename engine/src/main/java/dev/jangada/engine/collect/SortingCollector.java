@@ -1,6 +1,6 @@
 package dev.jangada.engine.collect;
 
-import dev.jangada.engine.run.KeyBytes;
+import dev.jangada.api.plan.KeyBytes;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.run.RunWriter;
 import dev.jangada.engine.task.TaskException;

@@ -1,8 +1,8 @@
 package dev.jangada.engine.collect;
 
 import dev.jangada.api.ByteSink;
+import dev.jangada.api.plan.KeyBytes;
 import dev.jangada.api.plan.ShortSums;
-import dev.jangada.engine.run.KeyBytes;
 import dev.jangada.engine.run.RunWriter;
 import dev.jangada.engine.task.TaskException;
 import java.io.IOException;

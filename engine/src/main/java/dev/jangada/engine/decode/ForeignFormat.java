@@ -33,6 +33,8 @@ record ForeignFormat(String name, String remedy, Predicate<Magic> begins) {
                     magic -> magic.startsWith("PAR1\u0015") || magic.startsWith("PARE\u0015")),
             new ForeignFormat("an ORC file", AS_TEXT, magic -> magic.startsWith("ORC") && magic.hasControls(3, 16)),
             new ForeignFormat("an Arrow file", AS_TEXT, magic -> magic.startsWith("ARROW1\0\0")),
+            new ForeignFormat(
+                    "a part of a named data set", "read it as data:NAME", magic -> magic.startsWith("JGDTAB\0")),
             new ForeignFormat("an Avro file", AS_TEXT, magic -> magic.startsWith("Obj\1")),
             new ForeignFormat(
                     "a Hadoop SequenceFile",

@@ -18,6 +18,11 @@ public abstract class RecordReader implements Place, Closeable {
     /** How many input bytes the records so far had, with their line ends. */
     public abstract long bytesRead();
 
+    /** How many bytes of named data sets came from their home so far. */
+    public long fetchedBytes() {
+        return 0;
+    }
+
     /** How many records were passed over so far, because the job does not want them. */
     public long passedOver() {
         return 0;

@@ -9,12 +9,19 @@ import java.util.List;
  * @param number the number of the split among those of its source, from 0; the record of a generated source
  * @param source which of the job's branches reads it
  * @param ranges the ranges, empty for a generated source
+ * @param data instead of ranges: the same partition of each named data set that is read
  */
-public record Split(int number, int source, List<FileRange> ranges) {
+public record Split(int number, int source, List<FileRange> ranges, List<DataRange> data) {
 
     /** Copies the list. */
     public Split {
         ranges = List.copyOf(ranges);
+        data = List.copyOf(data);
+    }
+
+    /** A split that reads no named data set. */
+    public Split(int number, int source, List<FileRange> ranges) {
+        this(number, source, ranges, List.of());
     }
 
     /** A split of the first source, which most jobs have alone. */
@@ -25,6 +32,9 @@ public record Split(int number, int source, List<FileRange> ranges) {
     /** The bytes of all ranges. */
     public long bytes() {
         long sum = 0;
+        for (DataRange range : data) {
+            sum += range.bytes();
+        }
         for (FileRange range : ranges) {
             sum += range.length();
         }

@@ -1,6 +1,9 @@
 package dev.jangada.engine.input;
 
 import dev.jangada.api.ByteSink;
+import dev.jangada.api.plan.SplitAffinity;
+import dev.jangada.data.DataSetAddress;
+import dev.jangada.data.Partition;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -12,7 +15,8 @@ import java.util.List;
 /**
  * Splits as bytes: version 3, then number, source, count, and per range path, display name (each as the length shared with the
  * one before, and the rest), offset, length, first line, and the file's version in 8 bytes. Numbers are varints of 7 bits, low
- * ones first.
+ * ones first. A split of named data sets has its {@link SplitAffinity} instead of the version, and per range address, version, partition,
+ * number of partitions and bytes.
  */
 final class SplitCodec {
 
@@ -33,10 +37,22 @@ final class SplitCodec {
 
     static byte[] encode(Split split) {
         ByteSink out = new ByteSink(256);
-        out.write(VERSION);
+        if (split.data().isEmpty()) {
+            out.write(VERSION);
+        } else {
+            out.write(SplitAffinity.MARK);
+            out.writeLong(split.data().get(0).partition().start());
+        }
         writeNumber(out, split.number());
         writeNumber(out, split.source());
-        writeNumber(out, split.ranges().size());
+        writeNumber(out, (long) split.ranges().size() + split.data().size());
+        for (DataRange range : split.data()) {
+            writeFront(out, new byte[0], range.address().toString());
+            writeNumber(out, range.version());
+            writeNumber(out, range.partition().index());
+            writeNumber(out, range.partition().count());
+            writeNumber(out, range.bytes());
+        }
         byte[] path = new byte[0];
         byte[] name = new byte[0];
         for (FileRange range : split.ranges()) {
@@ -53,7 +69,11 @@ final class SplitCodec {
     static Split decode(byte[] bytes) {
         SplitCodec in = new SplitCodec(bytes);
         try {
-            return in.read();
+            Split split = bytes[0] == SplitAffinity.MARK ? in.readData() : in.read();
+            if (in.at != bytes.length) {
+                throw new IllegalArgumentException("not a split: " + (bytes.length - in.at) + " bytes too many");
+            }
+            return split;
         } catch (IndexOutOfBoundsException e) {
             throw new IllegalArgumentException("not a split: the bytes end too early", e);
         }
@@ -76,10 +96,22 @@ final class SplitCodec {
             ranges.add(new FileRange(
                     text(path), text(name), readNumber(), readNumber(), readNumber(), readFileVersion(version)));
         }
-        if (at != bytes.length) {
-            throw new IllegalArgumentException("not a split: " + (bytes.length - at) + " bytes too many");
-        }
+
         return new Split(number, source, ranges);
+    }
+
+    private Split readData() {
+        at = SplitAffinity.BYTES;
+        int number = (int) readNumber();
+        int source = (int) readNumber();
+        List<DataRange> data = new ArrayList<>();
+        for (long left = readNumber(); left > 0; left--) {
+            DataSetAddress address = DataSetAddress.parse(text(readFront(new byte[0])))
+                    .orElseThrow(() -> new IllegalArgumentException("not a split: it names no data set"));
+            data.add(new DataRange(
+                    address, readNumber(), new Partition((int) readNumber(), (int) readNumber()), readNumber()));
+        }
+        return new Split(number, source, List.of(), data);
     }
 
     private long readFileVersion(byte version) {

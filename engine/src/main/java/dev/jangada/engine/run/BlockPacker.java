@@ -1,5 +1,7 @@
 package dev.jangada.engine.run;
 
+import dev.jangada.api.plan.KeyBytes;
+
 /**
  * Packs the body of a block: a key begins as the one before it does, and a value as its own key or as the value before, and what is the
  * same there is left out. Keys that are sorted share much, records often have their key in them, and each byte that is written and

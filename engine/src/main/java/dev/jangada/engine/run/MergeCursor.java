@@ -111,7 +111,7 @@ public final class MergeCursor extends RecordCursor {
         if (x.word != y.word) {
             return Long.compareUnsigned(x.word, y.word) < 0;
         }
-        int order = KeyBytes.compareBeyondWord(x, y);
+        int order = compareBeyondWord(x, y);
         return order < 0 || (order == 0 && a < b);
     }
 

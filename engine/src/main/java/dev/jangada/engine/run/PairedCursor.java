@@ -37,7 +37,7 @@ public final class PairedCursor extends RecordCursor {
 
     private boolean isFirstNext() {
         return first.word == second.word
-                ? KeyBytes.compareBeyondWord(first, second) <= 0
+                ? compareBeyondWord(first, second) <= 0
                 : Long.compareUnsigned(first.word, second.word) < 0;
     }
 

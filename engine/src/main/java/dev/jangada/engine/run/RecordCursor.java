@@ -2,6 +2,7 @@ package dev.jangada.engine.run;
 
 import dev.jangada.engine.task.TaskException;
 import java.io.IOException;
+import java.util.Arrays;
 
 /**
  * A moving view of records that are sorted by key. What it shows is valid until it advances. The fields are read by the
@@ -21,7 +22,7 @@ public abstract class RecordCursor {
     protected int valueOffset;
     /** How long the value is. */
     protected int valueLength;
-    /** The first word of the key; see {@link KeyBytes}. */
+    /** The first word of the key; see {@link dev.jangada.api.plan.KeyBytes}. */
     protected long word;
     /** Whether the key is known to be that of the record before. If not, it may be so all the same. */
     protected boolean isRepeated;
@@ -64,5 +65,24 @@ public abstract class RecordCursor {
         valueLength = other.valueLength;
         word = other.word;
         isRepeated = other.isRepeated;
+    }
+
+    /**
+     * Compares two keys whose first words are equal.
+     *
+     * <p>When one of them has at most 8 bytes, it is a beginning of the other (what pads it are zeros there), so the
+     * lengths decide.
+     */
+    static int compareBeyondWord(RecordCursor a, RecordCursor b) {
+        if (a.keyLength <= Long.BYTES || b.keyLength <= Long.BYTES) {
+            return Integer.compare(a.keyLength, b.keyLength);
+        }
+        return Arrays.compareUnsigned(
+                a.bytes,
+                a.keyOffset + Long.BYTES,
+                a.keyOffset + a.keyLength,
+                b.bytes,
+                b.keyOffset + Long.BYTES,
+                b.keyOffset + b.keyLength);
     }
 }

@@ -1,5 +1,6 @@
 package dev.jangada.engine.run;
 
+import dev.jangada.api.plan.KeyBytes;
 import dev.jangada.engine.task.CorruptSegmentException;
 import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.engine.task.TaskException;

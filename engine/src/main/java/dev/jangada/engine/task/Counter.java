@@ -28,6 +28,8 @@ public enum Counter {
     RECORDS_SKIPPED("jangada.records.skipped"),
     /** Loops that ended with their last round, though a condition would have had them go on. */
     LOOPS_UNSETTLED("jangada.loops.unsettled"),
+    /** Bytes of named data sets that map tasks read from the home, because their worker had no copy. */
+    DATA_FETCHED_BYTES("jangada.data.fetched.bytes"),
     /** Records written to the output. */
     OUTPUT_RECORDS("output.records"),
     /** Bytes written to the output. */

@@ -1,5 +1,6 @@
 package dev.jangada.engine.task;
 
+import dev.jangada.data.PartCache;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.Storage;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
  * @param cancellation asked whether to go on
  * @param skipMode which records to leave out
  * @param steps what earlier steps of the job have left
+ * @param cache where parts of named data sets are kept
  */
 public record TaskEnvironment(
         Path workDirectory,
@@ -24,7 +26,8 @@ public record TaskEnvironment(
         ProgressSink progress,
         CancellationCheck cancellation,
         SkipMode skipMode,
-        StepParts steps) {
+        StepParts steps,
+        PartCache cache) {
 
     /** The least memory that a task works with, whatever its budget. */
     public static final long LEAST_MEMORY = 64 << 10;
@@ -37,22 +40,33 @@ public record TaskEnvironment(
             OutputArea output,
             ProgressSink progress,
             CancellationCheck cancellation) {
-        this(workDirectory, memoryBytes, storage, output, progress, cancellation, SkipMode.OFF, StepParts.NONE);
+        this(
+                workDirectory,
+                memoryBytes,
+                storage,
+                output,
+                progress,
+                cancellation,
+                SkipMode.OFF,
+                StepParts.NONE,
+                PartCache.NONE);
     }
 
     /** The same with another directory, for another attempt. */
     public TaskEnvironment in(Path directory) {
-        return new TaskEnvironment(directory, memoryBytes, storage, output, progress, cancellation, skipMode, steps);
+        return new TaskEnvironment(
+                directory, memoryBytes, storage, output, progress, cancellation, skipMode, steps, cache);
     }
 
     /** The same with another place for parts. */
     public TaskEnvironment with(OutputArea parts) {
-        return new TaskEnvironment(workDirectory, memoryBytes, storage, parts, progress, cancellation, skipMode, steps);
+        return new TaskEnvironment(
+                workDirectory, memoryBytes, storage, parts, progress, cancellation, skipMode, steps, cache);
     }
 
     /** The same for a job that has taken steps. */
     public TaskEnvironment with(StepParts earlier) {
         return new TaskEnvironment(
-                workDirectory, memoryBytes, storage, output, progress, cancellation, skipMode, earlier);
+                workDirectory, memoryBytes, storage, output, progress, cancellation, skipMode, earlier, cache);
     }
 }

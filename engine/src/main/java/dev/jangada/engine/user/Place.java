@@ -1,5 +1,6 @@
 package dev.jangada.engine.user;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Locates the current input record; implemented by readers. */
@@ -14,4 +15,9 @@ public interface Place {
 
     /** The number of the line, or 0 when it is not known. */
     long lineNumber();
+
+    /** The object of a named data set that the record is of, as messages show it. */
+    default Optional<String> object() {
+        return Optional.empty();
+    }
 }

@@ -62,6 +62,9 @@ public final class PlaceContext implements TaskContext {
 
     /** The place as messages show it. */
     public static String describe(Place place) {
+        if (place.object().isPresent()) {
+            return place.object().get();
+        }
         String file = place.fileOrNull();
         if (file == null) {
             return "record " + place.offset() + " of the generated source";

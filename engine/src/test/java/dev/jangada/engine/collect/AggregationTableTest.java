@@ -3,7 +3,7 @@ package dev.jangada.engine.collect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.api.plan.Aggregator;
-import dev.jangada.engine.run.KeyBytes;
+import dev.jangada.api.plan.KeyBytes;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -2,7 +2,7 @@ package dev.jangada.engine.collect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.engine.run.KeyBytes;
+import dev.jangada.api.plan.KeyBytes;
 import dev.jangada.engine.run.RecordCursor;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.api.Arguments;
 import dev.jangada.api.plan.JobPlan;
-import dev.jangada.engine.run.KeyBytes;
+import dev.jangada.api.plan.KeyBytes;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.run.SegmentReader;
 import dev.jangada.engine.task.CancellationCheck;

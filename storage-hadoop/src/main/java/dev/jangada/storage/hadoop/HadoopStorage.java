@@ -2,6 +2,7 @@ package dev.jangada.storage.hadoop;
 
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
+import dev.jangada.storage.MetadataStore;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.OutputVerification;
 import dev.jangada.storage.PathResolver;
@@ -35,7 +36,7 @@ final class HadoopStorage implements Storage {
 
     @Override
     public OutputArea output(String outputPath, JobIdentity job) throws StorageException {
-        if (!outputPath.toLowerCase(Locale.ROOT).startsWith(HDFS + ":")) {
+        if (!isHdfs(outputPath)) {
             throw StorageException.permanent("Cannot write " + outputPath
                     + ": of what Hadoop reads, only hdfs: publishes an output in one step; write there, or to a path that all"
                     + " workers share.");
@@ -51,5 +52,14 @@ final class HadoopStorage implements Storage {
     @Override
     public OutputVerification verify(String output) throws StorageException {
         return files.verify(output);
+    }
+
+    @Override
+    public MetadataStore metadata(String place) throws StorageException {
+        return isHdfs(place) ? files.metadata(place) : Storage.super.metadata(place);
+    }
+
+    private static boolean isHdfs(String path) {
+        return path.toLowerCase(Locale.ROOT).startsWith(HDFS + ":");
     }
 }

@@ -6,6 +6,7 @@ import dev.jangada.storage.ManifestJson;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartFiles;
 import dev.jangada.storage.PartSummary;
+import dev.jangada.storage.Requests;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.Storages;
 import java.io.IOException;

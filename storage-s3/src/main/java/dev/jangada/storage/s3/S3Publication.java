@@ -4,6 +4,7 @@ import dev.jangada.storage.Manifest;
 import dev.jangada.storage.ManifestJson;
 import dev.jangada.storage.PartFiles;
 import dev.jangada.storage.PartSummary;
+import dev.jangada.storage.Requests;
 import dev.jangada.storage.StorageException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package dev.jangada.storage.s3;
 import dev.jangada.storage.GlobPattern;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
+import dev.jangada.storage.MetadataStore;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.OutputVerification;
 import dev.jangada.storage.ReadableFile;
@@ -72,5 +73,10 @@ final class S3Storage implements Storage {
     @Override
     public OutputVerification verify(String output) throws StorageException {
         return S3Verification.of(objects, output);
+    }
+
+    @Override
+    public MetadataStore metadata(String place) {
+        return new S3Metadata(objects);
     }
 }

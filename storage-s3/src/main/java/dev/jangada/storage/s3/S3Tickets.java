@@ -1,6 +1,7 @@
 package dev.jangada.storage.s3;
 
 import dev.jangada.storage.PartSummary;
+import dev.jangada.storage.Requests;
 import dev.jangada.storage.StorageException;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -6,6 +6,7 @@ import dev.jangada.storage.ManifestJson;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.OutputVerification;
 import dev.jangada.storage.PartSummary;
+import dev.jangada.storage.Requests;
 import dev.jangada.storage.StorageException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -146,7 +146,8 @@ public final class ExecutorMain {
                 Path.of(setup.getDirectory()),
                 setup.getSlots(),
                 setup.getAttemptMemoryBytes(),
-                new OutputMemory(setup.getOutputMemory()));
+                new OutputMemory(setup.getOutputMemory(), setup.getOutputMemoryForAll()),
+                setup.getCacheBytes());
         List<Path> jars = setup.getArtifactsList().stream().map(Path::of).toList();
         return new JobRuntime.Surroundings(site, digests -> jars, new RunFiles());
     }

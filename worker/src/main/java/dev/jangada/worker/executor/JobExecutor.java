@@ -203,7 +203,9 @@ final class JobExecutor implements ChildProcess.Owner {
                 .setDirectory(site.directory().toString())
                 .setSlots(site.slots())
                 .setAttemptMemoryBytes(site.attemptMemoryBytes())
-                .setOutputMemory(site.memory().directory());
+                .setOutputMemory(site.memory().directory())
+                .setOutputMemoryForAll(site.memory().isForAll())
+                .setCacheBytes(site.cacheBytes());
         jars.forEach(jar -> setup.addArtifacts(jar.toString()));
         return setup.build();
     }

@@ -13,11 +13,12 @@ import java.util.Optional;
  * system counts what is in it, so nobody else has to. What does not fit stays on disk.
  *
  * @param directory the directory's absolute path; empty if outputs stay on disk
+ * @param isForAll whether all jobs use it, or only those that ask
  */
-public record OutputMemory(String directory) {
+public record OutputMemory(String directory, boolean isForAll) {
 
     /** None. */
-    public static final OutputMemory NONE = new OutputMemory("");
+    public static final OutputMemory NONE = new OutputMemory("", false);
 
     /** Of the file system and of the machine's memory, one part in so many is left to others. */
     private static final int LEFT_TO_OTHERS = 4;

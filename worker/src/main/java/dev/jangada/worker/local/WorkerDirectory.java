@@ -84,13 +84,13 @@ public final class WorkerDirectory implements Closeable {
      *
      * @throws WorkerDirectoryException when it is none, or cannot be used
      */
-    public synchronized void useMemory(Path fileSystem) throws WorkerDirectoryException {
+    public synchronized void useMemory(Path fileSystem, boolean forAllJobs) throws WorkerDirectoryException {
         try {
             if (!Files.getFileStore(fileSystem).type().equals("tmpfs")) {
                 throw new IOException(fileSystem + " is not in memory");
             }
             share = MemoryShare.take(fileSystem);
-            memory = new OutputMemory(share.path().toString());
+            memory = new OutputMemory(share.path().toString(), forAllJobs);
         } catch (IOException e) {
             throw new WorkerDirectoryException(
                     "The worker cannot keep map outputs in memory (" + e + "): mount a tmpfs at " + fileSystem

@@ -4,7 +4,6 @@ import dev.jangada.api.PrintableText;
 import dev.jangada.api.plan.JobGraph;
 import dev.jangada.api.plan.JobPlan;
 import dev.jangada.api.plan.Position;
-import dev.jangada.engine.InputPattern;
 import dev.jangada.engine.SharedResults;
 import dev.jangada.engine.task.CorruptSegmentException;
 import dev.jangada.engine.task.SegmentUnavailableException;
@@ -21,7 +20,6 @@ import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.PoisonRecord;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WinningPart;
-import dev.jangada.storage.Manifest;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.Storages;
 import dev.jangada.worker.attempt.Outcomes;
@@ -111,11 +109,12 @@ public final class AttemptRunner {
                     work,
                     job.site().attemptMemoryBytes(),
                     Storages.byPath(),
-                    job.output(),
+                    job.output().area(),
                     new ProgressSteps(attempt, listener),
                     control,
                     skips.mode(),
-                    sources);
+                    sources,
+                    job.site().cache());
             return runStep(graph, environment);
         } finally {
             if (needsFiles) {
@@ -130,18 +129,19 @@ public final class AttemptRunner {
             if (attempt.getStage() == TaskStage.PLAN) {
                 return new PlanAttempt(job, assignment, listener).run(graph, environment, shared);
             }
+            Position position = job.stepPlan().position();
             if (job.stepPlan().isWhole()) {
-                List<InputPattern> inputs = PlanAttempt.inputs(job.request(), graph.inputNames());
+                JobInputs inputs = JobInputs.of(job.request(), graph.inputNames(), position, environment.storage());
                 int number = job.privateNumber(attempt.getNumber());
                 return SmallJob.run(
                         graph,
                         inputs,
-                        job.stepPlan().position().inputs(),
+                        position,
                         environment,
                         number,
                         job.outputs().version());
             }
-            Position position = job.stepPlan().position();
+
             graph.bind(position, shared);
             JobPlan plan = graph.plan(position, job.job());
             return attempt.getStage() == TaskStage.MAP
@@ -172,7 +172,7 @@ public final class AttemptRunner {
             parts.add(new PartSummary(
                     part.getName(), PartNumbers.of(winner), part.getRecords(), part.getBytes(), part.getCrc32C()));
         }
-        job.output().publish(new Manifest(job.identity(), job.request().getDefinition(), parts));
+        job.output().publish(parts);
         return done();
     }
 

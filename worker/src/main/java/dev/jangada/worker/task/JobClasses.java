@@ -5,6 +5,7 @@ import dev.jangada.api.JobDefinitionException;
 import dev.jangada.api.plan.JobGraph;
 import dev.jangada.api.plan.PlannedClasses;
 import dev.jangada.api.plan.UserClassLoader;
+import dev.jangada.data.DataSetAddress;
 import dev.jangada.protocol.v1.Argument;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.JobRequest;
@@ -99,6 +100,9 @@ final class JobClasses implements Closeable {
         }
         try {
             JobGraph graph = JobGraph.of(definition, Arguments.of(arguments));
+            if (DataSetAddress.parse(request.getOutput()).isPresent()) {
+                graph = graph.intoDataSet();
+            }
             graph.checkShape(shape);
             shape = graph.shape();
             return graph;

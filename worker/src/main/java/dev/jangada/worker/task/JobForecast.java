@@ -6,7 +6,6 @@ import dev.jangada.api.plan.NextStep;
 import dev.jangada.api.plan.Position;
 import dev.jangada.api.plan.StepResults;
 import dev.jangada.api.plan.Written;
-import dev.jangada.engine.InputPattern;
 import dev.jangada.engine.PlanRequest;
 import dev.jangada.engine.Planner;
 import dev.jangada.engine.StepForecast;
@@ -16,7 +15,6 @@ import dev.jangada.engine.task.StepParts;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.protocol.v1.JobRequest;
-import dev.jangada.storage.InputFile;
 import dev.jangada.storage.Storages;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -67,7 +65,7 @@ public record JobForecast(int files, long bytes, boolean isSmall, List<Step> ste
      * @throws IOException when an input is missing or can't be read
      */
     public static JobForecast of(JobGraph graph, JobRequest request, int slots) throws IOException, TaskException {
-        List<InputPattern> inputs = PlanAttempt.inputs(request, graph.inputNames());
+        JobInputs inputs = JobInputs.of(request, graph.inputNames(), Position.START, Storages.byPath());
         List<Step> steps = new ArrayList<>();
         Unmade results = new Unmade(steps);
         TaskEnvironment environment = new TaskEnvironment(
@@ -78,15 +76,16 @@ public record JobForecast(int files, long bytes, boolean isSmall, List<Step> ste
                         ProgressSink.NONE,
                         CancellationCheck.NEVER)
                 .with(results);
-        List<InputFile> files = PlanAttempt.inputFiles(environment.storage(), inputs);
-        long bytes = files.stream().mapToLong(InputFile::length).sum();
+        JobInputs.Listing listing = inputs.list();
+        long bytes = listing.bytes();
         int usual = PlanAttempt.reduces(request, bytes, slots);
         Optional<Position> next = Optional.of(Position.START.begun(usual, 0, graph.shape()));
         while (next.isPresent()) {
             Position at = graph.look(next.get(), results);
             JobPlan plan = graph.plan(at, String.valueOf(steps.size() + 1));
             int reduces = plan.reduces(usual);
-            StepForecast forecast = Planner.forecast(plan, new PlanRequest(inputs, reduces, 0, slots), environment);
+            StepForecast forecast =
+                    Planner.forecast(plan, new PlanRequest(inputs.patterns(), reduces, 0, slots), environment);
             if (graph.isForHolding(at) && forecast.inputBytes() > JobGraph.MOST_HELD) {
                 next = Optional.of(graph.without(at));
             } else {
@@ -94,7 +93,7 @@ public record JobForecast(int files, long bytes, boolean isSmall, List<Step> ste
                 next = plan.next().map(NextStep::position);
             }
         }
-        return new JobForecast(files.size(), bytes, SmallJob.is(graph, request, bytes), steps);
+        return new JobForecast(listing.count(), bytes, SmallJob.is(graph, request, bytes), steps);
     }
 
     /** Stands for the results of steps that have not run. */

@@ -1,5 +1,6 @@
 package dev.jangada.worker.task;
 
+import dev.jangada.api.plan.JobTraits;
 import dev.jangada.api.plan.Position;
 import dev.jangada.engine.collect.KeyRanges;
 import dev.jangada.protocol.v1.AttemptRef;
@@ -8,9 +9,6 @@ import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.Plan;
 import dev.jangada.protocol.v1.ResultDescription;
 import dev.jangada.storage.JobIdentity;
-import dev.jangada.storage.OutputArea;
-import dev.jangada.storage.StorageException;
-import dev.jangada.storage.Storages;
 import dev.jangada.worker.local.JobDirectory;
 import dev.jangada.worker.shuffle.JobOutputs;
 import dev.jangada.worker.shuffle.LocalSegments;
@@ -138,8 +136,10 @@ public final class JobRuntime implements Closeable {
     }
 
     /** Keeps a run file of a finished attempt for others to read. */
-    void keep(Path run, AttemptRef attempt) throws IOException {
-        Optional<Path> inMemory = site().memory().take(run, site().worker(), attempt);
+    void keep(Path run, AttemptRef attempt, JobTraits traits) throws IOException {
+        Optional<Path> inMemory = site().memory().isForAll() || traits.inMemory()
+                ? site().memory().take(run, site().worker(), attempt)
+                : Optional.empty();
         if (inMemory.isPresent()) {
             directory.link(inMemory.get(), attempt);
         } else {
@@ -163,12 +163,8 @@ public final class JobRuntime implements Closeable {
     }
 
     /** Where the job's output goes. */
-    OutputArea output() throws StorageException {
-        if (!request().hasOutput()) {
-            return new NoOutput();
-        }
-        String output = request().getOutput();
-        return Storages.forPath(output).output(output, identity());
+    JobOutput output() {
+        return new JobOutput(request(), identity());
     }
 
     /** The id of the job that a client has submitted, whichever of its steps is described. */

@@ -38,7 +38,7 @@ final class MapAttempt {
         MapOutcome.Builder mapped = MapOutcome.newBuilder();
         if (result.run().isPresent()) {
             RunFile run = result.run().get();
-            job.keep(run.path(), attempt);
+            job.keep(run.path(), attempt, plan.graph().traits());
             mapped.setOutputBytes(run.bytes());
         }
         result.part().ifPresent(part -> mapped.setPart(ResultMessages.part(part)));

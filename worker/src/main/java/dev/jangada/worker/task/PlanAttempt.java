@@ -1,14 +1,11 @@
 package dev.jangada.worker.task;
 
 import com.google.protobuf.ByteString;
-import dev.jangada.api.JobDefinitionException;
-import dev.jangada.api.plan.InputNames;
 import dev.jangada.api.plan.JobGraph;
 import dev.jangada.api.plan.JobPlan;
 import dev.jangada.api.plan.NextStep;
 import dev.jangada.api.plan.Position;
 import dev.jangada.api.plan.StepResults;
-import dev.jangada.engine.InputPattern;
 import dev.jangada.engine.PlanRequest;
 import dev.jangada.engine.PlanResult;
 import dev.jangada.engine.Planner;
@@ -21,16 +18,13 @@ import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FollowingStep;
-import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.Plan;
 import dev.jangada.protocol.v1.PlanChunk;
 import dev.jangada.protocol.v1.StepDescription;
 import dev.jangada.protocol.v1.StepLabel;
-import dev.jangada.storage.InputFile;
 import dev.jangada.storage.Storage;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -61,35 +55,33 @@ final class PlanAttempt {
 
     AttemptOutcome run(JobGraph graph, TaskEnvironment environment, StepResults shared)
             throws TaskException, IOException {
-        List<InputPattern> inputs = inputs(job.request(), graph.inputNames());
+
         StepDescription step = job.description().getStep();
         Position position = Position.decode(step.getFrom().toByteArray());
         if (position.partitions() == 0) {
-            List<InputFile> files = inputFiles(environment.storage(), inputs);
-            if (!job.description().hasStep()) {
-                prepareOutput(graph, inputs, files, environment.storage());
-            }
-            long bytes = files.stream().mapToLong(InputFile::length).sum();
+            JobInputs.Listing listing = begin(graph, environment.storage());
+            long bytes = listing.bytes();
             if (!job.description().hasStep() && SmallJob.is(graph, job.request(), bytes)) {
                 return AttemptOutcome.newBuilder()
-                        .setPlanned(planned(graph, 0, 1, StepPlan.whole(InputState.of(files), graph.shape()))
-                                .setInputFiles(files.size())
+                        .setPlanned(planned(graph, 0, 1, StepPlan.whole(listing.start(1, graph)))
+                                .setInputFiles(listing.count())
                                 .setInputBytes(bytes)
                                 .setLabel(StepLabel.newBuilder().setCall("all").setLeft(0)))
                         .build();
             }
-            position = position.begun(reduces(job.request(), bytes, slots), InputState.of(files), graph.shape());
+            position = listing.start(reduces(job.request(), bytes, slots), graph);
         }
+        JobInputs inputs = JobInputs.of(job.request(), graph.inputNames(), position, environment.storage());
         environment.cancellation().check();
-        PlanRequest listed = new PlanRequest(inputs, position.partitions(), 0, slots);
+        PlanRequest listed = new PlanRequest(inputs.patterns(), position.partitions(), 0, slots);
         position = Planner.resolve(graph, position, step.getCountersMap(), shared, listed, environment);
         graph.bind(position, shared);
         JobPlan plan = graph.plan(position, job.job());
         if (plan.readsInputs() && job.description().hasStep()) {
-            InputState.check(position.inputs(), inputFiles(environment.storage(), inputs));
+            inputs.checkUnchanged(position);
         }
         int reduces = plan.reduces(position.partitions());
-        PlanResult result = Planner.plan(plan, new PlanRequest(inputs, reduces, 0, slots), environment);
+        PlanResult result = Planner.plan(plan, new PlanRequest(inputs.patterns(), reduces, 0, slots), environment);
         if (result.ranges().partitions() > 1) {
             job.classes().sampled(job.job());
         }
@@ -136,43 +128,17 @@ final class PlanAttempt {
                 .build();
     }
 
-    /** Makes the output ready for parts, once for all steps of the job. */
-    private void prepareOutput(JobGraph graph, List<InputPattern> inputs, List<InputFile> files, Storage storage)
-            throws IOException {
-        JobRequest request = job.request();
-        if (graph.writes() && !request.hasOutput()) {
-            throw new JobDefinitionException("the job writes output, but was given no place for it: give --output DIR");
+    /** Lists the inputs before anything is made, so that a wrong one leaves no trace at the output. */
+    private JobInputs.Listing begin(JobGraph graph, Storage storage) throws IOException {
+        JobInputs inputs = JobInputs.of(job.request(), graph.inputNames(), Position.START, storage);
+        JobInputs.Listing listing = inputs.list();
+        if (job.description().hasStep()) {
+            return listing;
         }
-        if (!graph.writes() && request.hasOutput()) {
-            throw new JobDefinitionException("the job discards its output, so nothing would be written at "
-                    + request.getOutput() + ": leave out --output");
-        }
-        if (graph.writes()) {
-            List<String> places = inputs.stream().map(InputPattern::pattern).toList();
-            storage.checkDisjoint(places, files, request.getOutput());
-            job.output().prepare(request.getOptions().getOverwrite());
-        }
-    }
-
-    /** The inputs by the names that the definition has for them. */
-    static List<InputPattern> inputs(JobRequest request, InputNames names) {
-        List<InputPath> given = request.getInputsList();
-        names.check("the job", given.stream().map(InputPath::getDisplayName).toList());
-        List<InputPattern> inputs = new ArrayList<>();
-        for (InputPath each : given) {
-            InputNames.Input input = names.input(each.getDisplayName());
-            inputs.add(new InputPattern(input.name(), each.getPath(), input.place()));
-        }
-        return inputs;
-    }
-
-    /** Lists the inputs before anything is made: a wrong one leaves no trace at the output. */
-    static List<InputFile> inputFiles(Storage storage, List<InputPattern> inputs) throws IOException {
-        List<InputFile> files = new ArrayList<>();
-        for (InputPattern input : inputs) {
-            files.addAll(storage.list(input.pattern(), input.displayName()));
-        }
-        return files;
+        job.output().prepare(graph, inputs, listing);
+        // A data set that the job also writes must not be read in a version before the one that its output goes on
+        // from.
+        return new JobInputs.Listing(listing.files(), inputs.dataSets());
     }
 
     /** How many reduces each step has. */

@@ -41,7 +41,7 @@ final class ReduceAttempt {
             AttemptOutcome.Builder outcome = ResultMessages.counted(result.counters());
             if (result.run().isPresent()) {
                 RunFile run = result.run().get();
-                job.keep(run.path(), attempt);
+                job.keep(run.path(), attempt, plan.graph().traits());
                 return outcome.setKept(KeptOutcome.newBuilder()
                                 .setOutputBytes(run.bytes())
                                 .setConsumedVersion(sources.consumedVersion()))

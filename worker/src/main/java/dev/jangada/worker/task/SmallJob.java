@@ -2,7 +2,7 @@ package dev.jangada.worker.task;
 
 import dev.jangada.api.plan.JobGraph;
 import dev.jangada.api.plan.OutputFormat;
-import dev.jangada.engine.InputPattern;
+import dev.jangada.api.plan.Position;
 import dev.jangada.engine.PartName;
 import dev.jangada.engine.PlanRequest;
 import dev.jangada.engine.SequentialJob;
@@ -13,7 +13,6 @@ import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.Part;
 import dev.jangada.protocol.v1.ReduceOutcome;
 import java.io.IOException;
-import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
@@ -44,24 +43,19 @@ final class SmallJob {
     /**
      * Runs the job.
      *
-     * @param state of the inputs, which must not change meanwhile
+     * @param start says the state of the inputs, which must not change meanwhile
      * @param number the private number of the attempt
      * @param version of the map outputs, of which there are none
      */
     static AttemptOutcome run(
-            JobGraph graph,
-            List<InputPattern> inputs,
-            long state,
-            TaskEnvironment environment,
-            int number,
-            long version)
+            JobGraph graph, JobInputs inputs, Position start, TaskEnvironment environment, int number, long version)
             throws TaskException, IOException {
         String name = PartName.ofReduce(0);
         try (JoinedParts parts = new JoinedParts(environment.output(), name, number)) {
             SequentialJob job = new SequentialJob(
-                    environment.with(parts), new PlanRequest(inputs, 1, 0, 1), UnaryOperator.identity());
+                    environment.with(parts), new PlanRequest(inputs.patterns(), 1, 0, 1), UnaryOperator.identity());
             job.run(graph);
-            InputState.check(state, PlanAttempt.inputFiles(environment.storage(), inputs));
+            inputs.checkUnchanged(start);
             Part part = parts.commit()
                     .map(ResultMessages::part)
                     .orElseGet(() -> Part.newBuilder().setName(name).build());

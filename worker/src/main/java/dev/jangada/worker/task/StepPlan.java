@@ -23,9 +23,9 @@ public record StepPlan(KeyRanges ranges, Position position, boolean isWhole) {
 
     private static final int HEADER = 1 + Integer.BYTES;
 
-    /** One task runs all steps of a {@link SmallJob}, whose inputs are in a {@link InputState state}, and whose graph has a shape. */
-    static StepPlan whole(long inputs, int shape) {
-        return new StepPlan(KeyRanges.NONE, Position.START.begun(1, inputs, shape), true);
+    /** One task runs all steps of a {@link SmallJob}. */
+    static StepPlan whole(Position start) {
+        return new StepPlan(KeyRanges.NONE, start, true);
     }
 
     /** Of one step. */

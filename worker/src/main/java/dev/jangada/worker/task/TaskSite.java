@@ -1,5 +1,6 @@
 package dev.jangada.worker.task;
 
+import dev.jangada.data.PartCache;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.worker.local.LogDirectory;
 import dev.jangada.worker.local.OutputMemory;
@@ -14,17 +15,29 @@ import java.nio.file.Path;
  * @param slots how many attempts run at once
  * @param attemptMemoryBytes about how much heap the buffers of an attempt may take
  * @param memory what finished map outputs may take of the machine's memory
+ * @param cacheBytes what copies of named data sets may take of the disk
  */
 public record TaskSite(
-        WorkerToken worker, String machine, Path directory, int slots, long attemptMemoryBytes, OutputMemory memory) {
+        WorkerToken worker,
+        String machine,
+        Path directory,
+        int slots,
+        long attemptMemoryBytes,
+        OutputMemory memory,
+        long cacheBytes) {
 
     /** Keeps map outputs in the worker's directory. */
     public TaskSite(WorkerToken worker, String machine, Path directory, int slots, long attemptMemoryBytes) {
-        this(worker, machine, directory, slots, attemptMemoryBytes, OutputMemory.NONE);
+        this(worker, machine, directory, slots, attemptMemoryBytes, OutputMemory.NONE, 0);
     }
 
     /** Where attempts log. */
     public LogDirectory logs() {
         return new LogDirectory(directory.resolve("logs"));
+    }
+
+    /** Where parts of named data sets are kept. */
+    public PartCache cache() {
+        return new PartCache(directory.resolve("cache"), cacheBytes);
     }
 }

@@ -153,15 +153,15 @@ final class HadoopFileSystemProvider extends FileSystemProvider {
         }
     }
 
-    /** Renames in one step, as POSIX does: a target that is a file or an empty directory is replaced. */
+    /** Renames in one step, with {@code ATOMIC_MOVE} as POSIX does, which replaces a file or an empty directory; else nothing is replaced. */
     @Override
     public void move(Path source, Path target, CopyOption... options) throws IOException {
-        if (!Arrays.asList(options).contains(StandardCopyOption.ATOMIC_MOVE)) {
-            throw new UnsupportedOperationException("only ATOMIC_MOVE");
-        }
+        Options.Rename how = Arrays.asList(options).contains(StandardCopyOption.ATOMIC_MOVE)
+                ? Options.Rename.OVERWRITE
+                : Options.Rename.NONE;
         FileContext context = files.context();
         run(source, path -> {
-            context.rename(path, HadoopPath.of(target).hadoop(), Options.Rename.OVERWRITE);
+            context.rename(path, HadoopPath.of(target).hadoop(), how);
             return path;
         });
     }

@@ -1,4 +1,4 @@
-package dev.jangada.client.shipping;
+package dev.jangada.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,10 +1,10 @@
-package dev.jangada.client.shipping;
+package dev.jangada.storage;
 
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
 /** Paths that mean the same in every working directory. */
-final class AbsolutePaths {
+public final class AbsolutePaths {
     private static final Pattern SCHEME = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]+:/.*|file:.*");
 
     private AbsolutePaths() {}
@@ -13,7 +13,7 @@ final class AbsolutePaths {
      * Makes a path or glob absolute and drops its {@code .} steps; {@code ..} stays, because what it means depends on
      * symbolic links. An address with a scheme stays as it is.
      */
-    static String of(String path) {
+    public static String of(String path) {
         if (SCHEME.matcher(path).matches()) {
             return path;
         }

@@ -1,6 +1,5 @@
-package dev.jangada.storage.s3;
+package dev.jangada.storage;
 
-import dev.jangada.storage.StorageException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -13,16 +12,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** Makes many requests side by side: each waits for the store most of its time. */
-final class Requests {
+public final class Requests {
 
     /** For requests without much content. */
-    static final int MANY = 16;
+    public static final int MANY = 16;
 
     private Requests() {}
 
     /** What is done for one item. */
     @FunctionalInterface
-    interface Action<T, R> {
+    public interface Action<T, R> {
         R run(T item) throws StorageException;
     }
 
@@ -32,7 +31,7 @@ final class Requests {
      * @return the results, in the order of the items
      * @throws StorageException if an action failed; none begins after that
      */
-    static <T, R> List<R> each(Collection<T> items, int atOnce, Action<T, R> action) throws StorageException {
+    public static <T, R> List<R> each(Collection<T> items, int atOnce, Action<T, R> action) throws StorageException {
         if (items.isEmpty()) {
             return List.of();
         }

@@ -1,9 +1,8 @@
-package dev.jangada.engine.run;
+package dev.jangada.api.plan;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
-import java.util.Arrays;
 
 /** Encoded keys as 8-byte words and as hashes. A word holds the bytes highest first, padded with zeros. */
 public final class KeyBytes {
@@ -72,25 +71,6 @@ public final class KeyBytes {
         LONG.set(bytes, offset, word);
     }
 
-    /**
-     * Compares two keys whose first words are equal.
-     *
-     * <p>When one of them has at most 8 bytes, it is a beginning of the other (what pads it are zeros there), so the
-     * lengths decide.
-     */
-    static int compareBeyondWord(RecordCursor a, RecordCursor b) {
-        if (a.keyLength <= Long.BYTES || b.keyLength <= Long.BYTES) {
-            return Integer.compare(a.keyLength, b.keyLength);
-        }
-        return Arrays.compareUnsigned(
-                a.bytes,
-                a.keyOffset + Long.BYTES,
-                a.keyOffset + a.keyLength,
-                b.bytes,
-                b.keyOffset + Long.BYTES,
-                b.keyOffset + b.keyLength);
-    }
-
     /** The hash of a key of at most 16 bytes, given as two words. */
     public static long hash(long first, long second, int length) {
         long hash = (first ^ (first >>> 32)) * MIX_1;
@@ -100,8 +80,8 @@ public final class KeyBytes {
     }
 
     /**
-     * The hash of a key. It decides in which partition a key lies, so it is part of what every worker of a job, and every
-     * version of the engine that may run it, must agree on.
+     * The hash of a key. It decides in which partition a key lies, so it is part of what every worker of a job must agree
+     * on, and of the format of data sets: it never changes.
      */
     public static long hash(byte[] bytes, int offset, int length) {
         long first = word(bytes, offset, length);

@@ -1,0 +1,77 @@
+package dev.jangada.core.policy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.api.JobId;
+import dev.jangada.api.plan.SplitAffinity;
+import dev.jangada.core.Blob;
+import dev.jangada.core.Command;
+import dev.jangada.core.JobSpec;
+import dev.jangada.core.TaskId;
+import dev.jangada.core.WorkerRef;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class AffinityTest {
+    private static final int MAPS = 60;
+
+    /** The worker that each map of a new job over a data set prefers. */
+    private static Map<TaskId, WorkerRef> preferred(World world, List<WorkerRef> workers) {
+        JobId job = world.planned(
+                workers.get(0),
+                IntStream.range(0, MAPS)
+                        .mapToObj(i -> Blob.copyOf(ByteBuffer.allocate(SplitAffinity.BYTES)
+                                .put(SplitAffinity.MARK)
+                                .putLong(((long) i << 32) / MAPS)
+                                .array()))
+                        .toList(),
+                1,
+                JobSpec.Options.DEFAULT);
+        return Affinity.of(world.state(), world.state().job(job).orElseThrow());
+    }
+
+    private static Map<TaskId, WorkerRef> preferred(String... names) {
+        World world = new World();
+        return preferred(world, Stream.of(names).map(world::worker).toList());
+    }
+
+    @Test
+    void workerMoreTakesItsShareAndMovesNothingElse() {
+        Map<TaskId, WorkerRef> before = preferred("w1", "w2");
+        Map<TaskId, WorkerRef> moved = preferred("w1", "w2", "w3");
+        moved.entrySet().removeAll(before.entrySet());
+
+        assertThat(moved.values())
+                .hasSizeBetween(MAPS / 6, MAPS / 2)
+                .allMatch(worker -> worker.toString().equals("w3@1"));
+    }
+
+    @Test
+    void freeWorkerGetsItsOwnPartitionsFirstAndThenThoseOfOthersEachOnce() {
+        World world = new World();
+        WorkerRef free = world.worker("w1");
+        Map<TaskId, WorkerRef> own = preferred(world, List.of(free, world.worker("w2")));
+        own.values().retainAll(List.of(free));
+
+        List<TaskId> assigned = Placement.assign(
+                        world.state(),
+                        List.of(new Placement.OpenPlaces(free, 2 * MAPS)),
+                        Set.of(),
+                        2 * MAPS,
+                        0,
+                        Exclusion.NONE)
+                .stream()
+                .map(Command.AssignAttempt::task)
+                .toList();
+
+        assertThat(assigned)
+                .hasSize(MAPS)
+                .doesNotHaveDuplicates()
+                .startsWith(own.keySet().toArray(TaskId[]::new));
+    }
+}

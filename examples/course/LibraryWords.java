@@ -1,0 +1,24 @@
+import dev.jangada.api.*;
+import dev.jangada.client.Jangada;
+
+/** Counts the words of the data set {@code dlib}, as courses write it: see {@code docs/course.md}. */
+class LibraryWords implements JobDefinition {
+    @Override
+    public void define(JobBuilder job) {
+        Exec.on("dlib")
+                .map(String.class, Long.class, (key, value, out) -> {
+                    for (String word : value.split(" ")) {
+                        out.emit(word, 1);
+                    }
+                })
+                .compact((word, counts) -> counts.stream().reduce(0L, Long::sum))
+                .reduce((word, counts) -> counts.stream().reduce(0L, Long::sum))
+                .memory(true)
+                .out("words")
+                .define(job);
+    }
+
+    public static void main(String... words) {
+        Jangada.launch(LibraryWords.class, words);
+    }
+}

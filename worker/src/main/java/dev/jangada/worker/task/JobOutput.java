@@ -1,0 +1,83 @@
+package dev.jangada.worker.task;
+
+import dev.jangada.api.JobDefinitionException;
+import dev.jangada.api.plan.JobGraph;
+import dev.jangada.data.DataSetAddress;
+import dev.jangada.data.Schemas;
+import dev.jangada.data.Transaction;
+import dev.jangada.engine.InputPattern;
+import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.storage.JobIdentity;
+import dev.jangada.storage.Manifest;
+import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.PartSummary;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.Storages;
+import java.util.List;
+import java.util.Optional;
+
+/** Prepares, publishes and aborts the output of a job, be that a directory or a named data set. Holds nothing but names. */
+record JobOutput(JobRequest request, JobIdentity job) {
+    private Optional<DataSetAddress> dataSet() {
+        return DataSetAddress.parse(request.getOutput());
+    }
+
+    private Transaction transaction() throws StorageException {
+        return new Transaction(dataSet().orElseThrow().open(Storages.byPath()), job);
+    }
+
+    /** Where tasks write. */
+    OutputArea area() throws StorageException {
+        if (!request.hasOutput()) {
+            return new NoOutput();
+        }
+        return dataSet().isPresent() ? transaction().area() : Storages.byPath().output(request.getOutput(), job);
+    }
+
+    /** Makes it ready for parts, once for all steps of the job. */
+    void prepare(JobGraph graph, JobInputs inputs, JobInputs.Listing listing) throws StorageException {
+        if (graph.writes() && !request.hasOutput()) {
+            throw new JobDefinitionException("the job writes output, but was given no place for it: give --output DIR");
+        }
+        if (!graph.writes() && request.hasOutput()) {
+            throw new JobDefinitionException("the job discards its output, so nothing would be written at "
+                    + request.getOutput() + ": leave out --output");
+        }
+        List<String> places =
+                inputs.ofFiles().stream().map(InputPattern::pattern).toList();
+        if (dataSet().isPresent()) {
+            transaction().checkDisjoint(places, listing.files());
+            transaction()
+                    .prepare(
+                            mode(dataSet().get(), listing),
+                            Schemas.of(graph.written().orElseThrow()));
+        } else if (graph.writes()) {
+            inputs.storage().checkDisjoint(places, listing.files(), request.getOutput());
+            area().prepare(request.getOptions().getOverwrite());
+        }
+    }
+
+    private Transaction.Mode mode(DataSetAddress target, JobInputs.Listing read) {
+        if (target.appends()) {
+            return read.dataSets().containsKey(target.name()) ? Transaction.Mode.UPDATE : Transaction.Mode.APPEND;
+        }
+        return request.getOptions().getOverwrite() ? Transaction.Mode.REPLACE : Transaction.Mode.CREATE;
+    }
+
+    void publish(List<PartSummary> winners) throws StorageException {
+        Manifest manifest = new Manifest(job, request.getDefinition(), winners);
+        if (dataSet().isPresent()) {
+            transaction().publish(manifest);
+        } else {
+            area().publish(manifest);
+        }
+    }
+
+    void abort() throws StorageException {
+        if (dataSet().isPresent()) {
+            transaction().abort();
+        } else {
+            area().abort();
+        }
+    }
+}
