@@ -2,13 +2,17 @@ package dev.jangada.examples;
 
 import dev.jangada.api.DataSet;
 import dev.jangada.api.Document;
+import dev.jangada.api.Emitter;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.Shared;
 import dev.jangada.api.Type;
 import dev.jangada.api.Utf8;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Says how much each word tells about each document that has it: lines of word, document and weight. The weight is how often the word
@@ -19,33 +23,34 @@ import java.util.List;
  */
 public final class TfIdf implements JobDefinition {
 
-    record Term(Utf8 word, String document) {}
+    record Times(long count, Utf8 document) {}
 
-    record Times(Utf8 word, String document, long count) {}
-
-    record Weight(String document, double weight) {}
+    record Weight(Utf8 document, double weight) {}
 
     @Override
     public void define(JobBuilder job) {
         DataSet<Document> documents = job.readDocuments();
         Shared<Long> all = documents.map(document -> 1L).fold(0L, Long::sum);
         documents
-                .flatMap(Type.record(Term.class), (document, out) -> {
-                    for (Utf8 word : document.content().words()) {
-                        out.emit(new Term(word, document.name()));
-                    }
-                })
-                .count()
-                .map((term, count) -> new Times(term.word(), term.document(), count))
-                .keyBy(Times::word)
-                .sortedBy(Times::document)
+                .map(Type.TEXT, Type.record(Times.class), TfIdf::count)
                 .flatMapGroups((word, times) -> weights(times, all.get()))
                 .writeText();
+    }
+
+    /** A document is at hand as a whole, so counting its words takes no shuffle. */
+    private static void count(Document document, Emitter<Utf8, Times> out) {
+        Map<Utf8, Long> counts = new HashMap<>();
+        for (Utf8 word : document.content().words()) {
+            counts.merge(word, 1L, Long::sum);
+        }
+        Utf8 name = Utf8.of(document.name());
+        counts.forEach((word, count) -> out.emit(word, new Times(count, name)));
     }
 
     private static List<Weight> weights(Iterable<Times> times, double documents) {
         List<Times> each = new ArrayList<>();
         times.forEach(each::add);
+        each.sort(Comparator.comparing(Times::document));
         double rarity = Math.log(documents / each.size());
         return each.stream()
                 .map(in -> new Weight(in.document(), in.count() * rarity))
