@@ -75,7 +75,7 @@ final class HeldPairs implements StepResults.Held {
         wanted.clear();
         keyType.encode(key, wanted);
         byte[] bytes = pairs.bytes();
-        List<Object> found = List.of();
+        List<Object> found = new ArrayList<>(1);
         for (int place = chains[chain(wanted.bytes(), 0, wanted.length())]; place != 0; ) {
             int at = place - 1 + HEADER;
             long header = KeyBytes.eight(bytes, place - 1);
@@ -83,19 +83,11 @@ final class HeldPairs implements StepResults.Held {
             int keyAt = at + Varint.size(keyLength);
             int valueAt = keyAt + keyLength;
             if (Arrays.equals(bytes, keyAt, valueAt, wanted.bytes(), 0, wanted.length())) {
-                Object value = values.decode(bytes, valueAt, at + (int) header - valueAt);
-                found = found.isEmpty() ? Collections.singletonList(value) : with(value, found);
+                found.add(values.decode(bytes, valueAt, at + (int) header - valueAt));
             }
             place = (int) (header >>> Integer.SIZE);
         }
+        Collections.reverse(found); // The last pair is the first of its chain.
         return found;
-    }
-
-    /** A list in the order of the pairs, of which the last is found first. */
-    private static List<Object> with(Object first, List<Object> others) {
-        List<Object> all = new ArrayList<>(others.size() + 1);
-        all.add(first);
-        all.addAll(others);
-        return Collections.unmodifiableList(all);
     }
 }
