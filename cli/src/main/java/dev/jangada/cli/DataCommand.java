@@ -169,7 +169,8 @@ final class DataCommand {
             @Option(
                             names = "--keep",
                             paramLabel = "TIME",
-                            description = "delete nothing younger, for jobs that still run (default: 24h)")
+                            description =
+                                    "delete nothing younger: jobs that began before that and still read or write the data set fail (default: 24h)")
                     @Nullable
                     Duration keep)
             throws StorageException {

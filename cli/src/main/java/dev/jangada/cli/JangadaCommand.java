@@ -109,6 +109,7 @@ public final class JangadaCommand {
         ErrorReport errors = new ErrorReport(console);
         return root.registerConverter(Duration.class, Format::parseDuration)
                 .setCaseInsensitiveEnumValuesAllowed(true)
+                .setExpandAtFiles(false) // Keys and names of files may begin with @.
                 .setOut(Console.writer(console.out()))
                 .setErr(Console.writer(console.err()))
                 .setExecutionExceptionHandler(errors)

@@ -45,22 +45,22 @@ class DataSetsIT {
 
     @BeforeAll
     static void start() {
-        masters = succeed("cluster start --masters 1 --workers 1 --executor in-process --dir @cluster --home @home")
+        masters = succeed("cluster start --masters 1 --workers 1 --executor in-process --dir ~cluster --home ~home")
                 .strip();
         jangada = Jangada.connect(masters);
     }
 
     @AfterAll
     static void stop() {
-        succeed("cluster stop --dir @cluster");
+        succeed("cluster stop --dir ~cluster");
         jangada.close();
     }
 
-    /** Runs a command line, in which {@code @} stands for the test's directory. */
+    /** Runs a command line, in which {@code ~} stands for the test's directory. */
     private static TestConsole run(String line, int code) {
         TestConsole console = new TestConsole(Map.of(Jangada.MASTERS_VARIABLE, masters), false);
         int ended = console.run(Stream.of(line.split(" "))
-                .map(word -> word.replace("@", directory + "/"))
+                .map(word -> word.replace("~", directory + "/"))
                 .toArray(String[]::new));
         assertThat(ended).as(console.err()).isEqualTo(code);
         return console;
@@ -92,7 +92,7 @@ class DataSetsIT {
         assertThat(succeed("data get years 1950")).isEqualTo("22\n");
 
         Files.writeString(directory.resolve("more"), "x 1950 x +0005\t106\r\n");
-        succeed("data put readings @more --key 2");
+        succeed("data put readings ~more --key 2");
         assertThat(run("run maxtemp data:readings --output data:years", 1).err())
                 .contains("'years' exists; give --overwrite");
         succeed("run maxtemp data:readings --output data:years --overwrite");
@@ -110,8 +110,8 @@ class DataSetsIT {
     void jobReadsOfFilesInADataSetWhatItReadsOfTheFiles(String job) throws IOException {
         succeed("data put files ../examples/data/pages --reducers 2");
 
-        succeed("run " + job + " ../examples/data/pages --output @plain-" + job);
-        succeed("run " + job + " data:files --output @stored-" + job);
+        succeed("run " + job + " ../examples/data/pages --output ~plain-" + job);
+        succeed("run " + job + " data:files --output ~stored-" + job);
 
         assertThat(Files.readAllLines(directory.resolve("stored-" + job + "/part-r-00000")))
                 .isNotEmpty()
@@ -192,6 +192,14 @@ class DataSetsIT {
     }
 
     @Test
+    void keyIsTakenAsItIsTyped() throws IOException {
+        home().data("handles", String.class, String.class).putAll(Map.of("@bob", "one", "@@bob", "two", "-x", "three"));
+
+        assertThat(succeed("data get handles @@bob") + succeed("data get handles -- -x"))
+                .isEqualTo("two\nthree\n");
+    }
+
+    @Test
     void unknownKeysOfAJobAreNamed() throws IOException {
         numbers("left", 2);
 
@@ -205,12 +213,12 @@ class DataSetsIT {
             data get left one | 2 | the keys of 'left' are long
             data get nothing | 1 | There is no data set 'nothing' in
             data rm ../x | 2 | can't be the name of a data set
-            run wordcount data:a/b --output @no | 2 | can't be the name of a data set
+            run wordcount data:a/b --output ~no | 2 | can't be the name of a data set
             run wordcount data:nothing --output data:no | 1 | There is no data set 'nothing' in
-            run wordcount data:left --output @no --append | 2 | can add only to a named data set
+            run wordcount data:left --output ~no --append | 2 | can add only to a named data set
             run by-country data:left --output data:no | 2 | only one output of pairs or lines can be a data set
             run wordcount data:left --output data:left --append | 1 | can't be added to it
-            run wordcount @home/left --output @no | 1 | is a part of a named data set
+            run wordcount ~home/left --output ~no | 1 | is a part of a named data set
             data put no ../examples/data/visits.tsv --key 1 | 1 | has several values
             data put no ../examples/data/users.tsv --key 3 | 1 | has no column 3
             """)

@@ -47,7 +47,7 @@ public final class Maintenance {
             }
         } catch (StorageException e) {
             System.getLogger(Maintenance.class.getName())
-                    .log(System.Logger.Level.INFO, "left untidy: {0}", e.getMessage());
+                    .log(System.Logger.Level.DEBUG, "left to the next writer: {0}", e.getMessage());
         }
     }
 
@@ -81,10 +81,26 @@ public final class Maintenance {
 
     /** Removes the data set, and deletes its runs at once. */
     public void remove() throws StorageException {
-        long base = log.snapshot().version().number();
-        log.commit(Transaction.writer("rm").tag(), base, Version.Operation.REMOVE, latest -> Version.Content.NONE);
-        expire(Duration.ZERO);
-        abortWriters(GRACE);
+        Version base = log.snapshot().version();
+        String state = "is not removed";
+        try {
+            log.commit(
+                    Transaction.writer("rm").tag(),
+                    base.number(),
+                    Version.Operation.REMOVE,
+                    latest -> Version.Content.NONE);
+            state = "is removed, but not all of its files are";
+            for (Run run : base.runs()) {
+                log.deleteRun(run.tag());
+            }
+            expire(Duration.ZERO);
+            abortWriters(GRACE);
+        } catch (StorageException e) {
+            throw StorageException.permanent(
+                    "The data set '" + log.name() + "' " + state + "; while nobody writes to it, you may delete "
+                            + log.directory() + " yourself. " + e.getMessage(),
+                    e);
+        }
     }
 
     private void merge(Version base, List<Run> runs) throws StorageException {

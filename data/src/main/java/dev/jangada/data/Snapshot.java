@@ -127,7 +127,7 @@ public final class Snapshot {
     }
 
     TableReader table(Run run, Partition partition, PartCache through) {
-        return new TableReader(new TableFile(this, run, run.parts().get(partition.index()), through), partition);
+        return new TableReader(new TableFile(this, run, run.parts().get(partition.index()), through));
     }
 
     /** Visits all objects, one partition after the other. */

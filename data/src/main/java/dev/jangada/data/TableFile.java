@@ -33,6 +33,10 @@ final class TableFile implements Closeable {
         return part.bytes();
     }
 
+    int crc32c() {
+        return part.crc32c();
+    }
+
     private String entry() {
         return run.tag() + "-" + part.name() + "-" + HexFormat.of().toHexDigits(part.crc32c());
     }

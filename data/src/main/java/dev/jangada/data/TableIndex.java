@@ -12,14 +12,13 @@ import java.util.zip.CRC32C;
 /**
  * Locates the blocks of a table.
  *
- * @param partition which keys the table has
  * @param blocks in the order of their keys
  */
-record TableIndex(Partition partition, List<Block> blocks) {
+record TableIndex(List<Block> blocks) {
     /** The first bytes of a table. */
     static final String HEADER = "JGDTAB\0\1";
 
-    static final int TRAILER_BYTES = 2 * Integer.BYTES;
+    static final int TRAILER_BYTES = Integer.BYTES;
 
     /** A reader holds it in memory. With keys of usual length that is enough for some hundred GB. */
     static final int MOST_BYTES = 64 << 20;
@@ -41,18 +40,18 @@ record TableIndex(Partition partition, List<Block> blocks) {
         return (int) crc.getValue();
     }
 
-    /** The index and the trailer. */
-    byte[] encode() {
-        int length =
-                2 * Integer.BYTES + blocks.stream().mapToInt(Block::entryBytes).sum();
-        ByteBuffer out = ByteBuffer.allocate(length + TRAILER_BYTES)
-                .putInt(partition.index())
-                .putInt(partition.count());
+    /**
+     * The index and the trailer. They begin with the checksum of all bytes before them, lowest byte first, which brings a CRC into the same
+     * state as four zeros do. So the checksum of the whole table, which its version has, can be computed from them alone.
+     */
+    byte[] encode(int checksumSoFar) {
+        int length = Integer.BYTES + blocks.stream().mapToInt(Block::entryBytes).sum();
+        ByteBuffer out = ByteBuffer.allocate(length + TRAILER_BYTES).putInt(Integer.reverseBytes(checksumSoFar));
         for (Block block : blocks) {
             out.putInt(block.length()).putInt(block.crc32c());
             out.putInt(block.separator().length()).put(block.separator().toByteArray());
         }
-        return out.putInt(length).putInt(checksum(out.array(), 0, length)).array();
+        return out.putInt(length).array();
     }
 
     /** How many last bytes of a table {@link #decode} needs, by its trailer; nonsense if that is damaged. */
@@ -60,25 +59,24 @@ record TableIndex(Partition partition, List<Block> blocks) {
         return Integer.toUnsignedLong(ByteBuffer.wrap(tail).getInt(tail.length - TRAILER_BYTES)) + TRAILER_BYTES;
     }
 
-    /** The index in the last bytes of a table; empty if they are damaged. */
-    static Optional<TableIndex> decode(byte[] tail) {
+    /** The index in the last bytes of a table; empty unless they are those of a table with this checksum. */
+    static Optional<TableIndex> decode(byte[] tail, int crc32c) {
         long length = tailBytes(tail) - TRAILER_BYTES;
         long start = tail.length - TRAILER_BYTES - length;
-        if (start < 0
-                || length < 2 * Integer.BYTES
-                || checksum(tail, (int) start, (int) length)
-                        != ByteBuffer.wrap(tail).getInt(tail.length - Integer.BYTES)) {
+        if (start < 0 || length < Integer.BYTES) {
             return Optional.empty();
         }
-        ByteBuffer in = ByteBuffer.wrap(tail, (int) start, (int) length);
-        Partition partition = new Partition(in.getInt(), in.getInt());
+        ByteBuffer in = ByteBuffer.wrap(tail, (int) start, (int) length).putInt(0);
+        if (checksum(tail, (int) start, (int) length + TRAILER_BYTES) != crc32c) {
+            return Optional.empty();
+        }
         List<Block> blocks = new ArrayList<>();
         for (long offset = HEADER.length(); in.hasRemaining(); ) {
             Block block = new Block(offset, in.getInt(), in.getInt(), take(in, in.getInt()));
             blocks.add(block);
             offset += block.length();
         }
-        return Optional.of(new TableIndex(partition, blocks));
+        return Optional.of(new TableIndex(blocks));
     }
 
     /** A view of the next bytes of a buffer. */

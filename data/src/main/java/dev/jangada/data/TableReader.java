@@ -13,14 +13,13 @@ final class TableReader implements ObjectCursor {
     private static final int TAIL_BYTES = 32 << 10;
 
     private final TableFile file;
-    private final Partition partition;
+
     private @Nullable TableIndex index;
     private ByteBuffer block = ByteBuffer.allocate(0);
     private int blockNumber = -1;
 
-    TableReader(TableFile file, Partition partition) {
+    TableReader(TableFile file) {
         this.file = file;
-        this.partition = partition;
     }
 
     private TableIndex index() throws StorageException {
@@ -30,9 +29,7 @@ final class TableReader implements ObjectCursor {
             if (needed > tail.length && needed <= TableIndex.MOST_BYTES) {
                 tail = tail(needed);
             }
-            index = TableIndex.decode(tail)
-                    .filter(found -> found.partition().equals(partition))
-                    .orElse(null);
+            index = TableIndex.decode(tail, file.crc32c()).orElse(null);
             if (index == null) {
                 file.reject("its index is not the one that was written");
             }

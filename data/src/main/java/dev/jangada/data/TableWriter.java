@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.zip.CRC32C;
 
 /** Writes one part of a run: sorted objects in blocks, and their index. Closing it before the commit discards it. Owned by one thread. */
 public final class TableWriter implements Closeable {
@@ -22,6 +23,7 @@ public final class TableWriter implements Closeable {
     private final List<TableIndex.Block> blocks = new ArrayList<>();
     private final ByteSink buffer = new ByteSink(1 << 10);
     private final ByteSink lastKey = new ByteSink(64);
+    private final CRC32C checksum = new CRC32C();
     private Utf8 separator = new Utf8();
 
     /** Where the present block begins in the buffer, which holds the header at first. */
@@ -81,6 +83,7 @@ public final class TableWriter implements Closeable {
                     "A part of the data set is too large for its index: ask for more parts with --reducers, or use shorter keys.");
         }
         out.write(buffer.bytes(), 0, buffer.length());
+        checksum.update(buffer.bytes(), 0, buffer.length());
         written += buffer.length();
         buffer.clear();
         blockStart = 0;
@@ -89,7 +92,7 @@ public final class TableWriter implements Closeable {
     /** Makes the part durable. */
     public PartSummary commit() throws StorageException {
         endBlock();
-        byte[] index = new TableIndex(partition, blocks).encode();
+        byte[] index = new TableIndex(blocks).encode((int) checksum.getValue());
         out.write(index, 0, index.length);
         return out.commit(records);
     }

@@ -13,7 +13,11 @@ import java.util.regex.Pattern;
 /** Orders the changes of one data set, whoever makes them: a version is a file that only one writer can create. Thread-safe. */
 public final class VersionLog {
     private static final String JSON = ".json";
-    private static final Pattern VERSION_FILE = Pattern.compile("[0-9]{10,18}\\.json");
+
+    /** Ends the name of an empty file that says that a version was made, so that its loss is noticed. */
+    private static final String RECEIPT = ".made";
+
+    private static final Pattern VERSION_FILE = Pattern.compile("[0-9]{10,18}\\.(json|made)");
 
     /** Each try that fails is another writer's success. */
     private static final int MOST_TRIES = 1_000;
@@ -53,7 +57,14 @@ public final class VersionLog {
     /** The latest version, which may say that there is no such data set. */
     public Version latest() throws StorageException {
         List<Long> numbers = numbers();
-        return numbers.isEmpty() ? Version.NONE : required(numbers.get(numbers.size() - 1));
+        if (numbers.isEmpty()) {
+            return Version.NONE;
+        }
+        long last = numbers.get(numbers.size() - 1);
+        return read(last)
+                .orElseThrow(() -> StorageException.permanent(versionFile(last, JSON)
+                        + ", the latest version of the data set, is missing: restore it, or delete "
+                        + versionFile(last, RECEIPT) + " to go on from the one before."));
     }
 
     /**
@@ -72,24 +83,21 @@ public final class VersionLog {
 
     /** The data set as it was in a version, read through a cache. */
     public Snapshot snapshot(long number, PartCache cache) throws StorageException {
-        return new Snapshot(this, required(number), cache);
+        return new Snapshot(this, read(number).orElseThrow(() -> superseded(number)), cache);
     }
 
     /** The numbers of the versions that are kept, the oldest first. */
     List<Long> numbers() throws StorageException {
         return files.names(directory + "/versions").stream()
                 .filter(VERSION_FILE.asMatchPredicate())
-                .map(file -> Long.parseLong(file.substring(0, file.length() - JSON.length())))
+                .map(file -> Long.parseLong(file.substring(0, file.indexOf('.'))))
+                .distinct()
                 .sorted()
                 .toList();
     }
 
     Optional<Version> read(long number) throws StorageException {
-        return decode(versionFile(number), MetadataCodec::version);
-    }
-
-    private Version required(long number) throws StorageException {
-        return read(number).orElseThrow(() -> superseded(number));
+        return decode(versionFile(number, JSON), MetadataCodec::version);
     }
 
     StorageException superseded(long number) {
@@ -109,16 +117,25 @@ public final class VersionLog {
             Version latest = latest();
             Optional<Version> own = find(writer, latest, checked);
             if (own.isPresent()) {
+                confirm(own.get());
                 return own.get();
             }
             Version next = latest.next(home.now(), operation, writer, change.after(latest));
-            files.create(versionFile(next.number()), MetadataCodec.encode(next));
+            files.create(versionFile(next.number(), JSON), MetadataCodec.encode(next));
             checked = latest.number();
         }
         throw StorageException.passing(
                 "Others have changed the data set '" + name + "' " + MOST_TRIES
                         + " times while this writer tried to: let fewer write at once.",
                 null);
+    }
+
+    private void confirm(Version version) {
+        try {
+            files.create(versionFile(version.number(), RECEIPT), new byte[0]);
+        } catch (StorageException e) {
+            // The version counts without it, so its writer must not be told that it has failed.
+        }
     }
 
     /** The version of a writer, looked for in the chain that leads from one version back to a number. */
@@ -168,7 +185,8 @@ public final class VersionLog {
     }
 
     void deleteVersion(long number) throws StorageException {
-        files.delete(versionFile(number));
+        files.delete(versionFile(number, RECEIPT));
+        files.delete(versionFile(number, JSON));
     }
 
     private <T> Optional<T> decode(String file, Function<JsonObject, T> reader) throws StorageException {
@@ -176,8 +194,8 @@ public final class VersionLog {
         return bytes.isEmpty() ? Optional.empty() : Optional.of(JsonObject.decode(bytes.get(), file, reader));
     }
 
-    private String versionFile(long number) {
-        return String.format(Locale.ROOT, "%s/versions/%010d%s", directory, number, JSON);
+    private String versionFile(long number, String ending) {
+        return String.format(Locale.ROOT, "%s/versions/%010d%s", directory, number, ending);
     }
 
     private String intentFile(String writer) {

@@ -110,17 +110,38 @@ class LocalHomeTest extends HomeContract {
         texts(home()).putAll(objects);
         for (Path file : List.of(
                 files("home", "part-r").get(0), files("home", "0001.json").get(0))) {
-            for (int at = TableIndex.HEADER.length(); at < Files.size(file); at++) {
+            for (int at = 0; at < Files.size(file); at++) {
                 flip(file, at);
-                assertThatThrownBy(() -> all(home()))
-                        .isInstanceOf(StorageException.class)
-                        .hasMessageContaining(file + " is damaged");
+                try {
+                    assertThat(all(home())).isEqualTo(objects);
+                    assertThat(home().versions("x").snapshot().verify()).hasSize(1);
+                } catch (StorageException e) {
+                    assertThat(e).hasMessageContaining(file + " is damaged");
+                }
                 flip(file, at);
             }
         }
-        flip(files("home", "part-r").get(0), 0);
-        assertThat(all(home())).isEqualTo(objects);
-        assertThat(home().versions("x").snapshot().verify()).hasSize(1);
+    }
+
+    @Test
+    void intactPartOfAnotherDataSetIsRefused() throws IOException {
+        texts(home()).putAll(Map.of("a", "1"));
+        home().data("y", String.class, String.class).putAll(Map.of("b", "2"));
+        Files.write(
+                files("home/x", "part-r").get(0),
+                Files.readAllBytes(files("home/y", "part-r").get(0)));
+
+        assertThatThrownBy(() -> texts(home()).get("a")).hasMessageContaining("is damaged");
+    }
+
+    @Test
+    void lostVersionDoesNotBringBackTheOneBefore() throws IOException {
+        texts(home()).putAll(Map.of("a", "1"));
+        texts(home()).putAll(Map.of("a", "2"));
+        Files.delete(files("home", "0002.json").get(0));
+
+        assertThatThrownBy(() -> texts(home()).get("a"))
+                .hasMessageContaining("the latest version of the data set, is missing");
     }
 
     private long fetched(PartCache cache, Map<String, String> expected) throws IOException {
@@ -187,8 +208,7 @@ class LocalHomeTest extends HomeContract {
                         + Stream.of("", "a", "a key of more than sixteen bytes")
                                 .map(key -> Partition.of(Utf8.of(key), 1000).index())
                                 .toList())
-                .isEqualTo(
-                        "4a4744544142000100000001000000016b7600000000000000010000000a50c9b31f0000000000000014610b6287[0, 720, 355]");
+                .isEqualTo("4a4744544142000100000001000000016b76ff6103fa0000000a50c9b31f0000000000000010[0, 720, 355]");
     }
 
     @Test

@@ -25,7 +25,7 @@ final class LocalOutputArea implements OutputArea {
     static StorageException gone(OutputPlaces places, IOException e) {
         return StorageException.permanent(
                 "The staging directory " + places.staging().directory()
-                        + " is not there: the job is over, or this worker does not"
+                        + " is not there: the job is over, somebody has deleted it, or this worker does not"
                         + " see the same file system as the worker that planned the job; give an output path that all"
                         + " workers share.",
                 e);
