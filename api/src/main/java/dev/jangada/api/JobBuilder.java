@@ -1,6 +1,5 @@
 package dev.jangada.api;
 
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 
@@ -67,10 +66,10 @@ public interface JobBuilder {
     DataSet<Long> generate(int tasks);
 
     /**
-     * A directory that all tasks of the job see until it ends, whatever attempts and workers fail: for what must not be done twice, such
-     * as a request to somebody's server. It lies beside the output, so a job without one has none.
+     * Notes that all tasks of the job see until it ends, whatever attempts and workers fail: for what must not be done twice, such
+     * as a request to somebody's server. They lie with the output, so a job without one has none.
      */
-    Shared<Path> sharedDirectory();
+    Shared<Notes> notes();
 
     /** A counter that functions can add to, and by which a loop can end. One with the same name is the same. */
     Counter counter(String name);

@@ -1,6 +1,7 @@
 package dev.jangada.engine;
 
 import dev.jangada.api.JobDefinitionException;
+import dev.jangada.api.Notes;
 import dev.jangada.api.plan.JobGraph;
 import dev.jangada.api.plan.SourceKind;
 import dev.jangada.api.plan.StepResults;
@@ -9,11 +10,13 @@ import dev.jangada.engine.task.StepParts;
 import dev.jangada.engine.task.TaskCancelledException;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
-import dev.jangada.storage.StorageException;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -56,13 +59,29 @@ public final class SharedResults implements StepResults {
     }
 
     @Override
-    public Path directory() {
+    public Notes notes() {
+        return new Notes() {
+            @Override
+            public Optional<byte[]> read(String name) {
+                return kept(() -> environment.output().readNote(fileName(name)));
+            }
+
+            @Override
+            public byte[] create(String name, byte[] content) {
+                return kept(() -> environment.output().createNote(fileName(name), content));
+            }
+        };
+    }
+
+    /** A name that every storage can have: the digest of the chars, since UTF-8 makes all lone surrogates alike. */
+    private static String fileName(String name) {
+        ByteBuffer chars = ByteBuffer.allocate(name.length() * Character.BYTES);
+        chars.asCharBuffer().put(name);
         try {
-            return environment.output().directory();
-        } catch (StorageException e) {
-            failure = IoFailures.of(e);
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(chars.array()));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
         }
-        throw new IllegalStateException("the job's directory can't be had: " + failure.getMessage(), failure);
     }
 
     @Override

@@ -14,8 +14,10 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.CRC32C;
 
 /** Files and parts in memory. Reads return few bytes at a time, so that readers have to cope with that. */
@@ -115,6 +117,8 @@ public final class InMemoryStorage implements Storage {
     public void checkDisjoint(List<String> inputs, List<InputFile> files, String output) {}
 
     private final class Area implements OutputArea {
+        private final Map<String, byte[]> notes = new ConcurrentHashMap<>();
+
         @Override
         public void prepare(boolean overwrite) {}
 
@@ -126,6 +130,16 @@ public final class InMemoryStorage implements Storage {
         @Override
         public PartFiles createFiles(String partName, int attempt) {
             return new Parts(partName, attempt);
+        }
+
+        @Override
+        public Optional<byte[]> readNote(String name) {
+            return Optional.ofNullable(notes.get(name));
+        }
+
+        @Override
+        public byte[] createNote(String name, byte[] content) {
+            return notes.computeIfAbsent(name, absent -> content);
         }
 
         @Override

@@ -8,10 +8,10 @@ import dev.jangada.api.DataSet;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.JobDefinitionException;
+import dev.jangada.api.Notes;
 import dev.jangada.api.PrintableText;
 import dev.jangada.api.Shared;
 import dev.jangada.api.Type;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +51,7 @@ public final class Crawl implements JobDefinition {
         int depth = arguments.intValue("depth", DEPTH, 0, MOST);
         int most = arguments.intValue("pages", PAGES, 1, MOST);
         Duration delay = Duration.ofMillis((long) (arguments.doubleValue("delay", DELAY, 0) * MILLIS));
-        Shared<Path> directory = job.sharedDirectory();
+        Shared<Notes> notes = job.notes();
         Counter asked = job.counter("pages");
         DataSet<Known> begin = job.readText()
                 .map(line -> line.toString().strip())
@@ -67,7 +67,7 @@ public final class Crawl implements JobDefinition {
                             .keyBy(url -> WebPage.host(url.url()))
                             .sortedBy(Known::url)
                             .reduce(STRING, Type.record(WebPage.class), (host, urls, out) -> {
-                                WebHost site = new WebHost(host, delay, directory.get());
+                                WebHost site = new WebHost(delay, notes.get());
                                 for (Known url : urls) {
                                     Optional<WebPage> page = site.page(url.url());
                                     asked.add(page.isPresent() ? 1 : 0);

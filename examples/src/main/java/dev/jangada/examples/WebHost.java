@@ -1,6 +1,7 @@
 package dev.jangada.examples;
 
 import dev.jangada.api.ByteSink;
+import dev.jangada.api.Notes;
 import dev.jangada.api.Type;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,31 +10,24 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Asks one host for pages, as its robots.txt allows, one after the other and with a pause between. What it answers is kept in a directory
- * that all attempts of a job see: so a page is fetched once, also if an attempt fails after that, or if two run at a time. Used by one
- * thread.
+ * Asks one host for pages, as its robots.txt allows, one after the other and with a pause between. What it answers is kept in the job's
+ * notes: so a page is fetched once, also if an attempt fails after that, or if two run at a time. Only a request whose attempt dies or
+ * stands still before it has noted the answer is made again. Used by one thread.
  */
 final class WebHost {
     /** By this name robots.txt speaks to us. */
@@ -51,14 +45,14 @@ final class WebHost {
     private static final HttpClient CLIENT = client(HttpClient.Redirect.NEVER);
     private static final HttpClient FOLLOWING = client(HttpClient.Redirect.NORMAL);
 
-    private final String host;
     private final Duration pause;
-    private final Path directory;
+    private final Notes notes;
+    /** Answers for robots.txt, which each page needs. */
+    private final Map<String, WebPage> knownRules = new HashMap<>();
 
-    WebHost(String host, Duration pause, Path directory) {
-        this.host = host;
+    WebHost(Duration pause, Notes notes) {
         this.pause = pause;
-        this.directory = directory;
+        this.notes = notes;
     }
 
     private static HttpClient client(HttpClient.Redirect redirect) {
@@ -70,9 +64,14 @@ final class WebHost {
     }
 
     /** What the host answers; empty if its robots.txt forbids to ask. */
-    Optional<WebPage> page(String url) throws IOException, InterruptedException {
+    Optional<WebPage> page(String url) throws InterruptedException {
         URI parts = URI.create(url);
-        WebPage rules = once(parts.resolve(RULES).toString());
+        String rulesUrl = parts.resolve(RULES).toString();
+        WebPage rules = knownRules.get(rulesUrl);
+        if (rules == null) {
+            rules = once(rulesUrl);
+            knownRules.put(rulesUrl, rules);
+        }
         if (rules.status() == 0 || rules.status() >= SERVER_ERROR) {
             return Optional.of(
                     new WebPage(url, 0, "", List.of())); // Who can't say what is allowed isn't asked for more.
@@ -82,71 +81,36 @@ final class WebHost {
         return robots.allows(target) ? Optional.of(once(url)) : Optional.empty();
     }
 
-    /** Takes what is kept, or asks. Only one attempt at a time does so, and the next one knows when it did. */
-    private WebPage once(String url) throws IOException, InterruptedException {
-        Path kept = directory.resolve(name(url));
-        if (!Files.exists(kept)) {
-            try (FileChannel turns = FileChannel.open(
-                            directory.resolve(name(host) + ".lock"),
-                            StandardOpenOption.CREATE,
-                            StandardOpenOption.READ,
-                            StandardOpenOption.WRITE);
-                    FileLock turn = lock(turns)) {
-                if (turn.isValid() && !Files.exists(kept)) {
-                    waitSince(turns);
-                    WebPage page = ask(url);
-                    turns.write(ByteBuffer.allocate(Long.BYTES).putLong(0, System.currentTimeMillis()), 0);
-                    keep(page, kept);
-                }
-            }
-        }
-        byte[] bytes = Files.readAllBytes(kept);
+    /** Takes what is noted, or asks. Attempts go through a host's URLs in the same order, so one request runs at a time. */
+    private WebPage once(String url) throws InterruptedException {
+        Lease lease = new Lease(notes, url);
+        Optional<byte[]> noted = lease.readOrAcquire();
+        byte[] bytes = noted.isPresent() ? noted.get() : notes.create(url, encode(ask(url, lease)));
         return PAGES.decoder().decode(bytes, 0, bytes.length);
     }
 
-    /** No name of a file is as long as some URLs are. */
-    private static String name(String url) {
-        return UUID.nameUUIDFromBytes(url.getBytes(StandardCharsets.UTF_8)).toString();
-    }
-
-    private static FileLock lock(FileChannel turns) throws IOException, InterruptedException {
-        while (true) {
-            try {
-                return turns.lock();
-            } catch (OverlappingFileLockException e) {
-                Thread.sleep(10); // Another attempt in this JVM has it.
-            }
-        }
-    }
-
-    private void waitSince(FileChannel turns) throws IOException, InterruptedException {
-        ByteBuffer last = ByteBuffer.allocate(Long.BYTES);
-        if (turns.read(last, 0) == Long.BYTES) {
-            long left = last.getLong(0) + pause.toMillis() + 1 - System.currentTimeMillis();
-            Thread.sleep(Math.max(0, Math.min(left, pause.toMillis() + 1)));
-        }
-    }
-
-    private static void keep(WebPage page, Path place) throws IOException {
+    private static byte[] encode(WebPage page) {
         ByteSink encoded = new ByteSink(page.html().length());
         PAGES.encode(page, encoded);
-        Path draft = Files.createTempFile(place.getParent(), "draft", "");
-        Files.write(draft, Arrays.copyOf(encoded.bytes(), encoded.length()));
-        Files.move(draft, place, StandardCopyOption.ATOMIC_MOVE);
+        return Arrays.copyOf(encoded.bytes(), encoded.length());
     }
 
-    private static WebPage ask(String url) throws InterruptedException {
+    private WebPage ask(String url, Lease lease) throws InterruptedException {
         boolean isRules = URI.create(url).getPath().equals(RULES);
         HttpRequest request = HttpRequest.newBuilder(URI.create(url))
                 .header("User-Agent", CRAWLER)
                 .build();
-        var answer = (isRules ? FOLLOWING : CLIENT)
-                .sendAsync(request, HttpResponse.BodyHandlers.ofInputStream())
-                .thenApply(response -> read(url, isRules, response));
         try {
-            return answer.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-        } catch (ExecutionException | TimeoutException e) {
-            answer.cancel(true);
+            lease.holdUntil(new CompletableFuture<>().completeOnTimeout(url, pause.toNanos(), TimeUnit.NANOSECONDS));
+            var answer = (isRules ? FOLLOWING : CLIENT)
+                    .sendAsync(request, HttpResponse.BodyHandlers.ofInputStream())
+                    .thenApply(response -> read(url, isRules, response));
+            try {
+                return lease.holdUntil(answer.copy().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+            } finally {
+                answer.cancel(true);
+            }
+        } catch (ExecutionException e) {
             return new WebPage(url, 0, "", List.of());
         }
     }

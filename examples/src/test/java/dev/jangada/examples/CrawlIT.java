@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.jangada.api.Notes;
 import dev.jangada.testing.LocalResult;
 import dev.jangada.testing.LocalRun;
+import dev.jangada.testing.MemoryNotes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,6 +20,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,6 +43,7 @@ class CrawlIT {
 
     private final List<String> requests = Collections.synchronizedList(new ArrayList<>());
     private final List<Long> times = Collections.synchronizedList(new ArrayList<>());
+    private final Notes notes = new MemoryNotes();
     private HttpServer server;
     private String site = "";
 
@@ -117,7 +124,7 @@ class CrawlIT {
     @Test
     void anAttemptKnowsWhatOthersHaveFetched() throws Exception {
         for (int attempt = 0; attempt < 3; attempt++) {
-            WebHost host = new WebHost("localhost", Duration.ZERO, directory);
+            WebHost host = new WebHost(Duration.ZERO, notes);
             assertThat(host.page(site + "/a").orElseThrow().status()).isEqualTo(200);
             assertThat(host.page(site + "/private/x")).isEmpty();
         }
@@ -125,9 +132,26 @@ class CrawlIT {
     }
 
     @Test
+    void attemptsAtTheSameTimeFetchAPageOnce() throws Exception {
+        Callable<Integer> attempt = () -> new WebHost(Duration.ofMillis(20), notes)
+                .page(site + "/a")
+                .orElseThrow()
+                .status();
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try {
+            for (Future<Integer> status : threads.invokeAll(Collections.nCopies(4, attempt))) {
+                assertThat(status.get()).isEqualTo(200);
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+        assertThat(requests).containsExactly("/robots.txt", "/a");
+    }
+
+    @Test
     void whoDoesNotAnswerIsAskedForNothing() throws Exception {
         server.stop(0);
-        assertThat(new WebHost("localhost", Duration.ZERO, directory).page(site + "/a"))
+        assertThat(new WebHost(Duration.ZERO, notes).page(site + "/a"))
                 .hasValueSatisfying(page -> assertThat(page.status()).isZero());
     }
 }

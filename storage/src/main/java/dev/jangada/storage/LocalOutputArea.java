@@ -166,20 +166,13 @@ final class LocalOutputArea implements OutputArea {
     }
 
     @Override
-    public Path directory() throws StorageException {
-        Path shared = places.staging().shared();
-        try {
-            if (!Files.isDirectory(shared)) {
-                Files.createDirectory(shared);
-            }
-        } catch (NoSuchFileException e) {
-            throw gone(places, e);
-        } catch (FileAlreadyExistsException e) {
-            return shared; // Another attempt was faster.
-        } catch (IOException e) {
-            throw LocalPaths.failure("Cannot create " + shared, e, "check the rights of the worker's user there");
-        }
-        return shared;
+    public Optional<byte[]> readNote(String name) throws StorageException {
+        return new LocalNotes(places).read(name);
+    }
+
+    @Override
+    public byte[] createNote(String name, byte[] content) throws StorageException {
+        return new LocalNotes(places).create(name, content);
     }
 
     @Override

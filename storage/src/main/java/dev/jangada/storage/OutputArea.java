@@ -1,6 +1,6 @@
 package dev.jangada.storage;
 
-import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * The output of one job, from its first part to its publication.
@@ -48,14 +48,20 @@ public interface OutputArea {
     }
 
     /**
-     * A directory that all attempts of the job see, for what its own code keeps there until the job ends.
+     * Reads a note of the job's own code; empty if there is none.
      *
-     * @throws StorageException if the area is not prepared, no longer there because the job is over, or has no directories
+     * @param name letters and digits
      */
-    default Path directory() throws StorageException {
-        throw StorageException.permanent(
-                "The storage of this output has no directory for what the job's code keeps: choose an output in the file system.");
-    }
+    Optional<byte[]> readNote(String name) throws StorageException;
+
+    /**
+     * Creates a note unless there is one. It appears whole, is durable, and is removed when the job ends.
+     *
+     * @param name letters and digits
+     * @return what the note holds now, which another attempt may have written first
+     * @throws StorageException if the area is not prepared, or no longer there because the job is over
+     */
+    byte[] createNote(String name, byte[] content) throws StorageException;
 
     /**
      * Makes the parts of a manifest the output, all or nothing. May be repeated after a crash, and run by several

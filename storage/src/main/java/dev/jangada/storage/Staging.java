@@ -34,8 +34,8 @@ record Staging(Path directory) {
     }
 
     /** What the job's own code keeps until the job ends. */
-    Path shared() {
-        return directory.resolve("shared");
+    Path notes() {
+        return directory.resolve("notes");
     }
 
     /** The output as it grows during publication; gone once it is the output. */

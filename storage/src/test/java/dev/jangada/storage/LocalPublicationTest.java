@@ -320,6 +320,12 @@ class LocalPublicationTest {
     }
 
     @Test
+    void notesAreCreatedOnceAndEndWithTheJob() throws Exception {
+        NotesContract.check(area());
+        assertThat(names(directory)).isEmpty();
+    }
+
+    @Test
     void verificationNamesEveryDamagedFile() throws IOException {
         prepareJob(false);
         area().publish(manifest());

@@ -1,6 +1,7 @@
 package dev.jangada.testing;
 
 import dev.jangada.api.JobDefinitionException;
+import dev.jangada.api.Notes;
 import dev.jangada.api.Output;
 import dev.jangada.api.TaskContext;
 import dev.jangada.api.Utf8;
@@ -8,7 +9,6 @@ import dev.jangada.api.plan.JobGraph;
 import dev.jangada.api.plan.JobValue;
 import dev.jangada.api.plan.Node;
 import dev.jangada.api.plan.RecordStep;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -54,8 +54,8 @@ final class Attempt implements TaskContext {
             }
 
             @Override
-            public Path directory() {
-                return computed.directory();
+            public Notes notes() {
+                return computed.notes();
             }
         });
     }

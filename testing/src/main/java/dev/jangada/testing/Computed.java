@@ -1,5 +1,6 @@
 package dev.jangada.testing;
 
+import dev.jangada.api.Notes;
 import dev.jangada.api.Type;
 import dev.jangada.api.Utf8;
 import dev.jangada.api.plan.JobGraph;
@@ -7,26 +8,20 @@ import dev.jangada.api.plan.JobValue;
 import dev.jangada.api.plan.Node;
 import dev.jangada.api.plan.Pair;
 import dev.jangada.api.plan.Written;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps what a run has computed so far, encoded, and knows in which round of a loop it is. */
-final class Computed implements JobValue.Origin, AutoCloseable {
+final class Computed implements JobValue.Origin {
     private final JobGraph graph;
     private final SortedMap<String, Long> counters;
     private final IdentityHashMap<Node, List<Shuffle.Encoded>> kept = new IdentityHashMap<>();
     private SortedMap<String, Long> before = new TreeMap<>();
     private int round;
-    private @Nullable Path directory;
+    private final Notes notes = new MemoryNotes();
 
     /** With what all tasks count together. */
     Computed(JobGraph graph, SortedMap<String, Long> counters) {
@@ -76,30 +71,8 @@ final class Computed implements JobValue.Origin, AutoCloseable {
     }
 
     @Override
-    public Path directory() {
-        try {
-            if (directory == null) {
-                directory = Files.createTempDirectory("local-run");
-            }
-            return directory;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /** Removes what the program has kept in its directory. */
-    @Override
-    public void close() {
-        if (directory == null) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    public Notes notes() {
+        return notes;
     }
 
     /** A record or a pair as it is between steps. */

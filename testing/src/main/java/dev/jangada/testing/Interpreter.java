@@ -52,12 +52,10 @@ final class Interpreter {
     /** Runs a program. */
     static Outcome run(Program program, InputReader inputs, Variation variation) {
         Interpreter interpreter = new Interpreter(program, inputs, variation);
-        try (Computed computed = interpreter.computed) {
-            interpreter.computeAsked(Program.NO_LOOP);
-            interpreter.write(Program.NO_LOOP);
-            interpreter.attempt.end();
-            return new Outcome(interpreter.written, interpreter.counters);
-        }
+        interpreter.computeAsked(Program.NO_LOOP);
+        interpreter.write(Program.NO_LOOP);
+        interpreter.attempt.end();
+        return new Outcome(interpreter.written, interpreter.counters);
     }
 
     /** Writes what is made in the body of a loop, or in none. */

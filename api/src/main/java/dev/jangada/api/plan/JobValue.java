@@ -2,8 +2,9 @@ package dev.jangada.api.plan;
 
 import dev.jangada.api.Counter;
 import dev.jangada.api.JobDefinitionException;
+import dev.jangada.api.Notes;
+import dev.jangada.api.PrintableText;
 import dev.jangada.api.Shared;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,8 +65,8 @@ public abstract sealed class JobValue<T> implements Shared<T> {
         /** All records or pairs that a node has made. */
         List<Object> all(Node node);
 
-        /** A directory that all tasks of the job see. */
-        Path directory();
+        /** The notes that all tasks of the job see. */
+        Notes notes();
     }
 
     /** Lets functions ask for it from now on. */
@@ -93,15 +94,29 @@ public abstract sealed class JobValue<T> implements Shared<T> {
         }
     }
 
-    /** A directory that all tasks of the job see. */
-    static final class Directory extends JobValue<Path> {
-        Directory(int definedBefore) {
+    /** The notes that all tasks of the job see. */
+    static final class JobNotes extends JobValue<Notes> implements Notes {
+        JobNotes(int definedBefore) {
             super(definedBefore);
         }
 
         @Override
-        public Path get() {
-            return origin().directory();
+        public Notes get() {
+            return this;
+        }
+
+        @Override
+        public Optional<byte[]> read(String name) {
+            return origin().notes().read(name);
+        }
+
+        @Override
+        public byte[] create(String name, byte[] content) {
+            if (content.length > MOST_BYTES) {
+                throw new JobDefinitionException("the note " + PrintableText.quoted(name) + " has more than "
+                        + (MOST_BYTES >> 20) + " MiB: divide it into several");
+            }
+            return origin().notes().create(name, content);
         }
     }
 

@@ -7,11 +7,11 @@ import dev.jangada.api.Document;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinitionException;
 import dev.jangada.api.Keyed;
+import dev.jangada.api.Notes;
 import dev.jangada.api.RecordType;
 import dev.jangada.api.Shared;
 import dev.jangada.api.Type;
 import dev.jangada.api.Utf8;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -155,8 +155,8 @@ final class PlanBuilder implements JobBuilder {
     }
 
     @Override
-    public Shared<Path> sharedDirectory() {
-        return value(new JobValue.Directory(nodes.all().size()));
+    public Shared<Notes> notes() {
+        return value(new JobValue.JobNotes(nodes.all().size()));
     }
 
     @Override

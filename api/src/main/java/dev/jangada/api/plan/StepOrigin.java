@@ -1,6 +1,6 @@
 package dev.jangada.api.plan;
 
-import java.nio.file.Path;
+import dev.jangada.api.Notes;
 import java.util.List;
 
 /** Supplies shared values to the functions of a step. */
@@ -25,7 +25,7 @@ record StepOrigin(JobGraph graph, Position position, StepResults results) implem
     }
 
     @Override
-    public Path directory() {
-        return results.directory();
+    public Notes notes() {
+        return results.notes();
     }
 }

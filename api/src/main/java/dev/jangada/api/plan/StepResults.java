@@ -1,6 +1,6 @@
 package dev.jangada.api.plan;
 
-import java.nio.file.Path;
+import dev.jangada.api.Notes;
 import java.util.List;
 
 /** Reads what earlier steps of a job have left, for functions that ask for it. */
@@ -19,9 +19,9 @@ public interface StepResults {
      */
     List<Object> read(String step, Written types);
 
-    /** A directory that all tasks of the job see until it ends. */
-    default Path directory() {
-        throw new IllegalStateException("the job has no directory here");
+    /** The notes that all tasks of the job see until it ends. */
+    default Notes notes() {
+        throw new IllegalStateException("the job has no notes here");
     }
 
     /** How many bytes a step has left, or more than {@code most} if there are. */

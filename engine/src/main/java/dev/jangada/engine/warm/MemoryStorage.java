@@ -9,6 +9,7 @@ import dev.jangada.storage.PartWriter;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.Storage;
 import java.util.List;
+import java.util.Optional;
 
 /** One file in memory under whatever name, and outputs that go nowhere. */
 final class MemoryStorage implements Storage, OutputArea {
@@ -42,6 +43,16 @@ final class MemoryStorage implements Storage, OutputArea {
     @Override
     public PartWriter createPart(String partName, int attempt) {
         return new Nowhere(partName, attempt);
+    }
+
+    @Override
+    public Optional<byte[]> readNote(String name) {
+        throw new UnsupportedOperationException("jobs that warm up keep no notes");
+    }
+
+    @Override
+    public byte[] createNote(String name, byte[] content) {
+        throw new UnsupportedOperationException("jobs that warm up keep no notes");
     }
 
     @Override

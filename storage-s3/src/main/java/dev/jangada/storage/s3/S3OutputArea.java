@@ -105,6 +105,21 @@ final class S3OutputArea implements OutputArea {
     }
 
     @Override
+    public Optional<byte[]> readNote(String name) throws StorageException {
+        return objects.get(places.note(name));
+    }
+
+    @Override
+    public byte[] createNote(String name, byte[] content) throws StorageException {
+        byte[] there = objects.putOnce(places.note(name), content);
+        if (objects.head(places.jobTicket()).isEmpty()) { // Who has cleaned up has not seen the note.
+            objects.delete(places.note(name));
+            throw places.gone();
+        }
+        return there;
+    }
+
+    @Override
     public void publish(Manifest manifest) throws StorageException {
         new S3Publication(places, objects, manifest, observer).run();
     }

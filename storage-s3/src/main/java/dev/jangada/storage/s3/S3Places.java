@@ -56,6 +56,15 @@ record S3Places(S3Location output, String displayAs, JobIdentity job) {
         return part(PRIVATE + job.tag() + "/" + partName + "." + attempt);
     }
 
+    S3Location note(String name) {
+        return part(PRIVATE + job.tag() + "/notes/" + name);
+    }
+
+    /** Whether a private object of this job is a ticket: all else lies in directories below them. */
+    boolean isTicket(S3Location place) {
+        return place.key().indexOf('/', tickets().key().length()) < 0;
+    }
+
     /** Whether an object belongs to a job, this one or another, rather than to the output. */
     boolean isPrivate(String key) {
         return key.startsWith(output.key() + PRIVATE);

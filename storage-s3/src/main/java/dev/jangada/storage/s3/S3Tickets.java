@@ -97,14 +97,14 @@ final class S3Tickets {
     }
 
     /**
-     * Ends the uploads of all attempts but the winners, and deletes their tickets.
+     * Ends the uploads of all attempts but the winners, and deletes all private objects but the job's own ticket.
      *
      * @param winners the tickets of attempts whose uploads are objects of the output
      * @param deletesObjects whether what others have completed is deleted, too
      */
     void discard(Set<S3Location> winners, boolean deletesObjects) throws StorageException {
         Requests.each(attempts(), Requests.MANY, ticket -> {
-            if (!winners.contains(ticket)) {
+            if (places.isTicket(ticket) && !winners.contains(ticket)) {
                 for (OpenUpload upload : read(ticket).map(Ticket::uploads).orElse(List.of())) {
                     uploads.abort(upload);
                     if (deletesObjects) {

@@ -7,6 +7,7 @@ import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.ManifestJson;
+import dev.jangada.storage.NotesContract;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartFiles;
 import dev.jangada.storage.PartSummary;
@@ -342,6 +343,15 @@ class S3PublicationIT {
         assertThatThrownBy(() -> late.commit(1)).hasMessageContaining("is over");
         late.close();
         assertThat(TestStore.keys(CLIENT, out)).isEmpty();
+    }
+
+    @Test
+    void notesAreCreatedOnceAndEndWithTheJob() throws Exception {
+        NotesContract.check(area(JOB));
+        Manifest manifest = prepareJob(RIVAL);
+        area(RIVAL).createNote("a", new byte[1]);
+        area(RIVAL).publish(manifest);
+        assertPublished(RIVAL, manifest);
     }
 
     @Test

@@ -6,7 +6,6 @@ import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.PartWriter;
 import dev.jangada.storage.StorageException;
 import java.io.Closeable;
-import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -49,8 +48,13 @@ final class JoinedParts implements OutputArea, Closeable {
     }
 
     @Override
-    public Path directory() throws StorageException {
-        return area.directory();
+    public Optional<byte[]> readNote(String note) throws StorageException {
+        return area.readNote(note);
+    }
+
+    @Override
+    public byte[] createNote(String note, byte[] content) throws StorageException {
+        return area.createNote(note, content);
     }
 
     /** Makes the part durable; empty if nobody has written one. */

@@ -5,6 +5,7 @@ import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartFiles;
 import dev.jangada.storage.PartWriter;
 import dev.jangada.storage.StorageException;
+import java.util.Optional;
 
 /** The output of a job that has none. */
 final class NoOutput implements OutputArea {
@@ -26,6 +27,21 @@ final class NoOutput implements OutputArea {
 
     private static StorageException noPlace() {
         return StorageException.permanent("the job writes output, but was given no place for it: give --output DIR");
+    }
+
+    @Override
+    public Optional<byte[]> readNote(String name) throws StorageException {
+        throw noNotes();
+    }
+
+    @Override
+    public byte[] createNote(String name, byte[] content) throws StorageException {
+        throw noNotes();
+    }
+
+    private static StorageException noNotes() {
+        return StorageException.permanent(
+                "the job keeps notes, which lie with its output, but it has none: let it write one");
     }
 
     @Override
