@@ -7,9 +7,12 @@ import dev.jangada.storage.StorageException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Object;
@@ -20,18 +23,20 @@ import software.amazon.awssdk.services.s3.model.S3Object;
  */
 final class S3Listing {
 
+    /** How often an input is listed in which outputs change meanwhile. */
+    private static final int TRIES = 5;
+
     private final S3Objects objects;
     private final S3Location place;
     private final String displayAs;
-    private final List<InputFile> found = new ArrayList<>();
+    /** By their keys. */
+    private final Map<String, InputFile> found = new LinkedHashMap<>();
 
     private boolean matched;
     private boolean leftOut;
     private boolean isResult;
     /** Directories in which a job has begun to publish. */
     private final Set<String> claimed = new HashSet<>();
-    /** Directories with the manifest of a job. */
-    private final Set<String> published = new HashSet<>();
 
     S3Listing(S3Objects objects, String pattern, String displayAs) throws StorageException {
         this.objects = objects;
@@ -42,20 +47,10 @@ final class S3Listing {
     List<InputFile> run() throws StorageException {
         try {
             if (!takeObject()) {
-                takeDirectory();
-            }
-            if (!matched && GlobPattern.isGlob(place.key())) {
-                expandGlob();
+                takePublished();
             }
         } catch (SdkException e) {
             throw S3Errors.failure("Cannot read the input " + displayAs, place, e);
-        }
-        claimed.removeAll(published);
-        if (!claimed.isEmpty()) {
-            throw StorageException.permanent(
-                    "The input " + displayAs + " holds parts of an output that no job has published yet, in "
-                            + place.with(claimed.iterator().next())
-                            + ": wait for the end of the job that writes there, or remove what it has left.");
         }
         if (found.isEmpty() && !matched) {
             throw StorageException.permanent("The input " + displayAs
@@ -65,7 +60,38 @@ final class S3Listing {
             throw StorageException.permanent("No object matches the input " + displayAs
                     + "; names that start with a dot or an underscore are left out, name them to read them.");
         }
-        return found;
+        return new ArrayList<>(found.values());
+    }
+
+    private void takePublished() throws StorageException {
+        ListedOutputs outputs = new ListedOutputs(objects, place, displayAs);
+        for (int tries = 0; tries < TRIES; tries++) {
+            found.clear();
+            claimed.clear();
+            matched = false;
+            Predicate<String> isMeant = takeAll(
+                    place.directory(),
+                    place.directory(),
+                    List.of(),
+                    displayAs.endsWith("/") ? displayAs : displayAs + "/");
+            if (!matched && GlobPattern.isGlob(place.key())) {
+                GlobPattern glob = GlobPattern.parse(place.key(), displayAs);
+                isMeant = takeAll(literalStart(place.key()), glob.base(), glob.segments(), GlobPattern.base(displayAs));
+            }
+            Optional<Set<String>> surplus = outputs.surplus(found.keySet(), claimed, isMeant);
+            if (surplus.isPresent()) {
+                if (found.keySet().removeAll(surplus.get()) && found.isEmpty()) {
+                    matched = !claimed.isEmpty();
+                }
+                isResult |= !claimed.isEmpty();
+                return;
+            }
+        }
+        throw StorageException.passing(
+                "The input " + displayAs
+                        + " holds an output whose parts are not those of its manifest: wait until no job replaces it, or check it with"
+                        + " jangada output verify.",
+                null);
     }
 
     private boolean takeObject() throws StorageException {
@@ -77,24 +103,21 @@ final class S3Listing {
         return head.isPresent();
     }
 
-    private void takeDirectory() {
-        String base = place.directory();
-        String displayBase = displayAs.endsWith("/") ? displayAs : displayAs + "/";
-        for (S3Object object : objects.list(place, base)) {
-            take(object, List.of(object.key().substring(base.length()).split("/", -1)), 0, displayBase, base);
-        }
-    }
-
-    private void expandGlob() throws StorageException {
-        GlobPattern glob = GlobPattern.parse(place.key(), displayAs);
-        String base = glob.base();
-        for (S3Object object : objects.list(place, literalStart(place.key()))) {
-            List<String> names = List.of(object.key().substring(base.length()).split("/", -1));
-            int matching = matching(glob.segments(), 0, names, 0);
+    /** Takes the objects whose names below a base match the segments; returns the test of whether a key does. */
+    private Predicate<String> takeAll(
+            String prefix, String base, List<GlobPattern.Segment> segments, String displayBase) {
+        for (S3Object object : objects.list(place, prefix)) {
+            List<String> names = names(object.key(), base);
+            int matching = matching(segments, 0, names, 0);
             if (matching >= 0) {
-                take(object, names, matching, GlobPattern.base(displayAs), base);
+                take(object, names, matching, displayBase, base);
             }
         }
+        return key -> key.startsWith(prefix) && matching(segments, 0, names(key, base), 0) >= 0;
+    }
+
+    private static List<String> names(String key, String base) {
+        return List.of(key.substring(base.length()).split("/", -1));
     }
 
     /** What comes before the first wildcard: the store looks for no more. */
@@ -136,13 +159,11 @@ final class S3Listing {
         matched = true;
         String last = names.get(names.size() - 1);
         String directory = object.key().substring(0, object.key().length() - last.length());
-        if (last.equals(S3Places.CLAIM)) {
-            claimed.add(directory);
-        } else if (last.equals(OutputArea.MANIFEST)) {
-            published.add(directory);
-        }
         for (String name : names.subList(named, names.size())) {
             if (GlobPattern.hidden(Path.of(name))) {
+                if (name.equals(S3Places.CLAIM) && name.equals(last)) {
+                    claimed.add(directory);
+                }
                 leftOut = true;
                 isResult |= name.equals(OutputArea.SUCCESS);
                 return;
@@ -156,6 +177,6 @@ final class S3Listing {
     private void add(String key, String displayName, long length, String etag) {
         matched = true;
         String path = place.with(key).toString();
-        found.add(new InputFile(path, displayName, length, S3Version.of(etag), path));
+        found.put(key, new InputFile(path, displayName, length, S3Version.of(etag), path));
     }
 }

@@ -52,7 +52,7 @@ final class S3Objects {
     }
 
     /** Some servers send names of headers in capitals. */
-    private static String mark(HeadObjectResponse head) {
+    static String mark(HeadObjectResponse head) {
         return head.metadata().entrySet().stream()
                 .filter(entry -> entry.getKey().equalsIgnoreCase(MARK))
                 .map(Map.Entry::getValue)
@@ -127,13 +127,15 @@ final class S3Objects {
     /** Deletes an object whose mark passes, and no other that may take its place meanwhile. */
     void delete(S3Location place, Predicate<String> isOurs) throws StorageException {
         Optional<HeadObjectResponse> head = head(place);
-        if (head.isEmpty() || !isOurs.test(mark(head.get()))) {
-            return;
+        if (head.isPresent() && isOurs.test(mark(head.get()))) {
+            deleteVersion(place, head.get().eTag());
         }
+    }
+
+    /** Deletes an object if it has this ETag. */
+    void deleteVersion(S3Location place, String etag) throws StorageException {
         try {
-            client.deleteObject(request -> request.bucket(place.bucket())
-                    .key(place.key())
-                    .ifMatch(head.get().eTag()));
+            client.deleteObject(request -> request.bucket(place.bucket()).key(place.key()).ifMatch(etag));
         } catch (SdkException e) {
             if (!S3Errors.isConditionFailed(e) && !S3Errors.isAbsent(e)) {
                 throw S3Errors.failure("Cannot delete " + place, place, e);

@@ -9,11 +9,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** A job's output in a bucket. Holds no state of its own beyond the names, so any number of processes may hold one. */
 final class S3OutputArea implements OutputArea {
+
+    /** No object has it. */
+    private static final String WRONG_ETAG = "\"00000000000000000000000000000000\"";
 
     private final S3Places places;
     private final S3Objects objects;
@@ -31,25 +35,42 @@ final class S3OutputArea implements OutputArea {
 
     @Override
     public void prepare(boolean overwrite) throws StorageException {
-        checkVacant(overwrite);
+        boolean exists = checkVacant(overwrite);
         Optional<byte[]> noted = objects.get(places.jobTicket());
-        byte[] ticket = noted.isPresent() ? noted.get() : begin();
+        byte[] ticket =
+                noted.isPresent() ? noted.get() : begin(exists ? new S3OldOutput(places, objects).note() : null);
+        JobUploads job = JobUploads.of(Ticket.decode(ticket, places.jobTicket()));
         if (objects.overwrites(places.jobTicket(), ticket)
-                || uploads.overwrites(places.jobTicket(), places.mark(), ticket)) {
-            end(JobUploads.of(Ticket.decode(ticket, places.jobTicket())));
-            objects.delete(places.jobTicket());
-            throw StorageException.permanent("Cannot write " + places.displayAs()
-                    + ": this store writes over objects although it is asked not to (it ignores If-None-Match), so two jobs could"
-                    + " mix their outputs; choose an output elsewhere.");
+                || uploads.overwrites(places.jobTicket(), places.mark(), ticket, null)) {
+            throw refuseStore(job, "If-None-Match", "choose an output elsewhere");
+        }
+        if (job.replaces() != null && ignoresIfMatch(ticket)) {
+            throw refuseStore(job, "If-Match", "remove the old output yourself, or choose another");
         }
     }
 
+    private boolean ignoresIfMatch(byte[] ticket) throws StorageException {
+        objects.deleteVersion(places.jobTicket(), WRONG_ETAG);
+        return objects.head(places.jobTicket()).isEmpty()
+                || uploads.overwrites(places.jobTicket(), places.mark(), ticket, WRONG_ETAG);
+    }
+
+    private StorageException refuseStore(JobUploads job, String header, String remedy) throws StorageException {
+        end(job);
+        tickets.discard(Set.of(), false);
+        objects.delete(places.jobTicket());
+        return StorageException.permanent("Cannot write " + places.displayAs()
+                + ": this store changes objects although it is asked not to (it ignores " + header
+                + "), so two jobs could mix their outputs; " + remedy + ".");
+    }
+
     /** Begins the job's own uploads, unless another attempt is faster; returns the note about them. */
-    private byte[] begin() throws StorageException {
+    private byte[] begin(JobUploads.@Nullable Replaced old) throws StorageException {
         JobUploads mine = new JobUploads(
                 uploads.begin(places.claim(), places.mark()),
                 uploads.begin(places.manifest(), places.mark()),
-                uploads.begin(places.success(), places.mark()));
+                uploads.begin(places.success(), places.mark()),
+                old);
         byte[] ticket = mine.ticket().encode();
         byte[] there = objects.putOnce(places.jobTicket(), ticket);
         if (!Arrays.equals(there, ticket)) {
@@ -64,7 +85,8 @@ final class S3OutputArea implements OutputArea {
         }
     }
 
-    private void checkVacant(boolean overwrite) throws StorageException {
+    /** Refuses what lies there and is not to be replaced; returns whether something is. */
+    private boolean checkVacant(boolean overwrite) throws StorageException {
         S3Location directory = places.output();
         String key = directory.key();
         if (objects.head(directory.with(key.substring(0, key.length() - 1))).isPresent()) {
@@ -72,13 +94,11 @@ final class S3OutputArea implements OutputArea {
                     + " is an object, not a directory; remove it or choose another.");
         }
         Optional<String> there = firstObject(directory);
-        if (there.isPresent()) {
-            throw StorageException.permanent(
-                    "The output " + places.displayAs() + " exists: it holds " + there.get() + "; "
-                            + (overwrite ? "--overwrite replaces nothing in S3: " : "")
-                            + "remove all of it (aws s3 rm --recursive " + directory
-                            + ") once no job writes there, or choose another.");
+        if (there.isPresent() && !overwrite) {
+            throw StorageException.permanent("The output " + places.displayAs() + " exists: it holds " + there.get()
+                    + "; give --overwrite to replace it, or choose another.");
         }
+        return there.isPresent();
     }
 
     private Optional<String> firstObject(S3Location directory) throws StorageException {
@@ -126,22 +146,6 @@ final class S3OutputArea implements OutputArea {
 
     @Override
     public void abort() throws StorageException {
-        Optional<JobUploads> job = tickets.job();
-        boolean isClaimed = false;
-        if (job.isPresent()) {
-            uploads.abort(job.get().manifest()); // From here on nobody publishes.
-            if (objects.mark(places.manifest()).equals(Optional.of(places.mark()))) {
-                // It was published before, by somebody who may have died since.
-                publish(new Manifest(places.job(), "", List.of()));
-                return;
-            }
-            end(job.get());
-            isClaimed = objects.mark(places.claim()).equals(Optional.of(places.mark()));
-        }
-        tickets.discard(Set.of(), isClaimed);
-        if (job.isPresent()) {
-            objects.delete(places.claim(), places::isOurs);
-            objects.delete(places.jobTicket());
-        }
+        new S3Publication(places, objects, new Manifest(places.job(), "", List.of()), observer).abort();
     }
 }

@@ -95,7 +95,9 @@ final class S3PartFiles implements PartFiles {
         try {
             List<PartSummary> written = ManifestJson.decode(Files.readAllBytes(manifest), manifest.toString())
                     .parts();
-            int crc = tickets.commit(whole.name(), attempt, Requests.each(written, AT_ONCE, this::upload));
+            String suffix = tickets.suffix();
+            int crc = tickets.commit(
+                    whole.name(), attempt, Requests.each(written, AT_ONCE, file -> upload(file, suffix)));
             committed = true;
             return new PartSummary(whole.name(), attempt, whole.records(), whole.bytes(), crc);
         } catch (IOException e) {
@@ -103,8 +105,8 @@ final class S3PartFiles implements PartFiles {
         }
     }
 
-    private OpenUpload upload(PartSummary file) throws StorageException {
-        UploadStream stream = new UploadStream(uploads, places.part(file.name()), places.mark(attempt));
+    private OpenUpload upload(PartSummary file, String suffix) throws StorageException {
+        UploadStream stream = new UploadStream(uploads, places.part(file.name() + suffix), places.mark(attempt));
         byte[] buffer = new byte[(int) Math.min(READ_BYTES, file.bytes() + 1)];
         try (InputStream in = Files.newInputStream(output().resolve(file.name()))) {
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {

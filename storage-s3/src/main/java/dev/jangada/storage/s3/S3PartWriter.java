@@ -14,11 +14,12 @@ final class S3PartWriter implements PartWriter {
     private final UploadStream stream;
     private boolean committed;
 
-    S3PartWriter(S3Places places, S3Objects objects, String partName, int attempt) {
+    S3PartWriter(S3Places places, S3Objects objects, String partName, int attempt) throws StorageException {
         this.tickets = new S3Tickets(places, objects);
         this.partName = partName;
         this.attempt = attempt;
-        this.stream = new UploadStream(new S3Uploads(objects), places.part(partName), places.mark(attempt));
+        this.stream = new UploadStream(
+                new S3Uploads(objects), places.part(partName + tickets.suffix()), places.mark(attempt));
     }
 
     @Override

@@ -3,6 +3,8 @@ package dev.jangada.storage.s3;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.StorageException;
+import java.util.List;
+import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
  * Locates the objects of one job's output. {@code docs/formats/output-s3.md} has the picture.
@@ -54,6 +56,28 @@ record S3Places(S3Location output, String displayAs, JobIdentity job) {
 
     S3Location ticket(String partName, int attempt) {
         return part(PRIVATE + job.tag() + "/" + partName + "." + attempt);
+    }
+
+    /** Where the job keeps a copy of the manifest that it replaces: attempts that plan it may find different ones. */
+    S3Location oldManifest(String etag) {
+        return part(PRIVATE + job.tag() + "/replaced/" + Long.toHexString(S3Version.of(etag)));
+    }
+
+    /** Says which job may replace the claim with this ETag. */
+    S3Location successor(String etag) {
+        return part(PRIVATE + "after-" + Long.toHexString(S3Version.of(etag)));
+    }
+
+    /** What follows the names of parts that replace others. */
+    String suffix() {
+        return "." + job.tag();
+    }
+
+    /** Whether a key stands for no data: it is a job's own, says what the output is, or is the empty marker of a directory. */
+    boolean isAuxiliary(S3Object object) {
+        return isPrivate(object.key())
+                || (object.key().endsWith("/") && object.size() == 0)
+                || List.of(claim(), manifest(), success()).contains(output.with(object.key()));
     }
 
     S3Location note(String name) {

@@ -23,7 +23,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
  * processes, some of them long given up by the masters.
  *
  * <p>Safe without a lock because all that it makes visible is an upload that was begun before, which becomes an object once, and
- * never over another one. So a publisher that stopped for an hour finds no upload left that it could do harm with.
+ * over no other one than the job has found there. So a publisher that stopped for an hour finds no upload left that it could do harm with.
  */
 final class S3Publication {
 
@@ -31,6 +31,7 @@ final class S3Publication {
     private final S3Objects objects;
     private final S3Uploads uploads;
     private final S3Tickets tickets;
+    private final S3OldOutput oldOutput;
     private final Manifest committed;
     private final S3PublishStep.Observer observer;
 
@@ -39,6 +40,7 @@ final class S3Publication {
         this.objects = objects;
         this.uploads = new S3Uploads(objects);
         this.tickets = new S3Tickets(places, objects);
+        this.oldOutput = new S3OldOutput(places, objects);
         this.committed = committed;
         this.observer = observer;
     }
@@ -58,14 +60,80 @@ final class S3Publication {
             }
         }
         if (job.isPresent()) {
-            uploads.complete(job.get().success(), places.mark(), new byte[0]);
+            settle(job.get(), true);
             observer.after(S3PublishStep.SUCCESS_COMPLETED);
-            clean();
+            clean(job.get());
         }
     }
 
+    /** Takes back all that publishers have done, or finishes it if one has published. */
+    void abort() throws StorageException {
+        JobUploads job = tickets.job().orElse(null);
+        if (job == null) {
+            tickets.discard(Set.of(), false);
+            return;
+        }
+        uploads.abort(job.manifest()); // From here on nobody publishes.
+        uploads.abort(job.claim());
+        if (isPublished()) {
+            run();
+            return;
+        }
+        boolean isClaimed = isOurs(places.claim());
+        tickets.discard(Set.of(), isClaimed);
+        JobUploads.Replaced old = job.replaces();
+        if (old == null) {
+            objects.delete(places.claim(), places::isOurs);
+        } else if (isClaimed) {
+            objects.deleteVersion(places.success(), old.success()); // or a late publisher would
+            if (objects.head(places.success()).isEmpty()) {
+                settle(job, false);
+            }
+        }
+        uploads.abort(job.success());
+        removeSuccessor(job);
+        objects.delete(places.jobTicket());
+    }
+
+    /** Safe once the claim is replaced, or this job can no longer replace it. */
+    private void removeSuccessor(JobUploads job) throws StorageException {
+        JobUploads.Replaced old = job.replaces();
+        if (old != null) {
+            uploads.abort(old.successor());
+            objects.delete(old.successor().place(), places::isOurs);
+        }
+    }
+
+    /** Leaves the parts of the manifest alone there, and says so by {@code _SUCCESS}. From then on another job may claim the output. */
+    private void settle(JobUploads job, boolean isPublished) throws StorageException {
+        JobUploads.Replaced old = job.replaces();
+        try {
+            if (old != null && isPublished) {
+                oldOutput.deleteParts(old, observer);
+            }
+            uploads.complete(job.success(), places.mark(), old == null ? new byte[0] : tag(), null);
+        } catch (StorageException e) {
+            boolean wasSettled = isOurs(places.success())
+                    || objects.mark(places.claim())
+                            .filter(mark -> !places.isOurs(mark))
+                            .isPresent();
+            if (!wasSettled) {
+                throw e;
+            }
+        }
+    }
+
+    /** Content that no other job writes, and so an ETag that never comes again. */
+    private byte[] tag() {
+        return places.mark().getBytes(StandardCharsets.UTF_8);
+    }
+
     private boolean isPublished() throws StorageException {
-        return objects.mark(places.manifest()).equals(Optional.of(places.mark()));
+        return isOurs(places.manifest());
+    }
+
+    private boolean isOurs(S3Location place) throws StorageException {
+        return objects.mark(place).equals(Optional.of(places.mark()));
     }
 
     private void publish(JobUploads job) throws StorageException {
@@ -81,29 +149,46 @@ final class S3Publication {
                 committed.definition(),
                 winners.stream().map(S3Tickets.Winner::file).toList());
 
-        byte[] owner = places.job().toString().getBytes(StandardCharsets.UTF_8);
-        uploads.complete(job.claim(), places.mark(), owner);
+        JobUploads.Replaced old = job.replaces();
+        if (old != null) { // Some stores compare for If-Match first and write later, so that two jobs would both claim.
+            uploads.complete(old.successor(), places.mark(), tag(), null);
+        }
+        uploads.complete(job.claim(), places.mark(), tag(), old == null ? null : old.claim());
         observer.after(S3PublishStep.CLAIMED);
+        Set<String> oldKeys = old == null ? Set.of() : unsettle(old);
         Requests.each(winners, Requests.MANY, winner -> {
             uploads.complete(winner.upload(), places.mark(winner.file().attempt()));
             observer.after(S3PublishStep.PART_COMPLETED);
             return winner;
         });
-        inspect(manifest);
+        inspect(manifest, oldKeys);
         observer.after(S3PublishStep.PARTS_COMPLETED);
-        uploads.complete(job.manifest(), places.mark(), ManifestJson.encode(manifest));
+        uploads.complete(
+                job.manifest(), places.mark(), ManifestJson.encode(manifest), old == null ? null : old.manifest());
         observer.after(S3PublishStep.MANIFEST_COMPLETED);
     }
 
+    /** Tells readers that a listing is about to show more than the old output; returns the keys of its parts. */
+    private Set<String> unsettle(JobUploads.Replaced old) throws StorageException {
+        Manifest manifest = oldOutput.manifest(old);
+        oldOutput.checkUnchanged(manifest);
+        objects.deleteVersion(places.success(), old.success());
+        observer.after(S3PublishStep.OLD_SUCCESS_DELETED);
+        return manifest.parts().stream()
+                .map(part -> places.part(part.name()).key())
+                .collect(Collectors.toSet());
+    }
+
     /** Whoever lists the output takes every object in it for a part. The store has compared the bytes with their checksums. */
-    private void inspect(Manifest manifest) throws StorageException {
+    private void inspect(Manifest manifest, Set<String> oldKeys) throws StorageException {
         Map<String, Long> expected = new HashMap<>();
         manifest.parts().forEach(part -> expected.put(places.part(part.name()).key(), part.bytes()));
         try {
             for (S3Object object : objects.list(places.output(), places.output().key())) {
                 Long bytes = expected.remove(object.key());
-                boolean isOther = places.isPrivate(object.key())
-                        || object.key().equals(places.claim().key());
+                boolean isOther = oldKeys.contains(object.key())
+                        || (places.isAuxiliary(object)
+                                && !object.key().equals(places.success().key()));
                 if (bytes == null ? !isOther : !bytes.equals(object.size())) {
                     throw places.failed(places.output().with(object.key()) + " is there with " + object.size()
                             + " bytes, which the job has not written; find out what did, and run the job again.");
@@ -119,11 +204,12 @@ final class S3Publication {
     }
 
     /** Removes what is no longer needed. The job has its output whether or not this succeeds. */
-    private void clean() {
+    private void clean(JobUploads job) {
         Set<S3Location> winners = committed.parts().stream()
                 .map(part -> places.ticket(part.name(), part.attempt()))
                 .collect(Collectors.toUnmodifiableSet());
         try {
+            removeSuccessor(job);
             tickets.discard(winners, false);
             observer.after(S3PublishStep.ATTEMPTS_CLEANED);
             objects.delete(places.jobTicket());

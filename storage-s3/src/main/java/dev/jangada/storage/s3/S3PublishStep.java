@@ -4,12 +4,16 @@ package dev.jangada.storage.s3;
 enum S3PublishStep {
     /** No other job publishes here. */
     CLAIMED,
+    /** The output that is replaced no longer says that a listing shows it alone. */
+    OLD_SUCCESS_DELETED,
     /** One winner has become an object. */
     PART_COMPLETED,
     /** All winners are objects, and nothing else is there. */
     PARTS_COMPLETED,
     /** The output is published. */
     MANIFEST_COMPLETED,
+    /** One part of the output that was replaced is gone. */
+    OLD_PART_DELETED,
     /** Readers that don't know manifests see that the output is complete. */
     SUCCESS_COMPLETED,
     /** The tickets of attempts are gone, and what losers have uploaded. */

@@ -66,7 +66,9 @@ final class S3Tickets {
         byte[] bytes = objects.get(place)
                 .orElseThrow(() -> places.failed(place + " is lost; find out what removed it, and run the job again."));
         List<OpenUpload> uploads = Ticket.decode(bytes, place).uploads();
-        boolean isFile = uploads.size() == 1 && uploads.get(0).place().equals(places.part(part.name()));
+        boolean isFile = uploads.size() == 1
+                && List.of(places.part(part.name()), places.part(part.name() + places.suffix()))
+                        .contains(uploads.get(0).place());
         long length = 0;
         List<Winner> winners = new ArrayList<>();
         for (OpenUpload upload : uploads) {
@@ -90,6 +92,11 @@ final class S3Tickets {
      * @param file as the manifest is to have it
      */
     record Winner(PartSummary file, OpenUpload upload) {}
+
+    /** What follows the names of the job's parts. */
+    String suffix() throws StorageException {
+        return job().orElseThrow(places::gone).replaces() == null ? "" : places.suffix();
+    }
 
     /** The uploads of the job itself; empty before it is prepared and after its end. */
     Optional<JobUploads> job() throws StorageException {

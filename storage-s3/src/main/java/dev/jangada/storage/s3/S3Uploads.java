@@ -8,10 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 
 /** Writes objects that appear when they are told to, once or never. Thread-safe. */
 final class S3Uploads {
@@ -69,15 +71,23 @@ final class S3Uploads {
 
     /** Makes an upload an object, unless it is one already. */
     void complete(OpenUpload upload, String mark) throws StorageException {
-        settle(upload, mark, () -> completeParts(upload, upload.etags()));
+        settle(upload, mark, null, () -> completeParts(upload, upload.etags(), null));
     }
 
-    /** Makes an upload an object with this content, unless it is one already. */
-    void complete(OpenUpload upload, String mark, byte[] content) throws StorageException {
-        settle(upload, mark, () -> completeParts(upload, List.of(sendPart(upload, 1, content, content.length))));
+    /**
+     * Makes an upload an object with this content, unless it is one already.
+     *
+     * @param replaces the ETag of the object that must lie there; null if none may
+     */
+    void complete(OpenUpload upload, String mark, byte[] content, @Nullable String replaces) throws StorageException {
+        settle(
+                upload,
+                mark,
+                replaces,
+                () -> completeParts(upload, List.of(sendPart(upload, 1, content, content.length)), replaces));
     }
 
-    private void completeParts(OpenUpload upload, List<String> etags) {
+    private void completeParts(OpenUpload upload, List<String> etags, @Nullable String replaces) {
         List<CompletedPart> parts = new ArrayList<>();
         for (String etag : etags) {
             parts.add(CompletedPart.builder()
@@ -88,7 +98,8 @@ final class S3Uploads {
         client.completeMultipartUpload(request -> request.bucket(upload.place().bucket())
                 .key(upload.place().key())
                 .uploadId(upload.id())
-                .ifNoneMatch("*")
+                .ifNoneMatch(replaces == null ? "*" : null)
+                .ifMatch(replaces)
                 .multipartUpload(all -> all.parts(parts)));
     }
 
@@ -96,17 +107,23 @@ final class S3Uploads {
      * Runs what makes an object appear. No error says that it did not: the answer may be lost, or another publisher may be at the
      * same upload. So what lies there tells.
      */
-    private void settle(OpenUpload upload, String mark, Runnable completion) throws StorageException {
+    private void settle(OpenUpload upload, String mark, @Nullable String replaces, Runnable completion)
+            throws StorageException {
         for (int tries = 1; ; tries++) {
             try {
                 completion.run();
                 return;
             } catch (SdkException e) {
-                Optional<String> there = objects.mark(upload.place());
+                Optional<HeadObjectResponse> head = objects.head(upload.place());
+                Optional<String> there = head.map(S3Objects::mark);
                 if (there.equals(Optional.of(mark))) {
                     return;
                 }
-                if (there.isPresent()) {
+                if (there.isEmpty() && replaces != null) {
+                    throw StorageException.permanent("Cannot replace " + upload.place()
+                            + ": it was removed after this job began; run the job again.");
+                }
+                if (there.isPresent() && !head.get().eTag().equals(replaces)) {
                     throw StorageException.permanent("Cannot write " + upload.place() + ": "
                             + (there.get().isEmpty() ? "something else" : "the job " + there.get())
                             + " has written there since this job began; choose another output, or remove what lies there and"
@@ -139,12 +156,13 @@ final class S3Uploads {
         }
     }
 
-    /** Whether the store completes an upload over an object although it was told not to. */
-    boolean overwrites(S3Location place, String mark, byte[] sameBytes) throws StorageException {
+    /** Whether the store completes an upload over an object although it was told to replace none, or another. */
+    boolean overwrites(S3Location place, String mark, byte[] sameBytes, @Nullable String otherEtag)
+            throws StorageException {
         OpenUpload upload = begin(place, mark);
         String etag = send(upload, 1, sameBytes, sameBytes.length);
         try {
-            completeParts(upload, List.of(etag));
+            completeParts(upload, List.of(etag), otherEtag);
             return true;
         } catch (SdkException e) {
             abort(upload);

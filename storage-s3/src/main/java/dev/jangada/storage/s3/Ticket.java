@@ -16,22 +16,33 @@ import org.jspecify.annotations.Nullable;
  * Notes open uploads, so that a publisher can complete them and an abort end them.
  *
  * @param uploads in an order that the writer chooses
+ * @param replaces the ETags of the objects that the first of them are to replace; empty if they replace nothing
  */
-record Ticket(List<OpenUpload> uploads) {
+record Ticket(List<OpenUpload> uploads, List<String> replaces) {
 
     private static final int FORMAT = 1;
+    private static final int REPLACING_FORMAT = 2;
     private static final JsonFactory JSON = new JsonFactory();
 
-    /** Copies the list. */
+    /** Copies the lists. */
     Ticket {
         uploads = List.copyOf(uploads);
+        replaces = List.copyOf(replaces);
+    }
+
+    Ticket(List<OpenUpload> uploads) {
+        this(uploads, List.of());
     }
 
     byte[] encode() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JsonGenerator json = JSON.createGenerator(bytes)) {
             json.writeStartObject();
-            json.writeNumberField("format", FORMAT);
+            json.writeNumberField("format", replaces.isEmpty() ? FORMAT : REPLACING_FORMAT);
+            if (!replaces.isEmpty()) {
+                json.writeFieldName("replaces");
+                json.writeArray(replaces.toArray(String[]::new), 0, replaces.size());
+            }
             json.writeArrayFieldStart("uploads");
             for (OpenUpload upload : uploads) {
                 json.writeStartObject();
@@ -81,15 +92,19 @@ record Ticket(List<OpenUpload> uploads) {
 
     private static Ticket ticket(JsonParser json, S3Location place) throws IOException {
         List<OpenUpload> uploads = new ArrayList<>();
+        List<String> replaces = new ArrayList<>();
         json.nextToken();
         while (json.nextToken() == JsonToken.FIELD_NAME) {
-            boolean isList = json.currentName().equals("uploads");
+            String field = json.currentName();
             json.nextToken();
-            while (isList && json.nextToken() == JsonToken.START_OBJECT) {
+            while (field.equals("replaces") && json.nextToken() == JsonToken.VALUE_STRING) {
+                replaces.add(json.getText());
+            }
+            while (field.equals("uploads") && json.nextToken() == JsonToken.START_OBJECT) {
                 uploads.add(upload(json, place));
             }
         }
-        return new Ticket(uploads);
+        return new Ticket(uploads, replaces);
     }
 
     private static OpenUpload upload(JsonParser json, S3Location place) throws IOException {

@@ -89,8 +89,7 @@ class S3PublicationIT {
                         TestStore.path(out + name(0)), TestStore.path(out + name(1)), TestStore.path(out + name(2)));
         assertThatThrownBy(() -> area(RIVAL).prepare(false))
                 .hasMessageContaining("exists")
-                .hasMessageContaining("aws s3 rm");
-        assertThatThrownBy(() -> area(RIVAL).prepare(true)).hasMessageContaining("--overwrite replaces nothing in S3");
+                .hasMessageContaining("give --overwrite");
     }
 
     @Test
@@ -103,7 +102,9 @@ class S3PublicationIT {
             assertPublished(JOB, manifest());
             TestStore.clear(CLIENT, out);
         }
-        assertThat(crashed).isEqualTo(EnumSet.allOf(S3PublishStep.class));
+        assertThat(crashed)
+                .isEqualTo(EnumSet.complementOf(
+                        EnumSet.of(S3PublishStep.OLD_SUCCESS_DELETED, S3PublishStep.OLD_PART_DELETED)));
     }
 
     @Test

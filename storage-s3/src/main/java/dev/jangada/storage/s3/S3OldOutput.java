@@ -1,0 +1,108 @@
+package dev.jangada.storage.s3;
+
+import dev.jangada.storage.Manifest;
+import dev.jangada.storage.ManifestJson;
+import dev.jangada.storage.PartSummary;
+import dev.jangada.storage.Requests;
+import dev.jangada.storage.StorageException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
+import software.amazon.awssdk.services.s3.model.S3Object;
+
+/** Checks and removes an output that a job replaces: only what its manifest says that a job has written. Thread-safe. */
+final class S3OldOutput {
+
+    private final S3Places places;
+    private final S3Objects objects;
+
+    S3OldOutput(S3Places places, S3Objects objects) {
+        this.places = places;
+        this.objects = objects;
+    }
+
+    /**
+     * Notes which output is there. The claim is looked at first, so if another job changes anything after that, this one can't claim.
+     *
+     * @throws StorageException if it may not be replaced
+     */
+    JobUploads.Replaced note() throws StorageException {
+        HeadObjectResponse claim =
+                objects.head(places.claim()).orElseThrow(() -> refused("no job has published it there"));
+        HeadObjectResponse success = objects.head(places.success())
+                .filter(head -> S3Objects.mark(head).equals(S3Objects.mark(claim)))
+                .orElseThrow(this::unsettled);
+        String etag =
+                objects.head(places.manifest()).orElseThrow(this::unsettled).eTag();
+        byte[] bytes = objects.get(places.manifest()).orElseThrow(this::unsettled);
+        Manifest manifest = ManifestJson.decode(bytes, places.manifest().toString());
+        checkNothingElse(manifest);
+        checkUnchanged(manifest);
+        objects.putOnce(places.oldManifest(etag), bytes);
+        OpenUpload successor = new S3Uploads(objects).begin(places.successor(claim.eTag()), places.mark());
+        return new JobUploads.Replaced(claim.eTag(), etag, success.eTag(), successor);
+    }
+
+    private void checkNothingElse(Manifest manifest) throws StorageException {
+        Set<String> names = manifest.parts().stream().map(PartSummary::name).collect(Collectors.toSet());
+        S3Location output = places.output();
+        try {
+            for (S3Object object : objects.list(output, output.key())) {
+                String name = object.key().substring(output.key().length());
+                if (!places.isAuxiliary(object) && !names.contains(name)) {
+                    throw refused("it holds " + name + ", which its manifest does not name");
+                }
+            }
+        } catch (SdkException e) {
+            throw S3Errors.failure("Cannot look into the output " + places.displayAs(), output, e);
+        }
+    }
+
+    /** An object that is put again loses its mark, whatever its length. */
+    void checkUnchanged(Manifest manifest) throws StorageException {
+        Requests.each(manifest.parts(), Requests.MANY, part -> {
+            Optional<HeadObjectResponse> head = objects.head(places.part(part.name()));
+            if (head.isPresent()
+                    && (head.get().contentLength() != part.bytes() || !isOf(manifest, S3Objects.mark(head.get())))) {
+                throw refused("its " + part.name() + " was changed after the job had written it");
+            }
+            return part;
+        });
+    }
+
+    private boolean isOf(Manifest manifest, String mark) {
+        return new S3Places(places.output(), places.displayAs(), manifest.owner()).isOurs(mark);
+    }
+
+    /** The manifest as it was noted. */
+    Manifest manifest(JobUploads.Replaced old) throws StorageException {
+        S3Location copy = places.oldManifest(old.manifest());
+        return ManifestJson.decode(
+                objects.get(copy)
+                        .orElseThrow(() ->
+                                places.failed(copy + " is lost; find out what removed it, and run the job again.")),
+                copy.toString());
+    }
+
+    void deleteParts(JobUploads.Replaced old, S3PublishStep.Observer observer) throws StorageException {
+        Manifest manifest = manifest(old);
+        Requests.each(manifest.parts(), Requests.MANY, part -> {
+            objects.delete(places.part(part.name()), mark -> isOf(manifest, mark));
+            observer.after(S3PublishStep.OLD_PART_DELETED);
+            return part;
+        });
+    }
+
+    private StorageException refused(String reason) {
+        return StorageException.permanent("The output " + places.displayAs() + " exists, and " + reason
+                + "; --overwrite replaces nothing but the output of a job: move it away, or choose another.");
+    }
+
+    private StorageException unsettled() {
+        return StorageException.permanent("The output " + places.displayAs()
+                + " is not complete: wait for the end of the job that publishes there, or if there is none, remove all of it"
+                + " (aws s3 rm --recursive " + places.output() + ").");
+    }
+}
