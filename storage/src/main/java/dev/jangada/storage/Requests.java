@@ -40,7 +40,7 @@ public final class Requests {
         try {
             List<Future<R>> running = new ArrayList<>();
             for (T item : items) {
-                running.add(threads.submit(() -> run(item, action, isOver)));
+                running.add(threads.submit(StorageRetries.onBehalf(() -> run(item, action, isOver))));
             }
             return results(running);
         } catch (InterruptedException e) {

@@ -69,6 +69,7 @@ final class JobFindings {
         losses(history).values().forEach(loss -> findings.add(loss.sentence()));
         failures(history);
         skips();
+        storageRetries();
         findings.addAll(new BackupFindings(whole, this::at).all(history));
         exclusions();
         if (job.historyDropped() > 0) {
@@ -108,6 +109,18 @@ final class JobFindings {
         if (!skipped.isEmpty()) {
             findings.add(Sentences.count(skipped.size(), "record") + " skipped, at each of which two attempts failed ("
                     + Sentences.list(skipped, skipped.size()) + ").");
+        }
+    }
+
+    private void storageRetries() {
+        Map<String, Long> counters = whole.counters().values();
+        long throttled = counters.getOrDefault("jangada.storage.throttled", 0L);
+        long failed = counters.getOrDefault("jangada.storage.failed", 0L);
+        if (throttled + failed > 0) {
+            findings.add("Finished tasks repeated requests to their storage, " + throttled + " after throttling and "
+                    + failed
+                    + " after a broken connection or a server error; the pauses add up to "
+                    + Sentences.seconds(counters.getOrDefault("jangada.storage.waited.millis", 0L)) + ".");
         }
     }
 

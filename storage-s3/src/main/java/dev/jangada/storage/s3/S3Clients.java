@@ -1,7 +1,9 @@
 package dev.jangada.storage.s3;
 
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.StorageRetries;
 import java.time.Duration;
+import javax.xml.stream.XMLStreamException;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
@@ -13,6 +15,7 @@ import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
 import software.amazon.awssdk.regions.providers.AwsRegionProviderChain;
 import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
 import software.amazon.awssdk.regions.providers.SystemSettingsRegionProvider;
+import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
@@ -25,6 +28,9 @@ final class S3Clients {
     /** Tries of a request, with pauses that double up to 20 s. */
     private static final int TRIES = 8;
 
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
+    private static final Duration FIRST_THROTTLED_PAUSE = Duration.ofMillis(500);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
     private static final Duration CONNECT = Duration.ofSeconds(10);
     private static final Duration SILENCE = Duration.ofSeconds(60);
 
@@ -74,7 +80,24 @@ final class S3Clients {
     static void tryAgain(ClientOverrideConfiguration.Builder settings) {
         settings.retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
                 .maxAttempts(TRIES)
+                .circuitBreakerEnabled(
+                        false) // which would end all retries of a process once many requests are throttled
+                .retryOnExceptionOrCauseInstanceOf(XMLStreamException.class) // an answer that has broken off
+                .treatAsThrottling(S3Errors::isThrottling)
+                .backoffStrategy(reported(StorageRetries.Cause.FAILED, FIRST_PAUSE))
+                .throttlingBackoffStrategy(reported(StorageRetries.Cause.THROTTLED, FIRST_THROTTLED_PAUSE))
                 .build());
+    }
+
+    private static BackoffStrategy reported(StorageRetries.Cause cause, Duration first) {
+        BackoffStrategy pauses = BackoffStrategy.exponentialDelayHalfJitter(first, LONGEST_PAUSE);
+        return attempt -> {
+            Duration pause = pauses.computeDelay(attempt);
+            if (attempt > 1) {
+                StorageRetries.report(cause, pause);
+            }
+            return pause;
+        };
     }
 
     /** Where none is set, any will do: stores other than Amazon's don't care, and Amazon's answer names the right one. */

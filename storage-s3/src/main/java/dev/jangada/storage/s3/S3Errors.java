@@ -38,6 +38,16 @@ final class S3Errors {
         return status(e) == PRECONDITION_FAILED;
     }
 
+    /** Also by the status alone: an answer about the head of an object has no code. */
+    static boolean isThrottling(Throwable e) {
+        return e instanceof AwsServiceException answer
+                && (answer.isThrottlingException() || answer.statusCode() == HttpURLConnection.HTTP_UNAVAILABLE);
+    }
+
+    static boolean isForbidden(SdkException e) {
+        return status(e) == HttpURLConnection.HTTP_FORBIDDEN;
+    }
+
     static boolean isBeyondEnd(SdkException e) {
         return status(e) == RANGE_NOT_SATISFIABLE;
     }

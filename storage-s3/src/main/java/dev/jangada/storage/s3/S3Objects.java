@@ -1,12 +1,17 @@
 package dev.jangada.storage.s3;
 
 import dev.jangada.storage.StorageException;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
@@ -42,7 +47,18 @@ final class S3Objects {
             if (S3Errors.isAbsent(e)) {
                 return Optional.empty();
             }
-            throw S3Errors.failure("Cannot look at " + place, place, e);
+            throw S3Errors.failure("Cannot look at " + place, place, S3Errors.isForbidden(e) ? explained(place, e) : e);
+        }
+    }
+
+    /** The refusal of a HEAD does not say whether rights, credentials or the clock are wrong; that of a GET does. */
+    private SdkException explained(S3Location place, SdkException refusal) {
+        try {
+            client.getObject(request -> request.bucket(place.bucket()).key(place.key()))
+                    .abort();
+            return refusal;
+        } catch (SdkException e) {
+            return S3Errors.isForbidden(e) ? e : refusal;
         }
     }
 
@@ -63,14 +79,26 @@ final class S3Objects {
     /** All bytes of a small object; empty if there is none. */
     Optional<byte[]> get(S3Location place) throws StorageException {
         try {
-            return Optional.of(client.getObjectAsBytes(
-                            request -> request.bucket(place.bucket()).key(place.key()))
-                    .asByteArray());
+            return Optional.of(
+                    client.getObject(request -> request.bucket(place.bucket()).key(place.key()), S3Objects::whole));
         } catch (SdkException e) {
             if (S3Errors.isAbsent(e)) {
                 return Optional.empty();
             }
             throw S3Errors.failure("Cannot read " + place, place, e);
+        }
+    }
+
+    /** The JDK's client takes a connection that is closed early for the end of the answer. The SDK asks again on what is thrown here. */
+    private static byte[] whole(GetObjectResponse answer, InputStream body) {
+        try {
+            byte[] bytes = body.readAllBytes();
+            if (answer.contentLength() != null && bytes.length != answer.contentLength()) {
+                throw new EOFException("the answer ended early");
+            }
+            return bytes;
+        } catch (IOException e) {
+            throw RetryableException.create("the connection broke", e);
         }
     }
 
@@ -135,7 +163,8 @@ final class S3Objects {
     /** Deletes an object if it has this ETag. */
     void deleteVersion(S3Location place, String etag) throws StorageException {
         try {
-            client.deleteObject(request -> request.bucket(place.bucket()).key(place.key()).ifMatch(etag));
+            client.deleteObject(
+                    request -> request.bucket(place.bucket()).key(place.key()).ifMatch(etag));
         } catch (SdkException e) {
             if (!S3Errors.isConditionFailed(e) && !S3Errors.isAbsent(e)) {
                 throw S3Errors.failure("Cannot delete " + place, place, e);

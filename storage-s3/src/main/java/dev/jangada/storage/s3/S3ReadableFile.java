@@ -2,9 +2,10 @@ package dev.jangada.storage.s3;
 
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.StorageRetries;
 import java.io.EOFException;
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -114,7 +115,9 @@ final class S3ReadableFile implements ReadableFile {
                                     + "); check the network.",
                             e);
                 }
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(FIRST_PAUSE_MILLIS << broken));
+                Duration pause = Duration.ofMillis(FIRST_PAUSE_MILLIS << broken);
+                StorageRetries.report(StorageRetries.Cause.FAILED, pause);
+                LockSupport.parkNanos(pause.toNanos());
             }
         }
     }

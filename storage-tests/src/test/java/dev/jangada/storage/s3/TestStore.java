@@ -44,8 +44,12 @@ final class TestStore {
     }
 
     static S3Client client(String password, ExecutionInterceptor... between) {
+        return client(SERVER.port(), password, between);
+    }
+
+    static S3Client client(int port, String password, ExecutionInterceptor... between) {
         return S3Clients.builder()
-                .endpointOverride(URI.create("http://127.0.0.1:" + SERVER.port()))
+                .endpointOverride(URI.create("http://127.0.0.1:" + port))
                 .region(Region.US_EAST_1)
                 .forcePathStyle(true)
                 .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create("test", password)))
@@ -73,6 +77,10 @@ final class TestStore {
                     : context.response();
         }
     }
+
+    static int port() {
+ return SERVER.port();
+}
 
     static String path(String key) {
         return "s3://" + S3Server.BUCKET + "/" + key;

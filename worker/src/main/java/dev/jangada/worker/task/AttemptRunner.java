@@ -21,6 +21,7 @@ import dev.jangada.protocol.v1.PoisonRecord;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WinningPart;
 import dev.jangada.storage.PartSummary;
+import dev.jangada.storage.StorageRetries;
 import dev.jangada.storage.Storages;
 import dev.jangada.worker.attempt.Outcomes;
 import dev.jangada.worker.local.Trees;
@@ -73,14 +74,17 @@ public final class AttemptRunner {
         ClassLoader before = thread.getContextClassLoader();
         control.enter();
         OutputCapture.begin(log);
+        RetryCounts retries = new RetryCounts(log);
+        StorageRetries.begin(retries);
         Outcome outcome;
         try {
             listener.started(attempt);
             control.check();
-            outcome = Outcomes.committed(attempt, work());
+            outcome = Outcomes.committed(attempt, retries.addTo(work()));
         } catch (TaskException | IOException | InterruptedException | RuntimeException | Error e) {
             outcome = ended(e);
         } finally {
+            StorageRetries.end();
             OutputCapture.end();
             control.leave();
             thread.setContextClassLoader(before);

@@ -1,0 +1,126 @@
+package dev.jangada.s3server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedInputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Stands before a server on the loopback address, counts requests and disturbs them. Each connection carries one. Thread-safe. */
+public final class S3Gateway implements Closeable {
+
+    private static final Pattern LENGTH = Pattern.compile("(?im)^content-length: *([0-9]+)");
+    private static final String CLOSE = "Connection: close\r\n\r\n";
+    private static final int LONGEST_HEAD = 64 << 10;
+
+    /** Decides what a client gets. */
+    @FunctionalInterface
+    public interface Rule {
+        /** The server's own answer. */
+        Rule PASS = (request, server) -> server.call();
+
+        /**
+         * The bytes that are sent before the connection is closed.
+         *
+         * @param request its first line, such as {@code GET /bucket/key HTTP/1.1}
+         * @param server passes the request on, and returns the answer
+         */
+        byte[] answer(String request, Callable<byte[]> server) throws Exception;
+    }
+
+    private final ServerSocket socket = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final AtomicInteger requests = new AtomicInteger();
+    private final int serverPort;
+    private volatile Rule rule = Rule.PASS;
+
+    /** Listens at a free port. */
+    public S3Gateway(int serverPort) throws IOException {
+        this.serverPort = serverPort;
+        threads.execute(this::accept);
+    }
+
+    /** An error as S3 words it; each header ends with CR LF. */
+    public static byte[] error(String request, int status, String code, String headers) {
+        String body = request.startsWith("HEAD") ? "" : "<Error><Code>" + code + "</Code></Error>";
+        return ("HTTP/1.1 " + status + " Error\r\n" + headers + "Content-Length: " + body.length() + "\r\n" + CLOSE
+                        + body)
+                .getBytes(UTF_8);
+    }
+
+    /** Where it listens. */
+    public int port() {
+        return socket.getLocalPort();
+    }
+
+    /** How many requests have come. */
+    public int requests() {
+        return requests.get();
+    }
+
+    /** Answers by another rule from now on. */
+    public void follow(Rule next) {
+        rule = next;
+    }
+
+    private void accept() {
+        try {
+            while (true) {
+                Socket client = socket.accept();
+                threads.execute(() -> serve(client));
+            }
+        } catch (IOException closed) {
+            threads.shutdownNow();
+        }
+    }
+
+    private void serve(Socket client) {
+        try (client) {
+            InputStream in = new BufferedInputStream(client.getInputStream());
+            String head = head(in);
+            Matcher length = LENGTH.matcher(head);
+            byte[] body = in.readNBytes(length.find() ? Integer.parseInt(length.group(1)) : 0);
+            requests.incrementAndGet();
+            client.getOutputStream().write(rule.answer(head.substring(0, head.indexOf('\r')), () -> pass(head, body)));
+        } catch (Exception broken) {
+            // The client sees a connection that breaks.
+        }
+    }
+
+    /** The request line and the headers, without the empty line. */
+    private static String head(InputStream in) throws IOException {
+        StringBuilder head = new StringBuilder();
+        while (head.indexOf("\r\n\r\n", head.length() - 4) < 0) {
+            int next = in.read();
+            if (next < 0 || head.length() == LONGEST_HEAD) {
+                throw new IOException("no request of HTTP");
+            }
+            head.append((char) next);
+        }
+        return head.substring(0, head.length() - 2);
+    }
+
+    private byte[] pass(String head, byte[] body) throws IOException {
+        try (Socket server = new Socket(InetAddress.getLoopbackAddress(), serverPort)) {
+            server.setTcpNoDelay(true);
+            server.getOutputStream().write((head.replaceAll("(?im)^connection:.*\r\n", "") + CLOSE).getBytes(UTF_8));
+            server.getOutputStream().write(body);
+            return server.getInputStream().readAllBytes();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        socket.close();
+    }
+}

@@ -1,0 +1,45 @@
+package dev.jangada.worker.task;
+
+import dev.jangada.protocol.v1.AttemptOutcome;
+import dev.jangada.storage.StorageRetries;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+
+/**
+ * Counts the requests that storages repeat for an attempt. {@code jobs explain} shows them by a notice in the attempt's log while it runs,
+ * and by counters once it has succeeded. Thread-safe.
+ */
+final class RetryCounts implements StorageRetries.Listener {
+    private final AttemptLog log;
+    private long throttled;
+    private long failed;
+    private long millis;
+
+    RetryCounts(AttemptLog log) {
+        this.log = log;
+    }
+
+    @Override
+    public synchronized void retrying(StorageRetries.Cause cause, Duration pause) {
+        switch (cause) {
+            case THROTTLED -> throttled++;
+            case FAILED -> failed++;
+        }
+        millis += pause.toMillis();
+        byte[] notice = ("jangada: requests to its storage were repeated, " + throttled + " after throttling and "
+                        + failed + " after a broken connection or a server error\n")
+                .getBytes(StandardCharsets.UTF_8);
+        log.write(notice, 0, notice.length);
+    }
+
+    /** An outcome with these counters, if there was a retry. */
+    synchronized AttemptOutcome addTo(AttemptOutcome outcome) {
+        return throttled + failed == 0
+                ? outcome
+                : outcome.toBuilder()
+                        .putCounters("jangada.storage.throttled", throttled)
+                        .putCounters("jangada.storage.failed", failed)
+                        .putCounters("jangada.storage.waited.millis", millis)
+                        .build();
+    }
+}
