@@ -20,6 +20,11 @@
   <dependencies>
     <dependency>
       <groupId>dev.jangada</groupId>
+      <artifactId>jangada-chaos</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.jangada</groupId>
       <artifactId>jangada-cli</artifactId>
       <scope>test</scope>
     </dependency>

@@ -9,6 +9,7 @@ public class HdfsProcess {
         configuration.set("dfs.replication", "1");
         new MiniDFSCluster.Builder(configuration)
                 .nameNodePort(Integer.parseInt(arguments[1]))
+                .format(!new java.io.File(arguments[0]).exists())
                 .numDataNodes(1)
                 .build()
                 .waitActive();

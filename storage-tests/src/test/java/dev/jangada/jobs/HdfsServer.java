@@ -16,9 +16,11 @@ public final class HdfsServer implements AutoCloseable {
     private static final Path HOME = Path.of(System.getenv("HADOOP_HOME"));
 
     private final Process process;
+    private final Path directory;
     private final int port;
 
-    private HdfsServer(Process process, int port) {
+    private HdfsServer(Process process, Path directory, int port) {
+        this.directory = directory;
         this.process = process;
         this.port = port;
     }
@@ -29,6 +31,10 @@ public final class HdfsServer implements AutoCloseable {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = socket.getLocalPort();
         }
+        return start(directory, port);
+    }
+
+    private static HdfsServer start(Path directory, int port) throws IOException {
         Files.createDirectories(directory);
         Path log = directory.resolve("hdfs.log");
         Process process = new ProcessBuilder(List.of(
@@ -44,7 +50,7 @@ public final class HdfsServer implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
-        HdfsServer server = new HdfsServer(process, port);
+        HdfsServer server = new HdfsServer(process, directory, port);
         Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
         await().atMost(Duration.ofMinutes(3)).until(() -> {
             String said = Files.readString(log);
@@ -56,6 +62,16 @@ public final class HdfsServer implements AutoCloseable {
         return server;
     }
 
+    /** Starts another process with the files and the port of this one, which was closed. */
+    public HdfsServer startAgain() throws IOException {
+        return start(directory, port);
+    }
+
+    /** Where the name node listens. */
+    public int port() {
+        return port;
+    }
+
     /** Begins the path of each file in it, without a slash at the end. */
     public String root() {
         return "hdfs://localhost:" + port;
@@ -63,6 +79,6 @@ public final class HdfsServer implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroyForcibly();
+        process.destroyForcibly().onExit().join();
     }
 }

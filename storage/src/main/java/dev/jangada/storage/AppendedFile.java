@@ -1,6 +1,7 @@
 package dev.jangada.storage;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -12,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 /** Grows a file that is closed and opened again while others are written. Used by one thread at a time. */
 final class AppendedFile {
 
+    private static final int COPY_BYTES = 256 << 10;
+
     private final Path path;
+    private final Path target;
     private final CRC32C crc = new CRC32C();
     private long records;
     private long bytes;
@@ -22,7 +26,9 @@ final class AppendedFile {
     /** The file while it is open, since it had {@code start} bytes. */
     private record Opened(FileChannel channel, WriteBehind writeBehind, long start) {}
 
-    AppendedFile(Path path) {
+    /** A file that grows at a path, and is copied to its target at the end if that is another one. */
+    AppendedFile(Path path, Path target) {
+        this.target = target;
         this.path = path;
     }
 
@@ -68,6 +74,21 @@ final class AppendedFile {
 
     /** Makes the file durable and closes it. */
     void sync() throws IOException {
+        if (target.equals(path)) {
+            syncInPlace();
+        } else {
+            copy();
+        }
+        long length = Files.size(target);
+        if (length != bytes) {
+            throw StorageException.passing(
+                    "Cannot commit " + target + ": it has " + length + " bytes where " + bytes
+                            + " were written; let nothing else write there.",
+                    null);
+        }
+    }
+
+    private void syncInPlace() throws IOException {
         Opened open = open();
         try {
             open.writeBehind().await();
@@ -75,12 +96,19 @@ final class AppendedFile {
         } finally {
             close();
         }
-        long length = Files.size(path);
-        if (length != bytes) {
-            throw StorageException.passing(
-                    "Cannot commit " + path + ": it has " + length + " bytes where " + bytes
-                            + " were written; let nothing else write there.",
-                    null);
+    }
+
+    private void copy() throws IOException {
+        close();
+        try (FileChannel channel = FileChannel.open(target, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+                InputStream in = Files.newInputStream(path)) {
+            for (byte[] piece = in.readNBytes(COPY_BYTES); piece.length > 0; piece = in.readNBytes(COPY_BYTES)) {
+                ByteBuffer buffer = ByteBuffer.wrap(piece);
+                while (buffer.hasRemaining()) {
+                    channel.write(buffer);
+                }
+            }
+            channel.force(true);
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.jangada.storage;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.AccessMode;
 import java.nio.file.FileSystemLoopException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
@@ -79,7 +81,7 @@ final class LocalListing {
         GlobPattern glob = GlobPattern.parse(paths.withoutScheme(pattern), displayAs);
         base = paths.absolute(glob.base().isEmpty() ? "." : glob.base(), displayAs);
         displayBase = GlobPattern.base(displayAs);
-        if (Files.isDirectory(base)) {
+        if (LocalPaths.leadsToDirectory(base)) {
             expand(base, glob.segments(), 0);
         }
     }
@@ -103,7 +105,7 @@ final class LocalListing {
         }
         boolean last = index + 1 == segments.size();
         for (Path child : LocalPaths.children(path)) {
-            if (segment.matches(child.getFileName()) && (last || Files.isDirectory(child))) {
+            if (segment.matches(child.getFileName()) && (last || LocalPaths.leadsToDirectory(child))) {
                 expand(child, segments, index + 1);
             }
         }
@@ -156,9 +158,13 @@ final class LocalListing {
     }
 
     private void add(Path file, BasicFileAttributes attributes) throws IOException {
-        if (!Files.isReadable(file)) {
-            throw StorageException.permanent("Cannot read the input file " + display(file)
-                    + ": permission denied; let the worker's user read it, or leave it out.");
+        try {
+            file.getFileSystem().provider().checkAccess(file, AccessMode.READ);
+        } catch (AccessDeniedException e) {
+            throw StorageException.permanent(
+                    "Cannot read the input file " + display(file)
+                            + ": permission denied; let the worker's user read it, or leave it out.",
+                    e);
         }
         if (attributes.size() == 0) {
             checkEmpty(file);

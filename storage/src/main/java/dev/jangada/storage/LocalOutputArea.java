@@ -70,7 +70,7 @@ final class LocalOutputArea implements OutputArea {
                 throw StorageException.permanent(
                         named + " is a symbolic link; name the directory itself, or choose another.");
             }
-            if (!Files.isDirectory(output)) {
+            if (!LocalPaths.leadsToDirectory(output)) {
                 throw StorageException.permanent(named + " is a file, not a directory; remove it or choose another.");
             }
             Optional<String> objection = OldOutput.objection(output);

@@ -2,8 +2,8 @@ package dev.jangada.storage;
 
 import dev.jangada.api.PrintableText;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -11,12 +11,18 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes an attempt's private files, one for each output that the job names, into a directory of their own, and then the list of
  * them. The list is a manifest, so it says whose it is and is read strictly. Owned by the attempt's thread.
+ *
+ * <p>At a server such as HDFS, closing a file and opening it again takes tens of milliseconds. So there the first files stay open, and the
+ * others grow in the directory for temporary files and are copied at the end.
  */
 final class LocalPartFiles implements PartFiles {
 
@@ -32,6 +38,10 @@ final class LocalPartFiles implements PartFiles {
     private final Path directory;
     private final Map<String, AppendedFile> files = new HashMap<>();
     private final Deque<AppendedFile> open = new ArrayDeque<>();
+    /** Those at a server that stay open. */
+    private final Set<AppendedFile> direct = new HashSet<>();
+
+    private @Nullable Path spool;
     private boolean committed;
 
     private LocalPartFiles(OutputPlaces places, String partName, int attempt) {
@@ -67,10 +77,10 @@ final class LocalPartFiles implements PartFiles {
         try {
             if (file == null) {
                 PartNames.checkFile(PartNames.file(output, partName));
-                file = new AppendedFile(privateFile(directory, output));
+                file = newFile(privateFile(directory, output));
                 files.put(output, file);
             }
-            if (!file.isOpen()) {
+            if (!file.isOpen() && !direct.contains(file)) {
                 if (open.size() == MOST_OPEN) {
                     open.remove().close();
                 }
@@ -82,6 +92,21 @@ final class LocalPartFiles implements PartFiles {
         } catch (IOException e) {
             throw failed(e);
         }
+    }
+
+    private AppendedFile newFile(Path place) throws IOException {
+        if (place.getFileSystem() == FileSystems.getDefault()) {
+            return new AppendedFile(place, place);
+        }
+        if (direct.size() < MOST_OPEN) {
+            AppendedFile file = new AppendedFile(place, place);
+            direct.add(file);
+            return file;
+        }
+        if (spool == null) {
+            spool = Files.createTempDirectory("jangada-" + places.job().tag() + "-");
+        }
+        return new AppendedFile(spool.resolve(String.valueOf(files.size())), place);
     }
 
     @Override
@@ -110,39 +135,37 @@ final class LocalPartFiles implements PartFiles {
 
     /** In several threads, since a disk writes many small files at once as fast as one. */
     private void sync() throws IOException {
-        try {
-            files.values().parallelStream().forEach(file -> {
-                try {
-                    file.sync();
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            });
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
-        }
+        ManyFiles.each(directory, files.values(), AppendedFile::sync);
         open.clear();
         Durable.syncDirectory(directory);
     }
 
     @Override
     public void close() throws StorageException {
-        if (committed) {
-            return;
-        }
         try {
-            for (AppendedFile file : open) {
-                file.close();
+            if (spool != null) {
+                Durable.deleteTree(spool);
             }
-            Durable.deleteTree(directory);
+            if (!committed) {
+                for (AppendedFile file : open) {
+                    file.close();
+                }
+                for (AppendedFile file : direct) {
+                    file.close();
+                }
+                Durable.deleteTree(directory);
+            }
         } catch (IOException e) {
             throw failed(e);
         }
     }
 
     private StorageException failed(IOException e) {
-        return e instanceof NoSuchFileException && !Files.isDirectory(directory)
+        return e instanceof NoSuchFileException && Files.notExists(directory)
                 ? LocalOutputArea.gone(places, e)
-                : LocalPaths.failure("Cannot write into " + directory, e, "check the space and the health of the disk");
+                : LocalPaths.failure(
+                        "Cannot write into " + directory + (spool == null ? "" : " by way of " + spool),
+                        e,
+                        "check the space and the health of the disk");
     }
 }

@@ -142,6 +142,13 @@ final class LocalPaths {
         }
     }
 
+    /** Whether a path leads to a directory; a link that leads nowhere does not, but a server that is away is a failure. */
+    static boolean leadsToDirectory(Path path) throws IOException {
+        return path.getFileSystem() == FileSystems.getDefault()
+                ? Files.isDirectory(path)
+                : present(path) && isDirectory(path);
+    }
+
     /** A path as text that names it again; not every sequence of bytes that names a file can be written so. */
     static String text(Path path) throws StorageException {
         String text = path.toString();

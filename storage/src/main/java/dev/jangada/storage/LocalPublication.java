@@ -1,7 +1,6 @@
 package dev.jangada.storage;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -77,7 +76,7 @@ final class LocalPublication {
     }
 
     private StorageException translated(IOException e) {
-        if (!Files.isDirectory(staging.directory())) {
+        if (Files.notExists(staging.directory())) { // which is false if a server does not say
             return LocalOutputArea.gone(places, e);
         }
         return LocalPaths.failure(
@@ -166,19 +165,9 @@ final class LocalPublication {
         }
     }
 
-    /** Reads all parts, as many at a time as there are processors: nothing damaged is published. */
+    /** Reads all parts, several at a time: nothing damaged is published. */
     private void inspect(Manifest manifest) throws IOException {
-        try {
-            manifest.parts().parallelStream().forEach(part -> {
-                try {
-                    inspect(part);
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            });
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
-        }
+        ManyFiles.each(staging.directory(), manifest.parts(), this::inspect);
     }
 
     private void inspect(PartSummary part) throws IOException {
@@ -265,7 +254,7 @@ final class LocalPublication {
     }
 
     private void checkVacant(Path output) throws IOException {
-        if (LocalPaths.present(output) && (!Files.isDirectory(output) || occupied(output)) && !published()) {
+        if (LocalPaths.present(output) && (!LocalPaths.leadsToDirectory(output) || occupied(output)) && !published()) {
             throw StorageException.permanent("Cannot publish the output " + places.displayAs()
                     + ": something else was created there while the job ran; move it away and run the job again.");
         }

@@ -31,7 +31,7 @@ final class LocalStorage implements Storage {
     @Override
     public OutputArea output(String outputPath, JobIdentity job) throws StorageException {
         return new LocalOutputArea(
-                OutputPlaces.of(paths.absolute(outputPath, outputPath), outputPath, job), step -> {});
+                OutputPlaces.of(paths.absolute(outputPath, outputPath), outputPath, job), PublishStep::passed);
     }
 
     @Override

@@ -29,6 +29,9 @@ enum PublishStep {
     /** The output is there, but some of the trash could not be removed. */
     TRASH_LEFT;
 
+    /** Observes a step outside tests, by doing nothing: a hook can hold a real publisher here. */
+    void passed() {}
+
     /** Receives each step; tests crash in it. */
     @FunctionalInterface
     interface Observer {

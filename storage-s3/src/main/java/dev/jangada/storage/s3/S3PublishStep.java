@@ -21,6 +21,9 @@ enum S3PublishStep {
     /** Nothing is left but the output. */
     CLEANED;
 
+    /** Observes a step outside tests, by doing nothing: a hook can hold a real publisher here. */
+    void passed() {}
+
     /** Receives each step; tests crash in it. */
     @FunctionalInterface
     interface Observer {

@@ -34,7 +34,7 @@ final class S3Storage implements Storage {
 
     @Override
     public OutputArea output(String outputPath, JobIdentity job) throws StorageException {
-        return output(outputPath, job, step -> {});
+        return output(outputPath, job, S3PublishStep::passed);
     }
 
     OutputArea output(String outputPath, JobIdentity job, S3PublishStep.Observer observer) throws StorageException {

@@ -21,7 +21,7 @@ import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /** One server for all tests of a JVM, and clients of it. */
-final class TestStore {
+public final class TestStore {
 
     private static final S3Server SERVER = start();
 
@@ -39,7 +39,7 @@ final class TestStore {
     }
 
     /** A client between which and the server something happens. */
-    static S3Client client(ExecutionInterceptor... between) {
+    public static S3Client client(ExecutionInterceptor... between) {
         return client("secret", between);
     }
 
@@ -78,28 +78,32 @@ final class TestStore {
         }
     }
 
-    static int port() {
- return SERVER.port();
-}
+    /** Where the server listens. */
+    public static int port() {
+        return SERVER.port();
+    }
 
-    static String path(String key) {
+    /** The path of a key. */
+    public static String path(String key) {
         return "s3://" + S3Server.BUCKET + "/" + key;
     }
 
-    static void put(S3Client client, String key, String content) {
+    /** Writes an object. */
+    public static void put(S3Client client, String key, String content) {
         client.putObject(
                 request -> request.bucket(S3Server.BUCKET).key(key),
                 RequestBody.fromString(content, StandardCharsets.UTF_8));
     }
 
-    static String get(S3Client client, String key) {
+    /** Reads an object. */
+    public static String get(S3Client client, String key) {
         return client.getObjectAsBytes(
                         request -> request.bucket(S3Server.BUCKET).key(key))
                 .asString(StandardCharsets.UTF_8);
     }
 
     /** The keys that begin like this, without what they begin with. */
-    static List<String> keys(S3Client client, String prefix) {
+    public static List<String> keys(S3Client client, String prefix) {
         return client
                 .listObjectsV2Paginator(
                         request -> request.bucket(S3Server.BUCKET).prefix(prefix))

@@ -1,0 +1,20 @@
+package dev.jangada.embedded;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** This module's class path holds all that a user's program gets, with a client or with an embedded cluster. */
+class ClassPathTest {
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"software/amazon", "org/apache/hadoop", "dev/jangada/storage/s3", "dev/jangada/storage/hadoop"})
+    void programHasNoJarOfS3OrHadoop(String directory) {
+        assertThat(ClassLoader.getSystemResource("org/apache/ratis"))
+                .as("a package of a jar that it has")
+                .isNotNull();
+        assertThat(ClassLoader.getSystemResource(directory)).isNull();
+    }
+}
