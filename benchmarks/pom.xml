@@ -26,6 +26,14 @@
       <artifactId>jangada-examples</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.jangada</groupId>
+      <artifactId>jangada-s3-server</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.jangada</groupId>
+      <artifactId>jangada-storage-s3</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
       <version>${jmh.version}</version>

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** A cluster of processes on this machine, driven through the command line as a user would. */
 public final class BenchmarkCluster implements AutoCloseable {
@@ -28,6 +29,13 @@ public final class BenchmarkCluster implements AutoCloseable {
     /** The same with the command of another build. */
     public static BenchmarkCluster start(String launcher, Path directory, List<String> options)
             throws IOException, InterruptedException {
+        return start(launcher, directory, options, Map.of());
+    }
+
+    /** The same with more variables in the environment of its processes. */
+    public static BenchmarkCluster start(
+            String launcher, Path directory, List<String> options, Map<String, String> environment)
+            throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(List.of("cluster", "start", "--dir", directory.toString()));
         if (!options.contains("--masters")) {
             arguments.addAll(List.of("--masters", "3"));
@@ -37,7 +45,7 @@ public final class BenchmarkCluster implements AutoCloseable {
         }
         arguments.addAll(options);
         return new BenchmarkCluster(
-                launcher, directory, run(launcher, arguments).strip());
+                launcher, directory, run(launcher, arguments, environment).strip());
     }
 
     /** What {@code --masters} takes. */
@@ -64,11 +72,16 @@ public final class BenchmarkCluster implements AutoCloseable {
     }
 
     private static String run(String launcher, List<String> arguments) throws IOException, InterruptedException {
+        return run(launcher, arguments, Map.of());
+    }
+
+    private static String run(String launcher, List<String> arguments, Map<String, String> environment)
+            throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(launcher));
         command.addAll(arguments);
-        Process process = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().putAll(environment);
+        Process process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         int code = process.waitFor();
         if (code != 0) {

@@ -3,6 +3,7 @@ package dev.jangada.benchmarks;
 import dev.jangada.benchmarks.kernels.Kernels;
 import dev.jangada.benchmarks.load.LoadBenchmark;
 import dev.jangada.benchmarks.suite.Programs;
+import dev.jangada.benchmarks.suite.StorageBenchmark;
 import dev.jangada.benchmarks.suite.Suite;
 import dev.jangada.worker.local.Trees;
 import java.io.IOException;
@@ -123,6 +124,26 @@ public final class Benchmarks implements Callable<Integer> {
             @Option(names = "--dir", description = "where the cluster lives; default: temporary") @Nullable Path dir)
             throws Exception {
         new SchedulingBenchmark(workDirectory(dir), out).run(tasks, jobs);
+        return 0;
+    }
+
+    @Command(
+            name = "storage",
+            description =
+                    "Word counts from S3Proxy beside a directory and the SDK alone: large objects, and small ones.")
+    int storage(
+            @Option(names = "--megabytes", defaultValue = "1000", description = "in large objects (${DEFAULT-VALUE})")
+                    int size,
+            @Option(names = "--objects", defaultValue = "10000", description = "of 10 KB (${DEFAULT-VALUE})")
+                    int objects,
+            @Option(names = "--rounds", defaultValue = "3", description = "that count (${DEFAULT-VALUE})") int times,
+            @Option(
+                            names = "--dir",
+                            description = "where cluster and data live, which is used again; default: temporary")
+                    @Nullable
+                    Path dir)
+            throws Exception {
+        new StorageBenchmark(workDirectory(dir), out, times).run(size, objects);
         return 0;
     }
 

@@ -1,6 +1,7 @@
 package dev.jangada.storage;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One place where inputs are found and outputs are written, such as the local file system.
@@ -45,6 +46,15 @@ public interface Storage {
      * @throws StorageException if the file is missing or cannot be read
      */
     ReadableFile open(String path) throws StorageException;
+
+    /**
+     * Opens a small file that will soon be read as a whole, and begins to fetch it. What goes wrong is told when it is read.
+     *
+     * @return nothing if this storage gains nothing by that
+     */
+    default Optional<ReadableFile> openAhead(String path, long length) throws StorageException {
+        return Optional.empty();
+    }
 
     /**
      * The area in which one job writes its output. Creating it touches nothing; see {@link OutputArea#prepare}.

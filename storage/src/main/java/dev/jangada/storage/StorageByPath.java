@@ -2,6 +2,7 @@ package dev.jangada.storage;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Passes each call on to the storage of its path. */
 final class StorageByPath implements Storage {
@@ -18,6 +19,11 @@ final class StorageByPath implements Storage {
     @Override
     public ReadableFile open(String path) throws StorageException {
         return Storages.forPath(path).open(path);
+    }
+
+    @Override
+    public Optional<ReadableFile> openAhead(String path, long length) throws StorageException {
+        return Storages.forPath(path).openAhead(path, length);
     }
 
     @Override

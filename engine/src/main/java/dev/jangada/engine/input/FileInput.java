@@ -11,7 +11,6 @@ import dev.jangada.storage.Storage;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +33,8 @@ final class FileInput implements Closeable {
     /** The mark that some programs put before text in UTF-8. It is no part of the text. */
     private static final byte[] MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
 
-    private final Iterator<FileRange> ranges;
+    private final RangeOpener ranges;
     private final Content content;
-    private final Storage storage;
     private final CancellationCheck cancellation;
     private @Nullable FileRange range;
     private @Nullable ReadableFile file;
@@ -53,9 +51,8 @@ final class FileInput implements Closeable {
     private long position;
 
     FileInput(List<FileRange> ranges, Content content, Storage storage, CancellationCheck cancellation) {
-        this.ranges = ranges.iterator();
+        this.ranges = new RangeOpener(ranges, storage);
         this.content = content;
-        this.storage = storage;
         this.cancellation = cancellation;
         long total = 0;
         for (FileRange each : ranges) {
@@ -72,14 +69,14 @@ final class FileInput implements Closeable {
         if (file != null) {
             checkUnchanged(file);
         }
-        close();
+        closeFile();
         if (!ranges.hasNext()) {
             range = null;
             return false;
         }
         cancellation.check();
         range = ranges.next();
-        file = storage.open(range.path());
+        file = ranges.open();
         // A reader begins a byte earlier, to see whether a line ends there.
         file.expect(Math.max(0, range.offset() - 1), range.end());
         checkUnchanged(file);
@@ -268,6 +265,12 @@ final class FileInput implements Closeable {
 
     @Override
     public void close() throws IOException {
+        try (ranges) {
+            closeFile();
+        }
+    }
+
+    private void closeFile() throws IOException {
         try (ReadableFile toClose = file;
                 DecodedFile first = decoded) {
             file = null;

@@ -6,6 +6,9 @@ import dev.jangada.storage.StorageRetries;
 import java.io.EOFException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,6 +36,14 @@ final class S3ReadableFile implements ReadableFile {
     private static final long FIRST_PAUSE_MILLIS = 100;
     private static final Pattern RANGE = Pattern.compile("bytes (\\d+)-(\\d+)/(\\d+)");
 
+    /** As many threads as readers have files open ahead, which is a few for each task. */
+    private static final ExecutorService AHEAD = Executors.newCachedThreadPool(work -> {
+        Thread thread = new Thread(null, work, "s3-open-ahead", 0, false);
+        thread.setContextClassLoader(S3ReadableFile.class.getClassLoader());
+        thread.setDaemon(true);
+        return thread;
+    });
+
     private final S3Objects objects;
     private final S3Client client;
     private final S3Location place;
@@ -48,11 +59,23 @@ final class S3ReadableFile implements ReadableFile {
     private long position;
 
     private long bodyEnd;
+    private boolean isClosed;
+    private volatile @Nullable Future<?> ahead;
 
     S3ReadableFile(S3Objects objects, S3Location place) {
         this.objects = objects;
         this.client = objects.client();
         this.place = place;
+    }
+
+    /** Makes the first request in another thread; if that fails, the reader makes it again. */
+    void fetchAhead(long bytes) {
+        expect(0, bytes);
+        ahead = AHEAD.submit(StorageRetries.onBehalf(this::lookUnlessClosed));
+    }
+
+    private synchronized String lookUnlessClosed() throws StorageException {
+        return isClosed ? "" : look();
     }
 
     @Override
@@ -202,7 +225,14 @@ final class S3ReadableFile implements ReadableFile {
     }
 
     @Override
-    public synchronized void close() {
-        end();
+    public void close() {
+        Future<?> request = ahead;
+        if (request != null) {
+            request.cancel(true);
+        }
+        synchronized (this) {
+            isClosed = true;
+            end();
+        }
     }
 }

@@ -11,6 +11,7 @@ import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** Buckets of S3, or of a server that speaks its protocol. */
@@ -30,6 +31,13 @@ final class S3Storage implements Storage {
     @Override
     public ReadableFile open(String path) throws StorageException {
         return new S3ReadableFile(objects, S3Location.of(path));
+    }
+
+    @Override
+    public Optional<ReadableFile> openAhead(String path, long length) throws StorageException {
+        S3ReadableFile file = new S3ReadableFile(objects, S3Location.of(path));
+        file.fetchAhead(length);
+        return Optional.of(file);
     }
 
     @Override

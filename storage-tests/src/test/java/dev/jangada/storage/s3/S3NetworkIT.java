@@ -3,10 +3,12 @@ package dev.jangada.storage.s3;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.jangada.s3server.S3Gateway;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.ReadableFile;
+import dev.jangada.storage.Requests;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageRetries;
 import java.io.IOException;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import software.amazon.awssdk.core.SdkGlobalTime;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** A store that throttles, breaks connections and refuses, over real connections. */
@@ -43,12 +46,14 @@ class S3NetworkIT {
     @AfterEach
     void close() throws IOException {
         StorageRetries.end();
+        SdkGlobalTime.setGlobalTimeOffset(0); // which the SDK has learned for all its clients
         gateway.close();
     }
 
     @Test
     void throttlingIsWaitedOutAndReported() throws IOException {
-        gateway.follow((request, server) -> gateway.requests() == 1 ? S3Gateway.error(request, 503, "SlowDown", "") : server.call());
+        gateway.follow((request, server) ->
+                gateway.requests() == 1 ? S3Gateway.error(request, 503, "SlowDown", "") : server.call());
         assertThat(Requests.each(List.of(PATH), 1, storage::list).get(0)).hasSize(1);
         assertThat(retries).containsExactly(StorageRetries.Cause.THROTTLED);
     }
@@ -64,7 +69,8 @@ class S3NetworkIT {
             assertThat(file.read(0, bytes, 0, bytes.length)).isEqualTo(bytes.length);
         }
         assertThat(bytes).isEqualTo(TEXT.getBytes(UTF_8));
-        assertThat(new S3Objects(client).get(S3Location.of(PATH)).orElseThrow().length).isEqualTo(bytes.length);
+        assertThat(new S3Objects(client).get(S3Location.of(PATH)).orElseThrow().length)
+                .isEqualTo(bytes.length);
         assertThat(storage.list(TestStore.path("network/"))).hasSize(1);
         assertThat(retries).hasSize(3).containsOnly(StorageRetries.Cause.FAILED);
     }
@@ -74,15 +80,30 @@ class S3NetworkIT {
     @Timeout(120)
     void throttlingThatNeverEndsFailsTheAttempt() {
         gateway.follow((request, server) -> S3Gateway.error(request, 503, "SlowDown", ""));
-        assertThatThrownBy(() -> storage.list(PATH)).hasMessageContainingAll("503", "again and again").matches(e -> ((StorageException) e).retryable());
+        assertThatThrownBy(() -> storage.list(PATH))
+                .hasMessageContainingAll("503", "again and again")
+                .matches(e -> ((StorageException) e).retryable());
         assertThat(gateway.requests()).isEqualTo(8);
+    }
+
+    @Test
+    void objectThatIsOpenedAheadIsAskedForOnceBeforeItIsRead() throws IOException {
+        try (ReadableFile file = storage.openAhead(PATH, TEXT.length()).orElseThrow()) {
+            await().until(() -> gateway.requests() == 1);
+            assertThat(file.read(0, new byte[20_000], 0, 20_000)).isEqualTo(TEXT.length());
+            assertThat(gateway.requests()).isEqualTo(1);
+        }
+        try (ReadableFile file = storage.openAhead(PATH + "-none", 1).orElseThrow()) {
+            assertThatThrownBy(file::length).hasMessageContaining("not there any more");
+        }
     }
 
     @Test
     void refusalsAreSentences() {
         assertRefused(403, "AccessDenied", "", "refuses it to the credentials of this process");
         assertRefused(404, "NoSuchBucket", "", "there is no bucket bucket");
-        assertRefused(301, "PermanentRedirect", "x-amz-bucket-region: eu-west-1\r\n", "region eu-west-1; set AWS_REGION");
+        assertRefused(
+                301, "PermanentRedirect", "x-amz-bucket-region: eu-west-1\r\n", "region eu-west-1; set AWS_REGION");
     }
 
     /** The SDK first tries again with the store's time, which this one does not accept either. */
@@ -90,12 +111,20 @@ class S3NetworkIT {
     @Tag("nightly")
     @Timeout(120)
     void clockThatIsOffIsASentence() {
-        assertRefused(403, "RequestTimeTooSkewed", "Date: Sat, 01 Jan 2000 00:00:00 GMT\r\n", "the clock of this machine is wrong");
+        assertRefused(
+                403,
+                "RequestTimeTooSkewed",
+                "Date: Sat, 01 Jan 2000 00:00:00 GMT\r\n",
+                "the clock of this machine is wrong");
     }
 
     private void assertRefused(int status, String code, String headers, String words) {
         gateway.follow((request, server) -> S3Gateway.error(request, status, code, headers));
-        assertThatThrownBy(() -> storage.list(PATH)).hasMessageContaining(words).matches(e -> !((StorageException) e).retryable());
-        assertThatThrownBy(() -> storage.output(TestStore.path("out"), new JobIdentity("c", "life", "job-1")).prepare(false)).hasMessageContaining(words);
+        assertThatThrownBy(() -> storage.list(PATH))
+                .hasMessageContaining(words)
+                .matches(e -> !((StorageException) e).retryable());
+        assertThatThrownBy(() -> storage.output(TestStore.path("out"), new JobIdentity("c", "life", "job-1"))
+                        .prepare(false))
+                .hasMessageContaining(words);
     }
 }
