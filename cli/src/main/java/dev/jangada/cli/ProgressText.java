@@ -45,16 +45,25 @@ final class ProgressText {
                         .append(round.number())
                         .append(" of at most ")
                         .append(round.most()));
+        if (steps.checkpoints() > 0) {
+            text.append(", ").append(Format.count(steps.checkpoints(), "checkpoint"));
+        }
         restarts(job).ifPresent(again -> text.append(", ").append(again));
         return text.append(", ").append(percent).toString();
     }
 
-    /** How often a job began again, if it did. */
+    /** How often a job went back, if it did, and how far the last time. */
     static Optional<String> restarts(JobStatus job) {
-        int restarts = job.steps().map(JobStatus.Steps::restarts).orElse(0);
-        return restarts == 0
-                ? Optional.empty()
-                : Optional.of("began again " + (restarts == 1 ? "once" : restarts + " times"));
+        return job.steps().filter(steps -> steps.restarts() > 0).map(ProgressText::restarts);
+    }
+
+    private static String restarts(JobStatus.Steps steps) {
+        if (steps.checkpoints() == 0) {
+            return "began again " + (steps.restarts() == 1 ? "once" : steps.restarts() + " times");
+        }
+        String place =
+                steps.restartRound() > 0 ? "round " + steps.restartRound() : "step " + (steps.restartSteps() + 1);
+        return "went back " + (steps.restarts() == 1 ? "" : steps.restarts() + " times, last ") + "to " + place;
     }
 
     /** What the job is doing, such as {@code map 12/27, reduce 0/4, 2 running}. */

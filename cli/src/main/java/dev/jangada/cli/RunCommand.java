@@ -67,6 +67,12 @@ final class RunCommand implements Callable<Integer> {
             description = "fail an attempt without progress for so long, such as 90s; 0s for never; default 10m")
     private @Nullable Duration attemptTimeout;
 
+    @Option(
+            names = "--checkpoint-every",
+            paramLabel = "TIME",
+            description = "write a checkpoint between steps after so much work; 0s for never; default 30s on a cluster")
+    private @Nullable Duration checkpointEvery;
+
     @Option(names = "--deadline", paramLabel = "TIME", description = "fail the job if it takes longer, such as 2h")
     private @Nullable Duration deadline;
 
@@ -246,6 +252,9 @@ final class RunCommand implements Callable<Integer> {
         Job patient = noBackups ? job.withoutSpeculation() : job;
         if (attemptTimeout != null) {
             patient = patient.attemptTimeout(attemptTimeout);
+        }
+        if (checkpointEvery != null) {
+            patient = patient.checkpointEvery(checkpointEvery);
         }
         if (deadline != null) {
             patient = patient.deadline(deadline);

@@ -115,6 +115,7 @@ class MalformedNumbersIT {
         assertBounds("skippable records", JobOptions.SKIPPABLE_RECORDS_FIELD_NUMBER, false, 0, Integer.MAX_VALUE);
         long year = Duration.ofDays(365).toMillis();
         assertBounds("attempt timeout", JobOptions.ATTEMPT_TIMEOUT_MILLIS_FIELD_NUMBER, true, 0, year);
+        assertBounds("checkpoint interval", JobOptions.CHECKPOINT_MILLIS_FIELD_NUMBER, true, 0, year);
         assertBounds("deadline", JobOptions.DEADLINE_MILLIS_FIELD_NUMBER, true, 0, year);
         assertThat(group.runs("m1")).as(group.log("m1")).isTrue();
     }

@@ -65,6 +65,9 @@ class ProgressTest {
         assertThat(ProgressText.bar(status(looping), Duration.ofSeconds(9), Optional.empty(), 150))
                 .isEqualTo("job-7 [########------------] step 9, round 3 of at most 50, began again once, 40%"
                         + "  map 12/27, reduce 0/4, 2 running  9.0 s");
+        looping.getStepsBuilder().setCheckpoints(2).setRestartSteps(5).setRestartRound(2);
+        assertThat(ProgressText.brief(status(looping)))
+                .isEqualTo("step 9, round 3 of at most 50, 2 checkpoints, went back to round 2, 40%");
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.cli.jobs.Gate;
 import dev.jangada.cli.jobs.GatedPlaces;
 import dev.jangada.cli.jobs.GatedRanks;
+import dev.jangada.cli.jobs.GatedTrade;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobExplanation;
@@ -18,9 +19,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -173,6 +177,94 @@ class StepsIT {
             assertThat(both).allSatisfy(StepsIT::assertTellsRestarts);
             assertSameParts("ranks-disturbed", "ranks");
             assertSameParts("places-disturbed", "places");
+        }
+    }
+
+    private static Job trade(String output) {
+        return asked(Job.of(GatedTrade.class), output)
+                .input(directory.resolve("links"))
+                .arg("random", String.valueOf(output.equals("random")))
+                .checkpointEvery(Duration.ofMillis(output.equals("trade") ? 0 : 1));
+    }
+
+    private static List<Path> checkpointFiles(JobHandle job) throws IOException {
+        try (Stream<Path> beside = Files.list(directory)) {
+            Path staging = beside.filter(path -> path.getFileName().toString().endsWith("-" + job.id()))
+                    .findFirst()
+                    .orElseThrow();
+            try (Stream<Path> files = Files.list(staging.resolve("checkpoints"))) {
+                return files.toList();
+            }
+        }
+    }
+
+    /** Runs a job into its third round, and then kills a worker that holds results of it. */
+    private static JobExplanation disturbedTrade(
+            Jangada jangada, String output, ThrowingConsumer<List<Path>> withCheckpoint) throws IOException {
+        Gate gate = gate(output).number(3).close();
+        JobHandle job = jangada.submit(trade(output));
+        await().atMost(LONG).until(gate::isReached);
+        withCheckpoint.accept(checkpointFiles(job));
+        cluster()
+                .kill(jangada.workers().stream()
+                        .max(Comparator.comparingInt(WorkerStatus::outputs))
+                        .orElseThrow()
+                        .id());
+        await().atMost(LONG).until(() -> job.status().steps().orElseThrow().restarts() > 0);
+        gate.open();
+        assertThat(job.await(LONG).counters()).containsEntry("early", 3L * PAGES * PAGES);
+        assertThat(directory).isDirectoryNotContaining("glob:**-" + job.id());
+        return job.explain();
+    }
+
+    @Test
+    void jobGoesBackToItsCheckpoint() throws IOException {
+        try (Jangada jangada = Jangada.connect(masters)) {
+            JobHandle without = jangada.submit(trade("trade").overwrite());
+            without.await(LONG);
+            JobExplanation back =
+                    disturbedTrade(jangada, "back", files -> assertThat(files).isNotEmpty());
+
+            assertSameParts("back", "trade");
+            assertThat(back.job().counters()).isEqualTo(without.status().counters());
+            assertThat(back.job().steps().orElseThrow().number())
+                    .isEqualTo(without.status().steps().orElseThrow().number());
+            assertThat(back.findings())
+                    .anyMatch(finding -> finding.startsWith("The job went back to its checkpoint in round 2,")
+                            && finding.endsWith("0 finished steps had to be done once more."));
+        }
+    }
+
+    @Test
+    @Tag("nightly")
+    void jobWhoseCheckpointIsDamagedBeginsAgain() throws IOException {
+        try (Jangada jangada = Jangada.connect(masters)) {
+            jangada.run(trade("trade").overwrite());
+            JobExplanation damaged = disturbedTrade(jangada, "damaged", files -> {
+                Path one = Collections.min(files);
+                byte[] bytes = Files.readAllBytes(one);
+                bytes[bytes.length - 1] ^= 1;
+                Files.write(one, bytes);
+            });
+
+            assertSameParts("damaged", "trade");
+            assertThat(damaged.findings())
+                    .anyMatch(finding ->
+                            finding.startsWith("The job began again") && finding.contains("checkpoint file"));
+        }
+    }
+
+    @Test
+    @Tag("nightly")
+    void jobThatIsNotDeterministicMixesNothingWhenItGoesBack() throws IOException {
+        try (Jangada jangada = Jangada.connect(masters)) {
+            JobExplanation random = disturbedTrade(jangada, "random", files -> {});
+
+            assertThat(random.job().steps().orElseThrow().restartRound()).isEqualTo(2);
+            long coins = Outputs.counts(directory.resolve("random")).values().stream()
+                    .mapToLong(Long::longValue)
+                    .sum();
+            assertThat(coins).as("of four rounds and the end").isEqualTo(5 * 1_000L * PAGES);
         }
     }
 

@@ -40,6 +40,7 @@ public final class Job {
     private int attempts;
     private boolean backups = true;
     private @Nullable Duration attemptTimeout;
+    private @Nullable Duration checkpointEvery;
     private Duration deadline = Duration.ZERO;
     private int skippableRecords;
     private @Nullable String token;
@@ -66,6 +67,7 @@ public final class Job {
         attempts = from.attempts;
         backups = from.backups;
         attemptTimeout = from.attemptTimeout;
+        checkpointEvery = from.checkpointEvery;
         deadline = from.deadline;
         skippableRecords = from.skippableRecords;
         token = from.token;
@@ -218,6 +220,14 @@ public final class Job {
         return with(job -> job.attemptTimeout = notNegative("the attempt timeout", patience));
     }
 
+    /**
+     * Lets a job of several steps write a checkpoint beside its output when a step ends so long after the last checkpoint; zero: never.
+     * If a worker is lost, the job goes back to there. Without it, 30 seconds, and never in an embedded cluster.
+     */
+    public Job checkpointEvery(Duration interval) {
+        return with(job -> job.checkpointEvery = notNegative("the checkpoint interval", interval));
+    }
+
     /** Fails the job if it takes longer than this from its submission; zero: never. */
     public Job deadline(Duration limit) {
         return with(job -> job.deadline = notNegative("the deadline", limit));
@@ -337,6 +347,11 @@ public final class Job {
     /** How long an attempt may make no progress, zero for ever; empty if left to the masters. */
     public Optional<Duration> attemptTimeout() {
         return Optional.ofNullable(attemptTimeout);
+    }
+
+    /** The interval between checkpoints, if one was given. */
+    public Optional<Duration> checkpointEvery() {
+        return Optional.ofNullable(checkpointEvery);
     }
 
     /** How long the job may take; zero for ever. */

@@ -74,13 +74,16 @@ public record JobStatus(
     /**
      * Places a job among its steps.
      *
-     * @param number the step that runs, or was the last: from 1, and from 1 again when the job has to begin again
+     * @param number the step that runs, or was the last: from 1; it goes back when the job does
      * @param all how many there are; empty if that depends on what they find, as in a loop, and 1 if one task takes them all, for the input is small
      * @param id by which the attempts of this step are known, such as {@code job-17-2}
      * @param call the call of the program that it computes, such as {@code join (Visits.java:17)}; empty until it is planned
      * @param round the round of a loop that it belongs to, if it does
-     * @param restarts how often the job began again, since a result that it needed was lost
+     * @param restarts how often the job went back, to a checkpoint or to its beginning, since a result that it needed was lost
      * @param restartCause why that was lost the last time; otherwise empty
+     * @param restartSteps how many steps stayed done then, by a checkpoint; 0 if it went back to its beginning
+     * @param restartRound the round of a loop that the last of those belongs to; 0 if to none
+     * @param checkpoints how many checkpoints it has written
      */
     public record Steps(
             int number,
@@ -89,7 +92,10 @@ public record JobStatus(
             String call,
             Optional<Round> round,
             int restarts,
-            String restartCause) {
+            String restartCause,
+            int restartSteps,
+            int restartRound,
+            int checkpoints) {
 
         /** Whether one task takes all steps. */
         public boolean areInOneTask() {

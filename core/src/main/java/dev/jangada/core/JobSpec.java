@@ -28,6 +28,11 @@ public record JobSpec(
         inputs = List.copyOf(inputs);
     }
 
+    /** The same with other options. */
+    public JobSpec with(Options other) {
+        return new JobSpec(name, definition, artifacts, arguments, inputs, output, other);
+    }
+
     /** One {@code --arg key=value}. */
     public record Argument(String key, String value) {}
 
@@ -50,6 +55,7 @@ public record JobSpec(
      * @param attemptTimeoutMillis how long an attempt may make no progress before it fails; 0: for ever
      * @param deadlineMillis how long the job may take from its submission before it fails; 0: for ever
      * @param skippableRecords how many records that user code fails on the whole job may leave out; 0: none
+     * @param checkpointMillis after how much work a job of several steps writes a checkpoint; 0: never
      */
     public record Options(
             int reducers,
@@ -59,15 +65,33 @@ public record JobSpec(
             boolean backups,
             long attemptTimeoutMillis,
             long deadlineMillis,
-            int skippableRecords) {
+            int skippableRecords,
+            long checkpointMillis) {
         /** As long as Hadoop waits by default ({@code mapreduce.task.timeout}). */
         public static final long ATTEMPT_TIMEOUT_MILLIS = 600_000;
 
-        public static final Options DEFAULT = new Options(0, false, 4, 100, true, ATTEMPT_TIMEOUT_MILLIS, 0, 0);
+        /** With a step and the writing of the checkpoint on top, about a minute of work is at risk. */
+        public static final long CHECKPOINT_MILLIS = 30_000;
+
+        public static final Options DEFAULT = new Options(0, false, 4, 100);
 
         /** With the default for all that is not given. */
         public Options(int reducers, boolean overwrite, int failureBudget, int lossBudget) {
-            this(reducers, overwrite, failureBudget, lossBudget, true, ATTEMPT_TIMEOUT_MILLIS, 0, 0);
+            this(reducers, overwrite, failureBudget, lossBudget, true, ATTEMPT_TIMEOUT_MILLIS, 0, 0, CHECKPOINT_MILLIS);
+        }
+
+        /** The same with another interval between checkpoints. */
+        public Options checkpointEvery(long millis) {
+            return new Options(
+                    reducers,
+                    overwrite,
+                    failureBudget,
+                    lossBudget,
+                    backups,
+                    attemptTimeoutMillis,
+                    deadlineMillis,
+                    skippableRecords,
+                    millis);
         }
     }
 }

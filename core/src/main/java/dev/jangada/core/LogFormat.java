@@ -19,8 +19,11 @@ public final class LogFormat {
     /** Jobs remember what happened in their steps, and what each does. */
     public static final int V5 = 5;
 
+    /** Jobs write checkpoints, and go back to them. */
+    public static final int V6 = 6;
+
     /** The latest format that this version knows. */
-    public static final int LATEST = V5;
+    public static final int LATEST = V6;
 
     private LogFormat() {}
 }

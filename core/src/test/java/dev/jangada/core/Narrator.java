@@ -1,6 +1,7 @@
 package dev.jangada.core;
 
 import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.Checkpoint;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.FailureCause;
 import dev.jangada.core.state.HistoryEntry;
@@ -79,7 +80,14 @@ final class Narrator {
         if (value instanceof Step step) {
             String from =
                     step.from().size() == 0 ? "the beginning" : step.from().toString();
-            return step.id() + " from " + from + " reading " + value(step.reads());
+            return step.id() + " from " + from + " reading " + value(step.reads())
+                    + (step.stored().isEmpty() ? "" : " and of the checkpoint " + value(step.stored()))
+                    + (step.writesCheckpoint() ? " to write a checkpoint" : "");
+        }
+        if (value instanceof Checkpoint to) {
+            return "after " + to.steps() + " steps, from " + to.from() + " with " + value(to.ids()) + ", counters "
+                    + to.counters().values() + ", of the last step "
+                    + to.lastCounters().values();
         }
         if (value instanceof CounterSet set) {
             return set.values().isEmpty() ? "" : set.values().toString();

@@ -104,7 +104,8 @@ final class RandomCommands {
                 random.nextInt(4) > 0,
                 600_000,
                 random.nextInt(4) == 0 ? 1 + random.nextInt(3_000) : 0,
-                0);
+                0,
+                random.nextInt(3) * 100L);
         return new Command.SubmitJob(
                 token, new JobSpec(token, "builtin:drawn", List.of(), List.of(), List.of(), output, options));
     }
@@ -197,6 +198,9 @@ final class RandomCommands {
                 .flatMap(step -> step.reads().stream())
                 .flatMap(result -> StepResult.parts(state.job(result).orElseThrow()).stream())
                 .forEach(part -> parts.add(part.id()));
+        place.stream()
+                .flatMap(step -> step.stored().stream())
+                .forEach(result -> parts.add(new TaskId(result, TaskKind.MAP, 0).attempt(0)));
         return parts.isEmpty()
                 ? nonsense()
                 : new Command.ReportOutputLost(
@@ -231,6 +235,9 @@ final class RandomCommands {
     }
 
     private AttemptResult result(Job job, AttemptId id) {
+        if (job.steps().writesCheckpoint() && random.nextInt(10) > 0) {
+            return new AttemptResult.Mapped(CounterSet.EMPTY, 0, Optional.empty());
+        }
         int index = id.task().index();
         boolean goesOn = job.steps().next().isPresent();
         boolean mapOnly = !goesOn
@@ -266,6 +273,7 @@ final class RandomCommands {
             return Optional.empty();
         }
         List<JobId> keeps = new ArrayList<>(job.steps().place().map(Step::reads).orElse(List.of()));
+        job.steps().place().ifPresent(place -> keeps.addAll(place.stored()));
         keeps.removeIf(id -> random.nextBoolean());
         return Optional.of(new NextStep(Blob.copyOf(new byte[] {7}), keeps));
     }

@@ -53,6 +53,9 @@ final class StoryCommands {
                 new Command.CommitAttempt(
                         attempt, worker, new AttemptResult.Planned(plan(rest), next(rest), counters(rest)));
             case "map" -> new Command.CommitAttempt(attempt, worker, mapped(attempt, rest));
+            case "copy" ->
+                new Command.CommitAttempt(
+                        attempt, worker, new AttemptResult.Mapped(CounterSet.EMPTY, 0, Optional.empty()));
             case "reduce" -> new Command.CommitAttempt(attempt, worker, reduced(attempt, rest));
             case "keep" ->
                 new Command.CommitAttempt(
@@ -107,7 +110,8 @@ final class StoryCommands {
                 !words.contains("no-backups"),
                 number(words, "timeout", 600_000),
                 number(words, "deadline", 0),
-                number(words, "skip", 0));
+                number(words, "skip", 0),
+                number(words, "checkpoints", 30_000));
         JobSpec spec = new JobSpec(
                 value(words, "name", "count"),
                 "builtin:wordcount",

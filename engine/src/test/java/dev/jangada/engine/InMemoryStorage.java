@@ -1,5 +1,6 @@
 package dev.jangada.engine;
 
+import dev.jangada.storage.CheckpointFiles;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;
@@ -144,6 +145,11 @@ public final class InMemoryStorage implements Storage {
 
         @Override
         public void publish(Manifest manifest) {}
+
+        @Override
+        public CheckpointFiles checkpoints() {
+            throw new UnsupportedOperationException("only workers write checkpoints");
+        }
 
         @Override
         public void abort() {}

@@ -94,7 +94,7 @@ final class Checks {
     void applied(SimMaster master, RaftEntry entry, AppliedCore.Outcome outcome) {
         boolean isFirst = isFirst(entry);
         if (isFirst) {
-            enter(entry, outcome);
+            enter(entry, outcome, master.core().read(ClusterState::timeMillis));
         }
         if (isFirst || isLookedAt(entry.index())) {
             List<String> broken = master.core().read(Invariants::broken);
@@ -103,7 +103,7 @@ final class Checks {
         compare(master, entry.index(), isFirst);
     }
 
-    private void enter(RaftEntry entry, AppliedCore.Outcome outcome) {
+    private void enter(RaftEntry entry, AppliedCore.Outcome outcome, long millis) {
         List<Command> commands = entry.batch().commands();
         List<Decision> decisions = outcome.decisions();
         for (int i = 0; i < commands.size(); i++) {
@@ -112,7 +112,7 @@ final class Checks {
                         .say("  [" + entry.index() + "] " + commands.get(i) + " -> "
                                 + decisions.get(i).reply());
             }
-            ledger.enter(entry, commands.get(i), decisions.get(i));
+            ledger.enter(entry, commands.get(i), decisions.get(i), millis);
         }
         String leader = entry.batch().proposer();
         boolean isOrphan = sim.masters().stream()

@@ -51,5 +51,13 @@ public enum Choice {
     /** A master that dies keeps what it has not synced. */
     KEEP_UNSYNCED,
     /** A publisher dies half-way. */
-    BREAK_PUBLISH
+    BREAK_PUBLISH,
+    /** The storage fails while a file of a checkpoint is written or read. */
+    FAIL_CHECKPOINT,
+    /** A file of a checkpoint vanishes. */
+    LOSE_CHECKPOINT,
+    /** A bit in a file of a checkpoint has flipped. */
+    CORRUPT_CHECKPOINT,
+    /** Files of checkpoints are written or deleted once more, seconds later, as by an attempt that was given up. */
+    LATE_CHECKPOINT
 }

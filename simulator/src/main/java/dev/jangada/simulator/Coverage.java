@@ -81,8 +81,16 @@ public enum Coverage {
     FORMAT_RAISED,
     /** A job went on with a next step. */
     STEP_BEGAN,
-    /** A result was lost, and its job went back to its beginning. */
+    /** A result was lost, and its job went back. */
     STEPS_UNDONE,
+    /** A checkpoint was completed. */
+    CHECKPOINT_WRITTEN,
+    /** A checkpoint could not be written, and its job went on. */
+    CHECKPOINT_ABANDONED,
+    /** A job went back to its checkpoint. */
+    BACK_TO_CHECKPOINT,
+    /** A checkpoint could not be read, and its job went back to its beginning. */
+    CHECKPOINT_LOST,
     /** What a reduce left to the next step was lost before its own step was done, and it ran again. */
     RESULT_MADE_AGAIN,
     /** A job failed because results of its steps were lost too often. */
@@ -105,6 +113,7 @@ public enum Coverage {
                     UNCOMMITTED_SUFFIX_LOST,
                     ATTEMPT_RELEASED,
                     RESULT_MADE_AGAIN,
+                    CHECKPOINT_LOST,
                     RESULTS_LOST_TOO_OFTEN -> true;
             default -> false;
         };

@@ -35,10 +35,12 @@ final class Ledger {
     private final Map<String, JobId> tokens = new HashMap<>();
     private final Entries entries = new Entries();
     private final StepBook steps;
+    private final CheckpointBook checkpoints;
 
     Ledger(Simulation sim) {
         this.sim = sim;
         this.steps = new StepBook(sim, this);
+        this.checkpoints = new CheckpointBook(sim);
     }
 
     StepBook steps() {
@@ -115,8 +117,8 @@ final class Ledger {
         return jobs;
     }
 
-    /** Enters what became of one command. */
-    void enter(RaftEntry entry, Command command, Decision decision) {
+    /** Enters what became of one command, at a time of the log. */
+    void enter(RaftEntry entry, Command command, Decision decision, long millis) {
         boolean isStale = entry.batch().leaderTerm() != entry.term();
         if (isStale) {
             sim.reach(Coverage.STALE_LEADER_REFUSED);
@@ -137,8 +139,10 @@ final class Ledger {
         for (Event event : decision.events()) {
             steps.take(event);
             entries.take(event);
+            checkpoints.take(event, millis);
         }
         steps.checkResults();
+        checkpoints.checkFiles();
         checkFences();
     }
 

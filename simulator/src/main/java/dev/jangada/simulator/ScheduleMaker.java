@@ -42,6 +42,7 @@ public final class ScheduleMaker {
             jobs.add(job(i));
         }
         jobs.replaceAll(withSteps(new SplittableRandom(seed + 0x57E9)));
+        jobs.replaceAll(withCheckpoints(new SplittableRandom(seed + 0xC4EC)));
         boolean isCalm = random.nextDouble() < CALM;
         List<SimFault> faults = isCalm ? List.of() : faults(masters, workers);
         Map<Choice, Double> rates = isCalm ? Map.of() : rates();
@@ -52,6 +53,13 @@ public final class ScheduleMaker {
     /** One job in ten takes two to five steps. */
     private static UnaryOperator<SimJobPlan> withSteps(SplittableRandom random) {
         return job -> random.nextInt(10) == 0 ? job.withSteps(2 + random.nextInt(4)) : job;
+    }
+
+    /** Another one in ten takes three to eight, and writes a checkpoint after each of them or after a few. */
+    private static UnaryOperator<SimJobPlan> withCheckpoints(SplittableRandom random) {
+        return job -> job.steps() == 1 && random.nextInt(9) == 0
+                ? job.withSteps(3 + random.nextInt(6)).checkpointEvery(1 + 400L * random.nextInt(3))
+                : job;
     }
 
     private SimJobPlan job(int number) {
@@ -78,7 +86,8 @@ public final class ScheduleMaker {
                 cancelAt,
                 random.nextInt(10) > 0,
                 limits(),
-                1);
+                1,
+                0);
     }
 
     private SimJobPlan.Limits limits() {
@@ -177,6 +186,9 @@ public final class ScheduleMaker {
             case LATE_OVER -> 0.3;
             case KEEP_UNSYNCED -> 0.5;
             case BREAK_PUBLISH -> 0.2;
+            case FAIL_CHECKPOINT -> 0.25;
+            case LOSE_CHECKPOINT, CORRUPT_CHECKPOINT -> 0.1;
+            case LATE_CHECKPOINT -> 0.3;
         };
     }
 

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /** A schedule as a small text file: one line a thing, so that it can be read, cut by hand and compared. */
 public final class ScheduleText {
     private static final String HEADER = "jangada-sim 1";
-    /** The last word of a job, which jobs of one step don't have. */
+    /** Jobs of one step end before this word; those with checkpoints have their interval behind it. */
     private static final int STEPS_AT = 14;
 
     private ScheduleText() {}
@@ -40,7 +40,8 @@ public final class ScheduleText {
                             Long.toString(job.limits().attemptTimeoutMillis()),
                             Long.toString(job.limits().deadlineMillis()),
                             Integer.toString(job.limits().skippableRecords())))
-                    .append(job.steps() == 1 ? "" : " " + job.steps())
+                    .append(job.steps() == 1 && job.checkpointMillis() == 0 ? "" : " " + job.steps())
+                    .append(job.checkpointMillis() == 0 ? "" : " " + job.checkpointMillis())
                     .append('\n');
         }
         for (SimFault fault : schedule.faults()) {
@@ -140,7 +141,8 @@ public final class ScheduleText {
                             Long.parseLong(words[11]),
                             Long.parseLong(words[12]),
                             Integer.parseInt(words[13])),
-                    words.length > STEPS_AT ? Integer.parseInt(words[STEPS_AT]) : 1);
+                    words.length > STEPS_AT ? Integer.parseInt(words[STEPS_AT]) : 1,
+                    words.length > STEPS_AT + 1 ? Long.parseLong(words[STEPS_AT + 1]) : 0);
         }
 
         Schedule schedule() {

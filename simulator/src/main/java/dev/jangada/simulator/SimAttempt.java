@@ -6,8 +6,10 @@ import dev.jangada.protocol.v1.AttemptFailure;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FailureKind;
+import dev.jangada.protocol.v1.FetchErrorKind;
 import dev.jangada.protocol.v1.FollowingStep;
 import dev.jangada.protocol.v1.KeptOutcome;
+import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.MapOutcome;
 import dev.jangada.protocol.v1.Nothing;
 import dev.jangada.protocol.v1.Outcome;
@@ -16,12 +18,15 @@ import dev.jangada.protocol.v1.Plan;
 import dev.jangada.protocol.v1.PlanChunk;
 import dev.jangada.protocol.v1.PoisonRecord;
 import dev.jangada.protocol.v1.ReduceOutcome;
+import dev.jangada.protocol.v1.StepDescription;
 import dev.jangada.protocol.v1.StepPlan;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.simulator.DataPlane.Pair;
 import dev.jangada.simulator.DataPlane.RunFile;
+import dev.jangada.worker.attempt.CheckpointPart;
 import dev.jangada.worker.attempt.Outcomes;
 import dev.jangada.worker.shuffle.MapOutputTable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -43,6 +48,7 @@ final class SimAttempt {
     private final Simulation sim;
     private final long key;
     private Optional<SimFetch> fetch = Optional.empty();
+    private final List<Pair> ofCheckpoint = new ArrayList<>();
     private long begunAt;
     private boolean isOver;
 
@@ -126,20 +132,92 @@ final class SimAttempt {
             case MAP -> {
                 if (isOfInput()) {
                     map();
+                } else if (copies()) {
+                    fetch(List.of(job.step().place(copied())));
                 } else {
-                    fetch(List.of(job.step().parts().get(split())));
+                    read(split(), split() + 1);
                 }
             }
-            case REDUCE ->
-                fetch(
-                        job.plan().hasMaps(job.step().position())
-                                ? List.of()
-                                : job.step().parts());
+            case REDUCE -> {
+                if (job.plan().hasMaps(job.step().position())) {
+                    fetch(List.of());
+                } else {
+                    read(0, job.step().count());
+                }
+            }
             case PUBLISH -> publish();
             default -> {
                 sim.storage().abort(attempt.getJob());
                 commit(AttemptOutcome.newBuilder().setDone(Nothing.getDefaultInstance()));
             }
+        }
+    }
+
+    /** Reads some of the parts of its step, each from where it lies. */
+    private void read(int from, int to) {
+        int stored = job.step().stored().size();
+        for (int i = from; i < Math.min(to, stored); i++) {
+            if (!readStored(job.step().stored().get(i))) {
+                return;
+            }
+        }
+        if (to > stored) {
+            fetch(job.step().parts().subList(Math.max(0, from - stored), to - stored));
+        } else {
+            fetched(List.of(), 0);
+        }
+    }
+
+    private boolean readStored(CheckpointPart part) {
+        Optional<RunFile> file = sim.storage().checkpoints().read(job.step().owner(), part);
+        FetchErrorKind trouble;
+        if (goesWrong(Choice.FAIL_CHECKPOINT)) {
+            trouble = FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE;
+        } else if (file.isEmpty()) {
+            trouble = FetchErrorKind.FETCH_ERROR_KIND_MISSING;
+        } else if (!file.get().isWhole(0)) {
+            trouble = FetchErrorKind.FETCH_ERROR_KIND_CORRUPT;
+        } else {
+            List<List<Pair>> all = file.get().segments();
+            (attempt.getStage() == TaskStage.MAP ? all : List.of(all.get(attempt.getIndex())))
+                    .forEach(ofCheckpoint::addAll);
+            return true;
+        }
+        executor.core()
+                .lost(LostOutput.newBuilder()
+                        .setReader(attempt)
+                        .setLost(part.reference())
+                        .setTrouble(trouble)
+                        .build());
+        executor.end(this, failed(FailureKind.FETCH, part.file() + " can't be read"));
+        return false;
+    }
+
+    private boolean copies() {
+        return job.description().getStep().getCopiesCount() > 0;
+    }
+
+    private CheckpointPart copied() {
+        return CheckpointPart.copiedBy(job.description().getStep(), attempt.getIndex());
+    }
+
+    private void copy(List<Pair> records) {
+        if (goesWrong(Choice.FAIL_CHECKPOINT)) {
+            executor.end(this, failed(FailureKind.ENVIRONMENT, "the storage is full"));
+            return;
+        }
+        RunFile whole = DataPlane.runFile(job.plan(), records);
+        Optional<RunFile> file = goesWrong(Choice.LOSE_CHECKPOINT)
+                ? Optional.empty()
+                : Optional.of(goesWrong(Choice.CORRUPT_CHECKPOINT) ? whole.corrupted() : whole);
+        nowAndPerhapsLate(() -> sim.storage().checkpoints().write(job.step().owner(), copied(), file));
+        commit(AttemptOutcome.newBuilder().setMapped(MapOutcome.getDefaultInstance()));
+    }
+
+    private void nowAndPerhapsLate(Runnable change) {
+        change.run();
+        if (goesWrong(Choice.LATE_CHECKPOINT)) {
+            sim.agenda().in(sim.choices().between(0, 3 * Agenda.SECOND, key, 6), executor.worker(), "late", change);
         }
     }
 
@@ -203,9 +281,11 @@ final class SimAttempt {
         if (plan.publishes() && step.owner().equals(attempt.getJob())) {
             sim.storage().prepare(attempt.getJob(), executor.token());
         }
-        int maps = isOfInput()
-                ? plan.maps()
-                : plan.hasMaps(step.position()) ? step.parts().size() : 0;
+        StepDescription told = job.description().getStep();
+        if (told.hasPruning()) {
+            nowAndPerhapsLate(() -> sim.storage().checkpoints().delete(step.owner(), CheckpointPart.superseded(told)));
+        }
+        int maps = isOfInput() ? plan.maps() : plan.hasMaps(step.position()) ? step.count() : 0;
         for (int first = 0; first < maps; first += CHUNK) {
             PlanChunk.Builder chunk = PlanChunk.newBuilder().setAttempt(attempt).setFirstIndex(first);
             for (int split = first; split < Math.min(maps, first + CHUNK); split++) {
@@ -229,6 +309,7 @@ final class SimAttempt {
             next.addKeeps(step.results().get(0));
         }
         commit(AttemptOutcome.newBuilder()
+                .putCounters(SimStep.POSITION, step.position())
                 .setPlannedStep(StepPlan.newBuilder().setPlan(planned).setNext(next)));
     }
 
@@ -278,7 +359,13 @@ final class SimAttempt {
     }
 
     /** All that a reduce reads is here, or the part of a result that a map of a later step reads. */
-    void fetched(List<Pair> records, long consumedVersion) {
+    void fetched(List<Pair> ofWorkers, long consumedVersion) {
+        if (copies()) {
+            copy(ofWorkers);
+            return;
+        }
+        List<Pair> records = new ArrayList<>(ofCheckpoint);
+        records.addAll(ofWorkers);
         SimJobPlan plan = job.plan();
         AttemptOutcome.Builder outcome = AttemptOutcome.newBuilder();
         if (!isOfInput() && plan.hasMaps(job.step().position()) == (attempt.getStage() == TaskStage.MAP)) {

@@ -88,12 +88,24 @@ public enum SimCheck {
     STEPS_READ_WHOLE_RESULTS,
     /** Steps read results of their own job, and of each part what its one winner has left. */
     RESULTS_ARE_OF_ONE_JOB,
-    /** What a job did before it went back to its beginning is in no counter. */
+    /** What a job did in steps that were undone is in no counter. */
     UNDONE_COUNTS_NOTHING,
     /** Workers delete a result when no step may read it any more. */
     RESULTS_ARE_RELEASED,
     /** No result is lost, or released too early, where nothing goes wrong. */
     RESULTS_ARE_KEPT,
+    /** A step is told the counters of the one before it in the definition, by which a loop would end. */
+    STEPS_KNOW_THE_LAST_COUNTERS,
+    /** A step begins without a checkpoint before it only while less than the job's interval of work is at risk, and the other way round. */
+    CHECKPOINTS_ARE_ON_TIME,
+    /** Every file of a job's checkpoint has been written, and no attempt has deleted it. */
+    CHECKPOINTS_ARE_WHOLE,
+    /** A job goes back to its latest checkpoint, and no further unless that could not be read. */
+    BACK_TO_THE_CHECKPOINT,
+    /** Where nothing goes wrong, the files of superseded checkpoints are gone when the next step is planned. */
+    CHECKPOINTS_ARE_PRUNED,
+    /** No job fails because a checkpoint could not be written. */
+    CHECKPOINTS_FAIL_NO_JOB,
     /** The product does not throw. */
     NO_CRASH,
     /** The model of Raft keeps its own promise: what is committed stays. */

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param publishes whether it has an output
  * @param limits how patient it is
  * @param steps how many steps it takes, from 1 on
+ * @param checkpointMillis after how much work it writes a checkpoint; 0: never
  */
 public record SimJobPlan(
         int number,
@@ -26,7 +27,8 @@ public record SimJobPlan(
         long cancelAt,
         boolean publishes,
         Limits limits,
-        int steps) {
+        int steps,
+        long checkpointMillis) {
     /**
      * The job's options of these names.
      *
@@ -68,11 +70,16 @@ public record SimJobPlan(
 
     /** Whether the last step reads the result of the first one, too, which has to be kept for it. */
     boolean keepsFirst() {
-        return steps == 4;
+        return steps == 4 || steps > 5;
     }
 
     SimJobPlan withSteps(int more) {
-        return new SimJobPlan(number, kind, maps, reduces, submitAt, cancelAt, publishes, limits, more);
+        return new SimJobPlan(
+                number, kind, maps, reduces, submitAt, cancelAt, publishes, limits, more, checkpointMillis);
+    }
+
+    SimJobPlan checkpointEvery(long millis) {
+        return new SimJobPlan(number, kind, maps, reduces, submitAt, cancelAt, publishes, limits, steps, millis);
     }
 
     String name() {
@@ -104,7 +111,8 @@ public record SimJobPlan(
                         limits.backups,
                         limits.attemptTimeoutMillis,
                         limits.deadlineMillis,
-                        limits.skippableRecords));
+                        limits.skippableRecords,
+                        checkpointMillis));
     }
 
     /** Whether its poisoned record may be left out, so that it can succeed. */

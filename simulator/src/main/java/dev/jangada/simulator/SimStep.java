@@ -3,6 +3,8 @@ package dev.jangada.simulator;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.ResultDescription;
+import dev.jangada.protocol.v1.StoredResult;
+import dev.jangada.worker.attempt.CheckpointPart;
 import dev.jangada.worker.shuffle.MapOutputTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,22 +15,59 @@ import java.util.List;
  * @param position of the step in the job's definition, from 1 on; steps that were undone are taken again under other numbers
  * @param owner the job that has the output
  * @param results ids of the steps whose results it may read, oldest first
- * @param parts of the results that it does read
+ * @param parts of the results that it does read from workers
+ * @param stored those that it reads from the checkpoint; they come first
  */
-record SimStep(int position, String owner, List<String> results, List<MapOutputTable.Place> parts) {
+record SimStep(
+        int position,
+        String owner,
+        List<String> results,
+        List<MapOutputTable.Place> parts,
+        List<CheckpointPart> stored) {
+
+    /** The counter to which each planner adds the position of its step. */
+    static final String POSITION = "position";
+
     static SimStep of(SimJobPlan plan, JobDescription job) {
         if (!job.hasStep()) {
-            return new SimStep(1, job.getJob(), List.of(), List.of());
+            return new SimStep(1, job.getJob(), List.of(), List.of(), List.of());
         }
         String from = job.getStep().getFrom().toStringUtf8();
         int position = from.isEmpty() ? 1 : Integer.parseInt(from);
         List<ResultDescription> all = job.getStep().getResultsList();
-        boolean readsAll = position == plan.steps();
+        boolean readsAll = position == plan.steps() || job.getStep().getCopiesCount() > 0;
         List<MapOutputTable.Place> parts = new ArrayList<>();
         all.subList(readsAll ? 0 : Math.max(0, all.size() - 1), all.size()).forEach(result -> locate(result, parts));
-        List<String> results =
-                all.stream().map(result -> result.getParts().getJob()).toList();
-        return new SimStep(position, job.getStep().getFirstJob(), results, parts);
+        List<String> results = new ArrayList<>();
+        job.getStep().getStoredList().forEach(result -> results.add(result.getStep()));
+        all.forEach(result -> results.add(result.getParts().getJob()));
+        List<CheckpointPart> stored = new ArrayList<>();
+        for (StoredResult result : job.getStep().getStoredList()) {
+            boolean isRead = readsAll || result.getStep().equals(results.get(results.size() - 1));
+            for (int part = 0; isRead && part < result.getParts(); part++) {
+                stored.add(new CheckpointPart(result.getStep(), part));
+            }
+        }
+        long before = job.getStep().getCountersOrDefault(POSITION, 0);
+        Ledger.require(
+                before == position - 1,
+                SimCheck.STEPS_KNOW_THE_LAST_COUNTERS,
+                job.getJob() + " is step " + position + ", and is told the counters of step " + before);
+        return new SimStep(position, job.getStep().getFirstJob(), results, parts, stored);
+    }
+
+    /** How many parts it reads. */
+    int count() {
+        return stored.size() + parts.size();
+    }
+
+    /** Where a part lies that is to be copied. */
+    MapOutputTable.Place place(CheckpointPart part) {
+        return parts.stream()
+                .filter(place -> place.attempt().getJob().equals(part.step())
+                        && place.attempt().getIndex() == part.part())
+                .findFirst()
+                .orElseThrow();
     }
 
     private static void locate(ResultDescription result, List<MapOutputTable.Place> parts) {

@@ -20,6 +20,7 @@ final class SimStorage {
     private final Map<String, Staging> stagings = new LinkedHashMap<>();
     private final Map<String, Published> published = new TreeMap<>();
     private final Set<String> cleaned = new HashSet<>();
+    private final SimCheckpointFiles checkpoints = new SimCheckpointFiles();
 
     SimStorage(Simulation sim) {
         this.sim = sim;
@@ -61,10 +62,15 @@ final class SimStorage {
         return true;
     }
 
+    SimCheckpointFiles checkpoints() {
+        return checkpoints;
+    }
+
     /** Removes all that a job has left. */
     void abort(String job) {
         stagings.remove(job);
         cleaned.add(job);
+        checkpoints.delete(job, file -> true);
     }
 
     /**
@@ -97,6 +103,7 @@ final class SimStorage {
         Published now = new Published(job, Map.copyOf(new TreeMap<>(staging.assembled)));
         sim.checks().published(job, output, winners, now);
         published.put(output, now);
+        checkpoints.delete(job, file -> true);
         stagings.remove(job);
         return Optional.empty();
     }

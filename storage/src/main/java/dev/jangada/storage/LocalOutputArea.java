@@ -181,6 +181,11 @@ final class LocalOutputArea implements OutputArea {
     }
 
     @Override
+    public CheckpointFiles checkpoints() {
+        return new LocalCheckpointFiles(places);
+    }
+
+    @Override
     public void abort() throws StorageException {
         try {
             discard();

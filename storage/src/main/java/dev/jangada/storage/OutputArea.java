@@ -79,4 +79,11 @@ public interface OutputArea {
      * @throws StorageException if something could not be removed
      */
     void abort() throws StorageException;
+
+    /**
+     * Where the job keeps its checkpoints until it is published or aborted.
+     *
+     * @throws StorageException if the area has no place for them
+     */
+    CheckpointFiles checkpoints() throws StorageException;
 }

@@ -38,6 +38,11 @@ record Staging(Path directory) {
         return directory.resolve("notes");
     }
 
+    /** The files of the job's checkpoints. */
+    Path checkpoints() {
+        return directory.resolve("checkpoints");
+    }
+
     /** The output as it grows during publication; gone once it is the output. */
     Path complete() {
         return directory.resolve("final");

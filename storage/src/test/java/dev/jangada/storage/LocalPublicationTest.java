@@ -378,6 +378,15 @@ class LocalPublicationTest {
                 .hasMessageContaining("no output of a job");
     }
 
+    @Test
+    void checkpointsEndWithTheJob() throws IOException {
+        prepareJob(false);
+        CheckpointsContract.use(area());
+        area().publish(manifest());
+        CheckpointsContract.assertOver(area());
+        assertPublished();
+    }
+
     private static void flipBit(Path file, int at) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         bytes[at] ^= 1;

@@ -133,7 +133,13 @@ public final class JobWatch {
     private void tellRestart(StepsInfo steps) {
         if (steps.getRestarts() > restarts) {
             restarts = steps.getRestarts();
-            onNotice.accept("the job began again from its inputs, since a result that it still needed was lost"
+            String place = steps.getRestartRound() > 0
+                    ? "in round " + steps.getRestartRound()
+                    : "after step " + steps.getRestartSteps();
+            String where = steps.getRestartSteps() > 0
+                    ? "went back to its checkpoint " + place
+                    : "began again from its inputs";
+            onNotice.accept("the job " + where + ", since a result that it still needed was lost"
                     + (steps.getRestartCause().isEmpty() ? "" : ": " + steps.getRestartCause()));
         }
     }

@@ -96,7 +96,10 @@ public final class StatusDecoder {
                         ? Optional.empty()
                         : Optional.of(new JobStatus.Round(info.getRound(), info.getMostRounds())),
                 info.getRestarts(),
-                info.getRestartCause());
+                info.getRestartCause(),
+                info.getRestartSteps(),
+                info.getRestartRound(),
+                info.getCheckpoints());
     }
 
     /** What happened to a job. */

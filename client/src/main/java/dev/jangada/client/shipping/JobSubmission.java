@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -166,7 +167,7 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts) {
                 .setName(job.name())
                 .setDefinition(job.definition())
                 .addAllArtifacts(artifacts.keySet())
-                .setOptions(options(job).setFailureBudget(attempts(job, embedded)));
+                .setOptions(options(job, embedded).setFailureBudget(attempts(job, embedded)));
         job.arguments()
                 .forEach((key, value) ->
                         request.addArguments(Argument.newBuilder().setKey(key).setValue(value)));
@@ -206,7 +207,7 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts) {
         return job.attempts() == 0 && isOfThisProgram && job.skippableRecords() == 0 ? 1 : job.attempts();
     }
 
-    private static JobOptions.Builder options(Job job) {
+    private static JobOptions.Builder options(Job job, boolean embedded) {
         JobOptions.Builder options = JobOptions.newBuilder()
                 .setReducers(job.reducers())
                 .setOverwrite(job.overwrites())
@@ -214,6 +215,10 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts) {
                 .setDeadlineMillis(millis(job.deadline()))
                 .setSkippableRecords(job.skippableRecords());
         job.attemptTimeout().ifPresent(patience -> options.setAttemptTimeoutMillis(millis(patience)));
+        // An embedded cluster ends with its only worker, so nobody would be left to read a checkpoint.
+        job.checkpointEvery()
+                .or(() -> embedded ? Optional.of(Duration.ZERO) : Optional.empty())
+                .ifPresent(interval -> options.setCheckpointMillis(millis(interval)));
         return options;
     }
 

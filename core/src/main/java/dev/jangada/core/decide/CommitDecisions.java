@@ -121,6 +121,8 @@ final class CommitDecisions {
         Optional<NextStep> next = job.steps().next();
         if (next.isPresent()) {
             StepDecisions.goOn(turn, job, next.get());
+        } else if (job.steps().writesCheckpoint()) {
+            CheckpointDecisions.complete(turn, job);
         } else {
             publish(turn, job);
         }

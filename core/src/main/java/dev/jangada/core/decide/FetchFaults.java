@@ -39,6 +39,9 @@ final class FetchFaults {
     private FetchFaults() {}
 
     static Reply report(CommandContext turn, Command.ReportOutputLost command) {
+        if (CheckpointDecisions.isAbout(turn, command)) {
+            return CheckpointDecisions.unreadable(turn, command);
+        }
         TaskId reader = command.reader().task();
         TaskId map = command.lost().task();
         boolean isOfItsStep = reader.kind() == TaskKind.REDUCE

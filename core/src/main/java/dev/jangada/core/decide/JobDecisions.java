@@ -2,6 +2,7 @@ package dev.jangada.core.decide;
 
 import dev.jangada.core.Command;
 import dev.jangada.core.JobSpec;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.Refusal;
 import dev.jangada.core.Reply;
 import dev.jangada.core.state.ClusterState;
@@ -21,18 +22,22 @@ final class JobDecisions {
 
     static Reply submit(CommandContext turn, Command.SubmitJob command) {
         ClusterState state = turn.state();
-        JobSpec spec = command.spec();
+        // Before format 6 some masters don't see the interval; and a submit may be repeated after the format was
+        // raised.
+        JobSpec asBefore =
+                command.spec().with(command.spec().options().checkpointEvery(JobSpec.Options.CHECKPOINT_MILLIS));
+        JobSpec spec = turn.format() >= LogFormat.V6 ? command.spec() : asBefore;
         Optional<Job> known = state.jobByToken(command.token());
         if (known.isPresent()) {
             Job job = known.get();
-            return job.spec().equals(spec)
+            return job.spec().equals(spec) || job.spec().equals(asBefore)
                     ? new Reply.JobAccepted(job.id())
                     : conflict(job.id().value());
         }
         Optional<ForgottenJob> forgotten = state.forgotten(command.token());
         if (forgotten.isPresent()) {
             ForgottenJob job = forgotten.get();
-            return job.specHash() == SpecHash.of(spec)
+            return job.specHash() == SpecHash.of(spec) || job.specHash() == SpecHash.of(asBefore)
                     ? new Reply.JobAccepted(job.job())
                     : conflict(job.job().value());
         }

@@ -78,6 +78,8 @@ final class JobTermination {
         if (task.kind() == TaskKind.ABORT) {
             turn.emit(new Event.CleanupSkipped(job.id(), verdict.sentence()));
             finish(turn, job);
+        } else if (job.steps().writesCheckpoint()) {
+            CheckpointDecisions.abandon(turn, job, verdict);
         } else {
             stop(turn, job, JobState.FAILING, verdict);
         }

@@ -87,6 +87,12 @@ final class ResultCheck implements AttemptResult.Visitor<Optional<String>> {
         if (result.outputBytes() < 0) {
             return Optional.of("the map output has a negative length");
         }
+        boolean hasComputed =
+                result.outputBytes() > 0 || !result.counters().values().isEmpty();
+        if (job.steps().writesCheckpoint() && hasComputed) {
+            return Optional.of(
+                    attempt + " was to copy a part into a checkpoint, and has computed something: upgrade its worker");
+        }
         PlanSummary plan = job.plan().orElseThrow();
         boolean makesPart = plan.reduces() == 0 && plan.publishes() && !goesOn();
         if (result.part().isPresent() != makesPart) {

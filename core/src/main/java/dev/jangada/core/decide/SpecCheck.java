@@ -71,6 +71,11 @@ final class SpecCheck {
                     Limits.JOB_TIME_MILLIS);
         }
         within("the deadline in ms", options.deadlineMillis(), 0, Limits.JOB_TIME_MILLIS);
+        long interval = options.checkpointMillis(); // unsigned, as the client has sent it
+        that(
+                interval >= 0 && interval <= Limits.JOB_TIME_MILLIS,
+                "the checkpoint interval in ms is " + Long.toUnsignedString(interval) + ": it must be 0 to "
+                        + Limits.JOB_TIME_MILLIS);
         within("the number of skippable records", options.skippableRecords(), 0, Integer.MAX_VALUE);
     }
 

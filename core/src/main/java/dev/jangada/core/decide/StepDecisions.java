@@ -9,6 +9,8 @@ import dev.jangada.core.Refusal;
 import dev.jangada.core.Reply;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.Checkpoint;
+import dev.jangada.core.state.Checkpoints;
 import dev.jangada.core.state.Event;
 import dev.jangada.core.state.FailureCause;
 import dev.jangada.core.state.Job;
@@ -21,9 +23,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * Decides how a job goes from one step to the next, and back to its beginning. Each step begins in the decision that ends the
+ * Decides how a job goes from one step to the next, and back. Each step begins in the decision that ends the
  * one before: there is no moment at which a leader or a client would have to do something.
  */
 final class StepDecisions {
@@ -56,15 +59,17 @@ final class StepDecisions {
                     "where the next step begins is said in at most " + Limits.STEP_FROM_BYTES + " bytes, and here are "
                             + next.from().size());
         }
-        List<JobId> reads = reads(job);
+        List<JobId> reads = new ArrayList<>(stored(job));
+        reads.addAll(reads(job));
         if (!reads.containsAll(next.keeps())
                 || new LinkedHashSet<>(next.keeps()).size() < next.keeps().size()) {
             return refused(
                     Refusal.INVALID, "the plan of " + job + " keeps results of " + next.keeps() + " out of " + reads);
         }
+        Set<JobId> kept = new LinkedHashSet<>(next.keeps());
         long parts = reduces > 0 ? reduces : maps;
-        for (JobId kept : next.keeps()) {
-            parts += turn.state().job(kept).map(StepDecisions::parts).orElse(0);
+        for (Checkpoint.Result result : results(turn, job)) {
+            parts += kept.contains(result.step()) ? result.parts() : 0;
         }
         if (parts > Limits.PARTS_PER_STEP) {
             return refused(
@@ -72,18 +77,23 @@ final class StepDecisions {
                     "a step reads at most " + Limits.PARTS_PER_STEP + " parts of results, and the one after " + job
                             + " would have " + parts + ": use fewer reduces");
         }
-        int last = turn.state()
-                .firstStep(job)
-                .steps()
-                .taken()
-                .map(StepsTaken::last)
-                .orElse(1);
-        return last < Limits.STEPS_PER_JOB
+        Job first = turn.state().firstStep(job);
+        return last(first) - first.steps().checkpoints().begun() < Limits.STEPS_PER_JOB
                 ? Optional.empty()
                 : refused(Refusal.LIMIT, "a job has at most " + Limits.STEPS_PER_JOB + " steps");
     }
 
-    private static int parts(Job step) {
+    /** All that a step may read, wherever it lies; oldest first. */
+    static List<Checkpoint.Result> results(CommandContext turn, Job step) {
+        Checkpoints checkpoints = turn.state().firstStep(step).steps().checkpoints();
+        List<Checkpoint.Result> results = new ArrayList<>(checkpoints.resultsOf(stored(step)));
+        reads(step).forEach(id -> results.add(new Checkpoint.Result(id, parts(turn, id))));
+        return results;
+    }
+
+    /** How many parts a result has that lies with workers. */
+    static int parts(CommandContext turn, JobId result) {
+        Job step = turn.state().job(result).orElseThrow();
         return step.stage(StepResult.madeBy(step)).orElseThrow().size();
     }
 
@@ -91,7 +101,12 @@ final class StepDecisions {
         return Optional.of(CommandContext.refused(code, message));
     }
 
-    /** The steps whose results a step may read. */
+    /** The steps whose results a step may read from the checkpoint. */
+    static List<JobId> stored(Job step) {
+        return step.steps().place().map(Step::stored).orElse(List.of());
+    }
+
+    /** The steps whose results a step may read from workers. */
     private static List<JobId> reads(Job step) {
         return step.steps().place().map(Step::reads).orElse(List.of());
     }
@@ -108,12 +123,25 @@ final class StepDecisions {
             }
         }
         kept.add(done.id());
-        begin(turn, turn.state().firstStep(done), next.from(), kept);
+        List<JobId> stored =
+                stored(done).stream().filter(next.keeps()::contains).toList();
+        Job first = turn.state().firstStep(done);
+        if (CheckpointDecisions.isDue(turn, first)) {
+            CheckpointDecisions.begin(
+                    turn, done, new Step(first.id(), last(first) + 1, next.from(), kept, stored, true));
+        } else {
+            begin(turn, first, next.from(), kept, stored);
+        }
     }
 
-    private static void begin(CommandContext turn, Job first, Blob from, List<JobId> reads) {
-        int last = first.steps().taken().map(StepsTaken::last).orElse(1);
-        turn.emit(new Event.StepBegan(new Step(first.id(), last + 1, from, reads)));
+    /** Begins a step that computes. */
+    static void begin(CommandContext turn, Job first, Blob from, List<JobId> reads, List<JobId> stored) {
+        int number = last(first) + 1;
+        turn.emit(new Event.StepBegan(new Step(first.id(), number, from, reads, stored, false)));
+    }
+
+    private static int last(Job first) {
+        return first.steps().taken().map(StepsTaken::last).orElse(1);
     }
 
     /** Nobody needs any more what {@code step} was given to read. */
@@ -135,10 +163,10 @@ final class StepDecisions {
     }
 
     /**
-     * A result is lost that the live step may read. That step is undone with all before it, and the job goes back to its
-     * beginning, for what made the result is gone, too.
+     * A result is lost that the live step may read. What made the result is gone, too, so the job goes back to its
+     * checkpoint, or to its beginning if it has none. All steps since then are undone.
      *
-     * @param lost one of the attempts that made it
+     * @param lost one of the attempts that made it; of a checkpoint, the one that could not read it
      */
     static void goBack(CommandContext turn, Attempt lost, String cause) {
         Job first =
@@ -157,6 +185,8 @@ final class StepDecisions {
             return;
         }
         turn.emit(new Event.JobForgotten(undone.id()));
-        begin(turn, first, Blob.EMPTY, List.of());
+        Optional<Checkpoint> to = first.steps().checkpoints().latest();
+        Blob from = to.map(Checkpoint::from).orElse(Blob.EMPTY);
+        begin(turn, first, from, List.of(), to.map(Checkpoint::ids).orElse(List.of()));
     }
 }

@@ -87,7 +87,8 @@ public record ClusterImage(
     }
 
     /** A {@link JobSteps}; all of it is empty for a job of one step. */
-    public record StepsImage(Optional<Step> place, Optional<NextStep> next, Optional<StepsTaken> taken) {}
+    public record StepsImage(
+            Optional<Step> place, Optional<NextStep> next, Optional<StepsTaken> taken, Checkpoints checkpoints) {}
 
     /**
      * A {@link Stage}.

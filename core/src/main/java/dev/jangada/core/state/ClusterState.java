@@ -270,7 +270,7 @@ public final class ClusterState {
         if (place.number() <= first.steps().taken().map(StepsTaken::last).orElse(1)) {
             throw new InvariantViolation(step.id() + " begins, and there was a step of this number");
         }
-        first.steps().begun(place.number());
+        first.steps().begun(place);
         index(step);
         for (JobId id : place.reads()) {
             Job result = jobs.get(id);

@@ -230,7 +230,7 @@ public sealed interface Event {
         }
     }
 
-    /** A later step of a job exists, with a PLAN task that is ready. */
+    /** A later step of a job exists, with a PLAN task that is ready unless it writes a checkpoint. */
     record StepBegan(Step step) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -238,11 +238,35 @@ public sealed interface Event {
         }
     }
 
-    /** What the steps of a job have done counts no more, since a result that was needed is lost. */
+    /** What the steps of a job have done since its checkpoint, or its beginning, counts no more: a result that was needed is lost. */
     record StepsUndone(JobId job, String cause) implements Event {
         @Override
         public void accept(Visitor visitor) {
             visitor.stepsUndone(this);
+        }
+    }
+
+    /** A checkpoint is complete, and replaces the one before. */
+    record CheckpointWritten(JobId job, Checkpoint checkpoint) implements Event {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.checkpointWritten(this);
+        }
+    }
+
+    /** A checkpoint could not be written; the one before stays. */
+    record CheckpointAbandoned(JobId job, String why) implements Event {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.checkpointAbandoned(this);
+        }
+    }
+
+    /** The checkpoint of a job can't be read: the job has none any more. */
+    record CheckpointLost(JobId job) implements Event {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.checkpointLost(this);
         }
     }
 
@@ -381,6 +405,12 @@ public sealed interface Event {
         void stepBegan(StepBegan event);
 
         void stepsUndone(StepsUndone event);
+
+        void checkpointWritten(CheckpointWritten event);
+
+        void checkpointAbandoned(CheckpointAbandoned event);
+
+        void checkpointLost(CheckpointLost event);
 
         void resultReleased(ResultReleased event);
 

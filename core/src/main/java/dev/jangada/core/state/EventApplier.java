@@ -8,8 +8,6 @@ import dev.jangada.core.EntryPosition;
 import dev.jangada.core.Failure;
 import dev.jangada.core.InvariantViolation;
 import dev.jangada.core.LogFormat;
-import dev.jangada.core.PlanSummary;
-import dev.jangada.core.StepLabel;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -83,14 +81,7 @@ final class EventApplier implements Event.Visitor {
         boolean needed = job.needsMapOutputs();
         job.move(event.to(), event.verdict().orElse(null), now.timeMillis());
         releaseOutputs(job, needed);
-        boolean isStepDone = job.state() == JobState.STEPPING
-                || (job.state() == JobState.SUCCEEDED && job.steps().isLater());
-        if (isStepDone) {
-            cluster.firstStep(job).steps().done(job);
-        }
-        if (keeper(job) != job && (isStepDone || job.isEnded())) {
-            keeper(job).steps().ended(job);
-        }
+        StepApplier.moved(cluster.firstStep(job), job, now);
         if (job.isEnded()) {
             cluster.ended(job);
         }
@@ -350,23 +341,27 @@ final class EventApplier implements Event.Visitor {
 
     @Override
     public void stepBegan(Event.StepBegan event) {
-        Job first = job(event.step().first());
-        Job step = Job.of(event.step(), first, now.timeMillis());
-        step.addStage(TaskKind.PLAN, 1, TaskState.READY);
-        cluster.begin(first, step);
-        List<JobId> reads = event.step().reads();
-        Optional<StepLabel> done = reads.isEmpty()
-                ? Optional.empty()
-                : job(reads.get(reads.size() - 1)).plan().flatMap(PlanSummary::label);
-        tell(first, new JobHistoryEvent.StepBegan(step.id(), done));
-        tell(step, new JobHistoryEvent.JobMoved(JobState.SUBMITTED, ""));
+        StepApplier.began(cluster, job(event.step().first()), event.step(), now);
     }
 
     @Override
     public void stepsUndone(Event.StepsUndone event) {
-        Job job = job(event.job());
-        job.steps().undo();
-        tell(job, new JobHistoryEvent.StepsUndone(Limits.cut(event.cause(), Limits.REASON_LENGTH)));
+        StepApplier.undone(job(event.job()), event.cause(), now);
+    }
+
+    @Override
+    public void checkpointWritten(Event.CheckpointWritten event) {
+        StepApplier.checkpointWritten(cluster, job(event.job()), event.checkpoint(), now);
+    }
+
+    @Override
+    public void checkpointAbandoned(Event.CheckpointAbandoned event) {
+        StepApplier.checkpointAbandoned(job(event.job()), event.why(), now);
+    }
+
+    @Override
+    public void checkpointLost(Event.CheckpointLost event) {
+        job(event.job()).steps().change(Checkpoints::withoutLatest);
     }
 
     @Override
@@ -473,7 +468,7 @@ final class EventApplier implements Event.Visitor {
     }
 
     private void tell(Job job, JobHistoryEvent what) {
-        job.remember(new HistoryEntry(now.timeMillis(), now.term(), now.index(), what));
+        job.remember(now, what);
     }
 
     private Job job(JobId id) {

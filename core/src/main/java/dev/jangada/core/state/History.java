@@ -121,7 +121,21 @@ final class History {
 
         @Override
         public StableHash stepsUndone(JobHistoryEvent.StepsUndone happening) {
-            return hash.add(9).add(happening.cause());
+            hash.add(9).add(happening.cause());
+            happening
+                    .rollback()
+                    .ifPresent(to -> hash.add(to.steps()).add(to.round()).add(to.undoneSteps()));
+            return hash;
+        }
+
+        @Override
+        public StableHash checkpointWritten(JobHistoryEvent.CheckpointWritten happening) {
+            return hash.add(10).add(happening.steps()).add(happening.round()).add(happening.tookMillis());
+        }
+
+        @Override
+        public StableHash checkpointAbandoned(JobHistoryEvent.CheckpointAbandoned happening) {
+            return hash.add(11).add(happening.why());
         }
     }
 }

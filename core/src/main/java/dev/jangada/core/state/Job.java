@@ -4,6 +4,7 @@ import dev.jangada.api.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
+import dev.jangada.core.EntryPosition;
 import dev.jangada.core.JobSpec;
 import dev.jangada.core.PlanSummary;
 import dev.jangada.core.TaskId;
@@ -419,6 +420,8 @@ public final class Job {
         }
         if (to != JobState.PLANNING && to != JobState.RUNNING) {
             steps.plan(null);
+            steps.change(Checkpoints::withoutLatest); // it has none yet, or no step is left that could need it
+
             dropSplits();
         }
     }
@@ -459,8 +462,8 @@ public final class Job {
         changes.append(map.index());
     }
 
-    void remember(HistoryEntry entry) {
-        history.add(entry);
+    void remember(EntryPosition now, JobHistoryEvent what) {
+        history.add(new HistoryEntry(now.timeMillis(), now.term(), now.index(), what));
     }
 
     void remember(FailedAttempt failed) {

@@ -112,8 +112,43 @@ public sealed interface JobHistoryEvent {
         }
     }
 
-    /** The job goes back to its beginning: a result that its steps need is lost. */
-    record StepsUndone(String cause) implements JobHistoryEvent {
+    /**
+     * A checkpoint is complete.
+     *
+     * @param steps after how many steps
+     * @param round the round of a loop that the last of them belongs to; 0 if to none
+     * @param tookMillis how long the job has waited for it
+     */
+    record CheckpointWritten(int steps, int round, long tookMillis) implements JobHistoryEvent {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.checkpointWritten(this);
+        }
+    }
+
+    /** A checkpoint could not be written, and the job goes on without it. */
+    record CheckpointAbandoned(String why) implements JobHistoryEvent {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.checkpointAbandoned(this);
+        }
+    }
+
+    /**
+     * Says how far a job goes back.
+     *
+     * @param steps how many steps stay done; 0 if it goes back to its beginning
+     * @param round the round of a loop that the last of them belongs to; 0 if to none
+     * @param undoneSteps how many finished steps have to be done again
+     */
+    record Rollback(int steps, int round, int undoneSteps) {}
+
+    /**
+     * The job goes back: a result that its steps need is lost.
+     *
+     * @param rollback empty if it has never begun a checkpoint, and so goes back to its beginning
+     */
+    record StepsUndone(String cause, Optional<Rollback> rollback) implements JobHistoryEvent {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.stepsUndone(this);
@@ -141,5 +176,9 @@ public sealed interface JobHistoryEvent {
         R stepBegan(StepBegan happening);
 
         R stepsUndone(StepsUndone happening);
+
+        R checkpointWritten(CheckpointWritten happening);
+
+        R checkpointAbandoned(CheckpointAbandoned happening);
     }
 }

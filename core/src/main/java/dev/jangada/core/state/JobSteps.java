@@ -3,6 +3,7 @@ package dev.jangada.core.state;
 import dev.jangada.api.JobId;
 import dev.jangada.core.NextStep;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,7 @@ public final class JobSteps {
     private final @Nullable Step place;
     private @Nullable NextStep next;
     private @Nullable StepsTaken taken;
+    private Checkpoints checkpoints = Checkpoints.NONE;
 
     /** Derived from what the live step reads. */
     private boolean isRead;
@@ -25,11 +27,12 @@ public final class JobSteps {
         JobSteps steps = new JobSteps(image.place().orElse(null));
         steps.next = image.next().orElse(null);
         steps.taken = image.taken().orElse(null);
+        steps.checkpoints = image.checkpoints();
         return steps;
     }
 
     ClusterImage.StepsImage image() {
-        return new ClusterImage.StepsImage(place(), next(), taken());
+        return new ClusterImage.StepsImage(place(), next(), taken(), checkpoints);
     }
 
     /** Adds nothing for a job of one step: it hashes as it did before there were others. */
@@ -38,7 +41,12 @@ public final class JobSteps {
             hash.add("step").add(place.first().value()).add(place.number()).add(place.from());
             hash.add(place.reads().size());
             place.reads().forEach(id -> hash.add(id.value()));
+            place.stored().forEach(id -> hash.add("stored").add(id.value()));
+            if (place.writesCheckpoint()) {
+                hash.add("writes a checkpoint");
+            }
         }
+        checkpoints.addTo(hash);
         if (next != null) {
             hash.add("next").add(next.from()).add(next.keeps().size());
             next.keeps().forEach(id -> hash.add(id.value()));
@@ -83,6 +91,16 @@ public final class JobSteps {
         return Optional.ofNullable(taken);
     }
 
+    /** The checkpoints of a job that a client has submitted. */
+    public Checkpoints checkpoints() {
+        return checkpoints;
+    }
+
+    /** Whether it is a step that writes a checkpoint. */
+    public boolean writesCheckpoint() {
+        return place != null && place.writesCheckpoint();
+    }
+
     /** Whether the live step may read the result of this one. */
     public boolean isRead() {
         return isRead;
@@ -91,7 +109,8 @@ public final class JobSteps {
     /** What it counts for {@link Limits#STATE_BYTES}. */
     long bytes() {
         return (place == null ? 0L : place.from().size())
-                + (next == null ? 0L : next.from().size());
+                + (next == null ? 0L : next.from().size())
+                + checkpoints.latest().map(Checkpoint::bytes).orElse(0L);
     }
 
     boolean reads(JobId result) {
@@ -114,11 +133,19 @@ public final class JobSteps {
         taken = (taken == null ? StepsTaken.NONE : taken).ended(step);
     }
 
-    void begun(int number) {
-        taken = (taken == null ? StepsTaken.NONE : taken).begun(number);
+    void begun(Step step) {
+        taken = (taken == null ? StepsTaken.NONE : taken).begun(step);
+        if (step.writesCheckpoint()) {
+            checkpoints = checkpoints.begunIn(step.number());
+        }
+    }
+
+    void change(UnaryOperator<Checkpoints> change) {
+        checkpoints = change.apply(checkpoints);
     }
 
     void undo() {
-        taken = (taken == null ? StepsTaken.NONE : taken).undo();
+        StepsTaken before = taken == null ? StepsTaken.NONE : taken;
+        taken = checkpoints.latest().map(before::backTo).orElseGet(before::undo);
     }
 }

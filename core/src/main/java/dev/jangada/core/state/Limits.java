@@ -21,7 +21,7 @@ public final class Limits {
      * four times as much heap. Since format 3.
      */
     public static final long STATE_BYTES = 64L << 20;
-    /** Steps of a job. */
+    /** Steps of a job. Those that write checkpoints are not counted: there is at most one after each of the others. */
     public static final int STEPS_PER_JOB = 10_000;
     /** Bytes that say where a step begins. */
     public static final int STEP_FROM_BYTES = 64 << 10;

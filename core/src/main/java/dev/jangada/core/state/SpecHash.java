@@ -31,6 +31,9 @@ public final class SpecHash {
                 .add(options.failureBudget())
                 .add(options.lossBudget());
         addPatience(hash, options);
+        if (options.checkpointMillis() != JobSpec.Options.CHECKPOINT_MILLIS) { // since log format 6
+            hash.add("checkpoints").add(options.checkpointMillis());
+        }
     }
 
     /** Adds nothing for the defaults: the hashes of jobs forgotten before there were such options stay the same. */

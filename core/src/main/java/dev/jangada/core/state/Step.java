@@ -12,13 +12,17 @@ import java.util.regex.Pattern;
  * @param first the job that a client has submitted, which is its own first step
  * @param number of the step; numbers grow, and none is used twice
  * @param from where in the job's definition it begins; empty: at the beginning
- * @param reads the steps whose results it may read, oldest first
+ * @param reads the steps whose results it may read from workers, oldest first
+ * @param stored the steps whose results it may read from the job's checkpoint, oldest first; all are older than {@code reads}
+ * @param writesCheckpoint whether it computes nothing, but copies into a checkpoint what the step after it may read
  */
-public record Step(JobId first, int number, Blob from, List<JobId> reads) {
+public record Step(
+        JobId first, int number, Blob from, List<JobId> reads, List<JobId> stored, boolean writesCheckpoint) {
     private static final Pattern LATER = Pattern.compile("(job-[0-9]+)-([0-9]{1,9})");
 
     public Step {
         reads = List.copyOf(reads);
+        stored = List.copyOf(stored);
     }
 
     /** Its id as a job. */

@@ -46,7 +46,10 @@ final class StepInvariants {
         } else {
             boolean hasLive = live(job).isPresent();
             report.that(hasLive == (job.state() == JobState.STEPPING), "a job that goes on has one live step", job);
-            steps.taken().ifPresent(taken -> checkCounters(job, taken));
+            report.that(hasLive || steps.checkpoints().latest().isEmpty(), "nobody needs its checkpoint", job);
+            if (steps.checkpoints().begun() == 0) { // else the steps that count have no numbers in a row
+                steps.taken().ifPresent(taken -> checkCounters(job, taken));
+            }
         }
     }
 
@@ -69,6 +72,10 @@ final class StepInvariants {
         report.that(place.number() == last || step.steps().isRead(), "nobody needs it", step);
         report.that(place.number() == last || !step.state().isWorking(), "it is live, and not the last step", step);
         if (step.state().isWorking()) {
+            report.that(
+                    first.steps().checkpoints().lacking(place.stored()).isEmpty(),
+                    "it may read a result that the checkpoint lacks",
+                    step);
             for (JobId id : place.reads()) {
                 Job result = state.jobOrNull(id);
                 boolean isThere = result != null

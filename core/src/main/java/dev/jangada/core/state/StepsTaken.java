@@ -6,9 +6,9 @@ import dev.jangada.core.CounterSet;
  * Sums up the steps that a job has taken. The steps themselves are dropped when nobody needs their results: a job may take
  * thousands.
  *
- * @param since the number of the first step that counts; those before it were undone
+ * @param since one more than the number of steps that don't count, since they were undone or wrote checkpoints
  * @param last the number of the latest step that has begun
- * @param undone how often the job went back to its beginning
+ * @param undone how often the job went back
  * @param counters the sums over the steps that count and are done
  * @param skips how many records those have left out
  * @param attempts those of the later steps that have ended, undone ones too
@@ -26,8 +26,18 @@ public record StepsTaken(int since, int last, int undone, CounterSet counters, i
         return new StepsTaken(since, last, undone, counters, skips, attempts.plus(step.counts()));
     }
 
-    StepsTaken begun(int number) {
-        return new StepsTaken(since, number, undone, counters, skips, attempts);
+    /** How many steps count, the latest one included unless it writes a checkpoint. */
+    public int counted() {
+        return last - since + 1;
+    }
+
+    StepsTaken begun(Step step) {
+        return new StepsTaken(
+                step.writesCheckpoint() ? since + 1 : since, step.number(), undone, counters, skips, attempts);
+    }
+
+    StepsTaken backTo(Checkpoint to) {
+        return new StepsTaken(last + 1 - to.steps(), last, undone + 1, to.counters(), to.skips(), attempts);
     }
 
     StepsTaken undo() {

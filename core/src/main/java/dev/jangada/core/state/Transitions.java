@@ -17,8 +17,11 @@ public final class Transitions<S extends Enum<S> & Documented> {
     /** A job. */
     public static final Transitions<JobState> JOB = new Table<>("Job", JobState.class)
             .startsIn(JobState.SUBMITTED)
-            .edge(JobState.SUBMITTED, JobState.PLANNING, "its PLAN task is assigned")
-            .edge(JobState.PLANNING, JobState.RUNNING, "the plan is committed")
+            .edge(
+                    JobState.SUBMITTED,
+                    JobState.PLANNING,
+                    "its PLAN task is assigned, or it is a step that writes a checkpoint")
+            .edge(JobState.PLANNING, JobState.RUNNING, "the plan is committed, or the core has planned a checkpoint")
             .edge(JobState.RUNNING, JobState.PUBLISHING, "every map and reduce task is committed")
             .edge(JobState.RUNNING, JobState.STEPPING, "the same, and its plan names a next step")
             .edge(JobState.STEPPING, JobState.PUBLISHING, "its last step is done")

@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class TimeLimitsTest {
-    private static final JobSpec.Options HASTY = new JobSpec.Options(0, false, 4, 100, true, 2_000, 10_000, 0);
+    private static final JobSpec.Options HASTY = new JobSpec.Options(0, false, 4, 100, true, 2_000, 10_000, 0, 0);
 
     private final World world = new World();
     private final WorkerRef w1 = world.worker("w1");

@@ -1,5 +1,6 @@
 package dev.jangada.engine.warm;
 
+import dev.jangada.storage.CheckpointFiles;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;
@@ -57,6 +58,11 @@ final class MemoryStorage implements Storage, OutputArea {
 
     @Override
     public void publish(Manifest manifest) {}
+
+    @Override
+    public CheckpointFiles checkpoints() {
+        throw new UnsupportedOperationException("only workers write checkpoints");
+    }
 
     @Override
     public void abort() {}

@@ -4,12 +4,14 @@ import dev.jangada.core.state.HistoryEntry;
 import dev.jangada.core.state.JobHistoryEvent;
 import dev.jangada.protocol.v1.SavedAttemptEnded;
 import dev.jangada.protocol.v1.SavedBackupStarted;
+import dev.jangada.protocol.v1.SavedCheckpointWritten;
 import dev.jangada.protocol.v1.SavedCleanupSkipped;
 import dev.jangada.protocol.v1.SavedHistoryEntry;
 import dev.jangada.protocol.v1.SavedJobMoved;
 import dev.jangada.protocol.v1.SavedLeaderChanged;
 import dev.jangada.protocol.v1.SavedOutputsLost;
 import dev.jangada.protocol.v1.SavedRecordSkipped;
+import dev.jangada.protocol.v1.SavedRollback;
 import dev.jangada.protocol.v1.SavedTaskAgain;
 import java.util.Optional;
 
@@ -102,7 +104,26 @@ final class HistoryCodec {
 
         @Override
         public SavedHistoryEntry.Builder stepsUndone(JobHistoryEvent.StepsUndone happening) {
+            happening
+                    .rollback()
+                    .ifPresent(to -> saved.setRollback(SavedRollback.newBuilder()
+                            .setSteps(to.steps())
+                            .setRound(to.round())
+                            .setUndoneSteps(to.undoneSteps())));
             return saved.setStepsUndone(happening.cause());
+        }
+
+        @Override
+        public SavedHistoryEntry.Builder checkpointWritten(JobHistoryEvent.CheckpointWritten happening) {
+            return saved.setCheckpointWritten(SavedCheckpointWritten.newBuilder()
+                    .setSteps(happening.steps())
+                    .setRound(happening.round())
+                    .setTookMillis(happening.tookMillis()));
+        }
+
+        @Override
+        public SavedHistoryEntry.Builder checkpointAbandoned(JobHistoryEvent.CheckpointAbandoned happening) {
+            return saved.setCheckpointAbandoned(happening.why());
         }
     }
 
@@ -135,7 +156,12 @@ final class HistoryCodec {
                 new JobHistoryEvent.StepBegan(
                         IdCodec.job(entry.getStepBegun()),
                         entry.hasStepDone() ? Optional.of(AttemptCodec.decode(entry.getStepDone())) : Optional.empty());
-            case STEPS_UNDONE -> new JobHistoryEvent.StepsUndone(entry.getStepsUndone());
+            case STEPS_UNDONE ->
+                new JobHistoryEvent.StepsUndone(
+                        entry.getStepsUndone(),
+                        entry.hasRollback() ? Optional.of(decode(entry.getRollback())) : Optional.empty());
+            case CHECKPOINT_WRITTEN -> decode(entry.getCheckpointWritten());
+            case CHECKPOINT_ABANDONED -> new JobHistoryEvent.CheckpointAbandoned(entry.getCheckpointAbandoned());
             case WHAT_NOT_SET -> throw new MalformedMessageException("a history entry says nothing");
         };
     }
@@ -167,5 +193,13 @@ final class HistoryCodec {
         return new JobHistoryEvent.TaskAgain(
                 IdCodec.task(again.getJob(), again.getStage(), again.getIndex()),
                 StateConstants.AGAIN.decode(again.getWhy()));
+    }
+
+    private static JobHistoryEvent decode(SavedCheckpointWritten written) {
+        return new JobHistoryEvent.CheckpointWritten(written.getSteps(), written.getRound(), written.getTookMillis());
+    }
+
+    private static JobHistoryEvent.Rollback decode(SavedRollback to) {
+        return new JobHistoryEvent.Rollback(to.getSteps(), to.getRound(), to.getUndoneSteps());
     }
 }

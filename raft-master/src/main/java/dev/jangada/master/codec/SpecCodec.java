@@ -53,7 +53,7 @@ public final class SpecCodec {
     }
 
     public static JobOptions encode(JobSpec.Options options) {
-        return JobOptions.newBuilder()
+        JobOptions.Builder encoded = JobOptions.newBuilder()
                 .setReducers(options.reducers())
                 .setOverwrite(options.overwrite())
                 .setFailureBudget(options.failureBudget())
@@ -61,8 +61,11 @@ public final class SpecCodec {
                 .setBackups(options.backups())
                 .setAttemptTimeoutMillis(options.attemptTimeoutMillis())
                 .setDeadlineMillis(options.deadlineMillis())
-                .setSkippableRecords(options.skippableRecords())
-                .build();
+                .setSkippableRecords(options.skippableRecords());
+        if (options.checkpointMillis() != JobSpec.Options.CHECKPOINT_MILLIS) {
+            encoded.setCheckpointMillis(options.checkpointMillis());
+        }
+        return encoded.build();
     }
 
     /** Numbers that Java takes for negative are beyond what the core can see, so they are refused here. */
@@ -101,6 +104,8 @@ public final class SpecCodec {
                                 ? options.getAttemptTimeoutMillis()
                                 : fallback.attemptTimeoutMillis(),
                         options.getDeadlineMillis(),
-                        options.getSkippableRecords()));
+                        options.getSkippableRecords(),
+                        // The core checks it: masters that don't know the field must decode the same commands.
+                        options.hasCheckpointMillis() ? options.getCheckpointMillis() : fallback.checkpointMillis()));
     }
 }

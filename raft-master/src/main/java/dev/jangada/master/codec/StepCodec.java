@@ -3,6 +3,7 @@ package dev.jangada.master.codec;
 import dev.jangada.api.JobId;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.NextStep;
+import dev.jangada.core.state.Checkpoints;
 import dev.jangada.core.state.ClusterImage.StepsImage;
 import dev.jangada.core.state.JobCounts;
 import dev.jangada.core.state.Step;
@@ -37,8 +38,12 @@ final class StepCodec {
                     .setNumber(place.number())
                     .setFrom(BlobCodec.encode(place.from()));
             place.reads().forEach(id -> step.addReads(id.value()));
-            job.setStep(step);
+            place.stored().forEach(id -> step.addStored(id.value()));
+            job.setStep(step.setWritesCheckpoint(place.writesCheckpoint()));
         });
+        if (!steps.checkpoints().equals(Checkpoints.NONE)) {
+            job.setCheckpoints(CheckpointCodec.encode(steps.checkpoints()));
+        }
         steps.next().map(StepCodec::encode).ifPresent(job::setNext);
         steps.taken()
                 .ifPresent(taken -> job.setStepsTaken(SavedStepsTaken.newBuilder()
@@ -57,7 +62,8 @@ final class StepCodec {
         return new StepsImage(
                 job.hasStep() ? Optional.of(decode(job.getStep())) : Optional.empty(),
                 job.hasNext() ? Optional.of(decode(job.getNext())) : Optional.empty(),
-                job.hasStepsTaken() ? Optional.of(decode(job.getStepsTaken())) : Optional.empty());
+                job.hasStepsTaken() ? Optional.of(decode(job.getStepsTaken())) : Optional.empty(),
+                CheckpointCodec.decode(job.getCheckpoints()));
     }
 
     private static Step decode(SavedStep step) throws MalformedMessageException {
@@ -65,7 +71,9 @@ final class StepCodec {
                 IdCodec.job(step.getFirst()),
                 step.getNumber(),
                 BlobCodec.decode(step.getFrom()),
-                ids(step.getReadsList()));
+                ids(step.getReadsList()),
+                ids(step.getStoredList()),
+                step.getWritesCheckpoint());
     }
 
     private static StepsTaken decode(SavedStepsTaken taken) {

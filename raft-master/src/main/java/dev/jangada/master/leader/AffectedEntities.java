@@ -209,6 +209,21 @@ final class AffectedEntities implements Event.Visitor {
     }
 
     @Override
+    public void checkpointWritten(Event.CheckpointWritten event) {
+        jobs.add(event.job());
+    }
+
+    @Override
+    public void checkpointAbandoned(Event.CheckpointAbandoned event) {
+        jobs.add(event.job());
+    }
+
+    @Override
+    public void checkpointLost(Event.CheckpointLost event) {
+        jobs.add(event.job());
+    }
+
+    @Override
     public void resultReleased(Event.ResultReleased event) {
         known.add(event.step());
     }

@@ -3,16 +3,20 @@ package dev.jangada.master.leader;
 import dev.jangada.api.JobId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.Checkpoints;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Step;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.master.codec.BlobCodec;
+import dev.jangada.master.codec.CheckpointCodec;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.protocol.HeldOutputsCodec;
 import dev.jangada.protocol.v1.MapOutputs;
+import dev.jangada.protocol.v1.Pruning;
 import dev.jangada.protocol.v1.ResultDescription;
 import dev.jangada.protocol.v1.StepDescription;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +39,29 @@ final class StepMessages {
                     .ifPresent(done ->
                             description.putAllCounters(done.stepCounters().values()));
         }
+        state.job(step.first())
+                .ifPresent(first -> addCheckpoint(step, first.steps().checkpoints(), description));
         return description.build();
+    }
+
+    private static void addCheckpoint(Step step, Checkpoints checkpoints, StepDescription.Builder description) {
+        checkpoints.resultsOf(step.stored()).forEach(result -> description.addStored(CheckpointCodec.encode(result)));
+        if (step.reads().isEmpty()) { // the job has just gone back
+            checkpoints
+                    .latest()
+                    .ifPresent(
+                            to -> description.putAllCounters(to.lastCounters().values()));
+        }
+        if (step.writesCheckpoint()) {
+            checkpoints.lacking(step.reads()).forEach(result -> description.addCopies(result.value()));
+        } else if (step.number() == checkpoints.lastStep() + 1) {
+            // No other result of an earlier step is ever part of a checkpoint again, however late the planner deletes
+            // it.
+            List<JobId> kept = new ArrayList<>(checkpoints.lacking(step.reads()));
+            checkpoints.latest().ifPresent(latest -> kept.addAll(latest.ids()));
+            description.setPruning(Pruning.newBuilder()
+                    .addAllKept(kept.stream().map(JobId::value).toList()));
+        }
     }
 
     private static ResultDescription describe(Job result, ClusterState state) {

@@ -97,7 +97,23 @@ final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Line> {
     public Line stepsUndone(JobHistoryEvent.StepsUndone happening) {
         return new Line(
                 "STEPS_UNDONE",
-                "The job goes back to its beginning, for a result that it needs is lost: " + happening.cause() + ".");
+                "The job goes back to " + CheckpointFindings.target(happening).orElse("its beginning")
+                        + ", for a result that it needs is lost: " + happening.cause() + ".");
+    }
+
+    @Override
+    public Line checkpointWritten(JobHistoryEvent.CheckpointWritten happening) {
+        return new Line(
+                "CHECKPOINT",
+                "A checkpoint is written " + CheckpointFindings.place(happening.steps(), happening.round())
+                        + "; that took " + Sentences.seconds(happening.tookMillis()) + ".");
+    }
+
+    @Override
+    public Line checkpointAbandoned(JobHistoryEvent.CheckpointAbandoned happening) {
+        return new Line(
+                "CHECKPOINT_ABANDONED",
+                "A checkpoint could not be written, and the job goes on without it: " + happening.why() + ".");
     }
 
     private static String why(RetryReason why) {

@@ -66,6 +66,7 @@ final class JobFindings {
             }
         }
         steps(history);
+        findings.addAll(CheckpointFindings.of(job, history));
         losses(history).values().forEach(loss -> findings.add(loss.sentence()));
         failures(history);
         skips();
@@ -85,17 +86,25 @@ final class JobFindings {
         whole.steps()
                 .filter(steps -> !job.isEnded() && !steps.getCall().isEmpty() && steps.getAll() != 1)
                 .ifPresent(steps -> findings.add(
-                        "Step " + steps.getNumber() + " (" + steps.getId() + ") computes " + steps.getCall() + "."));
+                        whole.step().steps().writesCheckpoint()
+                                ? "A checkpoint is being written (" + steps.getId() + ")."
+                                : "Step " + steps.getNumber() + " (" + steps.getId() + ") computes " + steps.getCall()
+                                        + "."));
         int first = 1;
         int last = 1;
         for (HistoryEntry entry : history) {
             if (entry.what() instanceof JobHistoryEvent.StepBegan began) {
                 last = Step.number(began.step());
             } else if (entry.what() instanceof JobHistoryEvent.StepsUndone undone) {
-                findings.add(
-                        "The job began again from its inputs at " + at(entry.timeMillis()) + ", for a result that it"
-                                + " still needed was lost (" + undone.cause() + "): "
-                                + Sentences.count(last - first, "finished step") + " had to be done once more.");
+                String where = CheckpointFindings.target(undone)
+                        .map(to -> "went back to " + to + ",")
+                        .orElse("began again from its inputs");
+                int again = undone.rollback()
+                        .map(JobHistoryEvent.Rollback::undoneSteps)
+                        .orElse(last - first);
+                findings.add("The job " + where + " at " + at(entry.timeMillis()) + ", for a result that it"
+                        + " still needed was lost (" + undone.cause() + "): "
+                        + Sentences.count(again, "finished step") + " had to be done once more.");
                 first = last + 1;
             }
         }

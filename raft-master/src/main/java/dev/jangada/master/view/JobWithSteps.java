@@ -71,11 +71,12 @@ record JobWithSteps(ClusterState state, Job job, Job step) {
             return Optional.empty();
         }
         StepsTaken taken = job.steps().taken().orElse(StepsTaken.NONE);
-        int number = Math.max(1, taken.last() - taken.since() + 1); // 0 if it failed when it was to begin again
+        int number = Math.max(1, taken.counted()); // 0 if it failed when it was to begin again
         StepsInfo.Builder info = StepsInfo.newBuilder()
                 .setNumber(number)
                 .setId(step.id().value())
-                .setRestarts(taken.undone());
+                .setRestarts(taken.undone())
+                .setCheckpoints(job.steps().checkpoints().written());
         label(step)
                 .ifPresent(label -> info.setAll(
                                 label.left().map(left -> number + left).orElse(0))
@@ -86,6 +87,8 @@ record JobWithSteps(ClusterState state, Job job, Job step) {
             for (HistoryEntry entry : job.history()) {
                 if (entry.what() instanceof JobHistoryEvent.StepsUndone undone) {
                     info.setRestartCause(undone.cause());
+                    undone.rollback()
+                            .ifPresent(to -> info.setRestartSteps(to.steps()).setRestartRound(to.round()));
                 }
             }
         }

@@ -7,6 +7,7 @@ import dev.jangada.core.Blob;
 import dev.jangada.core.Command;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.Failure;
+import dev.jangada.core.FetchErrorKind;
 import dev.jangada.core.JobSpec;
 import dev.jangada.core.NextStep;
 import dev.jangada.core.PlanSummary;
@@ -31,7 +32,7 @@ public final class SampleSteps {
 
     private SampleSteps() {}
 
-    /** One job in its third step after it was undone once, and one that was cancelled in its second. */
+    /** One job in its third step after it was undone once, one cancelled in its second, and one back at its checkpoint. */
     public static List<Command> story(int format) {
         SampleSteps story = new SampleSteps();
         story.commands.add(new Command.BeginTerm("m1", 0));
@@ -53,6 +54,7 @@ public final class SampleSteps {
         story.fail(new JobId("job-1-5"));
         story.commands.addAll(inSecondStep(new JobId("job-2")));
         story.commands.add(new Command.CancelJob(new JobId("job-2"), "not wanted"));
+        story.withCheckpoint(new JobId("job-3"));
         return story.commands;
     }
 
@@ -65,7 +67,27 @@ public final class SampleSteps {
         return steps.commands;
     }
 
+    private void withCheckpoint(JobId job) {
+        submit(job, 1);
+        step(job, next(2));
+        commit(
+                new JobId(job + "-2"),
+                TaskKind.MAP,
+                0,
+                W1,
+                new AttemptResult.Mapped(CounterSet.EMPTY, 0, Optional.empty()));
+        step(new JobId(job + "-3"), next(3, job));
+        TaskId copy = new TaskId(new JobId(job + "-4"), TaskKind.MAP, 0);
+        AttemptId part = new TaskId(new JobId(job + "-3"), TaskKind.REDUCE, 0).attempt(0);
+        commands.add(new Command.AssignAttempt(copy, W1, "free"));
+        commands.add(new Command.ReportOutputLost(copy.attempt(0), W1, part, FetchErrorKind.MISSING, "not there"));
+    }
+
     private void submit(JobId job) {
+        submit(job, 0);
+    }
+
+    private void submit(JobId job, long checkpointMillis) {
         JobSpec spec = SampleCommands.spec("steps");
         commands.add(new Command.SubmitJob(
                 "token of " + job,
@@ -76,7 +98,7 @@ public final class SampleSteps {
                         spec.arguments(),
                         spec.inputs(),
                         Optional.of("/data/" + job),
-                        spec.options())));
+                        spec.options().checkpointEvery(checkpointMillis))));
     }
 
     /** A step of one reduce, done by the first worker. */

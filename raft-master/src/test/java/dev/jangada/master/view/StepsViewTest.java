@@ -197,6 +197,29 @@ class StepsViewTest {
     }
 
     @Test
+    void goingBackToACheckpointSaysToWhichRound() {
+        plan(SECOND, true);
+        index += 30; // seconds
+        run(map(SECOND), ONE, new AttemptResult.Mapped(words(5), 10, Optional.empty()));
+        run(reduce(SECOND), TWO, new AttemptResult.Kept(CounterSet.EMPTY, 10, 1));
+        assertThat(explained().getFindingsList()).contains("A checkpoint is being written (job-1-3).");
+        run(map(AGAIN), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 0, Optional.empty()));
+
+        after(new Command.FenceWorker(TWO, "silent"));
+
+        assertThat(shown().getSteps())
+                .returns(3, StepsInfo::getNumber)
+                .returns(2, StepsInfo::getRestartSteps)
+                .returns(4, StepsInfo::getRestartRound)
+                .returns(1, StepsInfo::getCheckpoints);
+        assertThat(shown().getCountersMap()).containsEntry("words", 12L);
+        assertThat(explained().getFindingsList())
+                .anyMatch(finding ->
+                        finding.startsWith("The job went back to its checkpoint in round 4, after step 2, at "))
+                .anyMatch(finding -> finding.startsWith("The job has written 1 checkpoint;"));
+    }
+
+    @Test
     void lostResultSaysWhatItCost() {
         plan(SECOND, false);
         after(new Command.FenceWorker(TWO, "silent for 5000 ms"));

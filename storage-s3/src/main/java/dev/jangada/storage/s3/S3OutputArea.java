@@ -1,5 +1,6 @@
 package dev.jangada.storage.s3;
 
+import dev.jangada.storage.CheckpointFiles;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartFiles;
@@ -147,5 +148,10 @@ final class S3OutputArea implements OutputArea {
     @Override
     public void abort() throws StorageException {
         new S3Publication(places, objects, new Manifest(places.job(), "", List.of()), observer).abort();
+    }
+
+    @Override
+    public CheckpointFiles checkpoints() {
+        return new S3CheckpointFiles(places, objects);
     }
 }

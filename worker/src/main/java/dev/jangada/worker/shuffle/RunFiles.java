@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RunFiles {
 
+    /** Stands for a whole file where a partition is asked for: a checkpoint copies all of it. */
+    public static final int WHOLE = Integer.MAX_VALUE;
+
     /** What the kept files have together; each takes about 50 bytes. */
     private static final int MOST_PARTITIONS_KEPT = 1 << 18;
 
@@ -36,6 +39,9 @@ public final class RunFiles {
         if (run == null) {
             run = open(file);
             keep(run);
+        }
+        if (partition == WHOLE) {
+            return new Extent(0, run.bytes(), run.records(), 0);
         }
         if (partition < 0 || partition >= run.partitions()) {
             throw FetchException.gone(file + " has no partition " + partition, null);

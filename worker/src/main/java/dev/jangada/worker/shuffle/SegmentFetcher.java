@@ -1,7 +1,6 @@
 package dev.jangada.worker.shuffle;
 
 import dev.jangada.engine.Segment;
-import dev.jangada.engine.SegmentSource;
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.engine.task.TaskException;
@@ -14,7 +13,6 @@ import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.worker.attempt.AttemptNames;
 import dev.jangada.worker.attempt.Outcomes;
 import dev.jangada.worker.shuffle.MapOutputTable.Place;
-import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,7 +29,7 @@ import java.util.stream.IntStream;
  * Supplies one attempt with its segments: files of this machine where they lie, others over the network from a few
  * holders in turn. Used by the attempt's thread.
  */
-public final class SegmentFetcher implements SegmentSource, Closeable {
+public final class SegmentFetcher implements SegmentSupply {
 
     /** Holders that are read from in turn: while one sends, what the others have sent waits in the sockets. */
     private static final int HOLDERS_AT_ONCE = 4;
@@ -211,7 +209,7 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
                 .consumedVersion(consumed.values().stream().map(Place::attempt).toList());
     }
 
-    /** Says which output is lost when the segment of a map could not be read; empty when it was not asked for. */
+    @Override
     public Optional<LostOutput> lost(int map, FetchErrorKind trouble, String cause) {
         Place place = consumed.get(map);
         return place == null ? Optional.empty() : Optional.of(lost(place, trouble, cause));
@@ -221,6 +219,7 @@ public final class SegmentFetcher implements SegmentSource, Closeable {
      * Tries to connect to other holders than that of a map, and tells of an output of each that cannot be reached. Asks
      * at most {@link #HOLDERS_TRIED}, which takes at most so many times {@link HolderProbe#PATIENCE_MILLIS}.
      */
+    @Override
     public List<LostOutput> unreachableOthers(int map) {
         Map<WorkerLocation, Place> others = new LinkedHashMap<>();
         for (int other = request.from(); other < request.from() + request.maps(); other++) {

@@ -96,7 +96,10 @@ public final class AttemptRunner {
 
     private AttemptOutcome work() throws TaskException, IOException, InterruptedException {
         return switch (attempt.getStage()) {
-            case PLAN, MAP, REDUCE -> runStep(graph());
+            case PLAN, MAP, REDUCE ->
+                CheckpointAttempt.isFor(job)
+                        ? new CheckpointAttempt(job, attempt, control).run(sources)
+                        : runStep(graph());
             case PUBLISH -> publish();
             case ABORT -> abort();
             case TASK_STAGE_UNSPECIFIED, UNRECOGNIZED ->
@@ -131,6 +134,7 @@ public final class AttemptRunner {
         SharedResults shared = new SharedResults(environment);
         try {
             if (attempt.getStage() == TaskStage.PLAN) {
+                CheckpointAttempt.prune(job);
                 return new PlanAttempt(job, assignment, listener).run(graph, environment, shared);
             }
             Position position = job.stepPlan().position();

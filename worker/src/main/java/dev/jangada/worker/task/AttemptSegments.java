@@ -8,16 +8,21 @@ import dev.jangada.engine.task.StepParts;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FetchErrorKind;
+import dev.jangada.protocol.v1.StoredResult;
+import dev.jangada.worker.attempt.CheckpointPart;
 import dev.jangada.worker.shuffle.FetchException;
+import dev.jangada.worker.shuffle.RunFiles;
 import dev.jangada.worker.shuffle.SegmentFetcher;
+import dev.jangada.worker.shuffle.SegmentSupply;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens what an attempt reads from workers: the outputs of its step's maps, and what earlier steps have left. Reports what can't be
+ * Opens what an attempt reads from workers or a checkpoint: the outputs of its step's maps, and what earlier steps have left. Reports what can't be
  * read. Used by the attempt's thread.
  */
 final class AttemptSegments implements StepParts {
@@ -61,14 +66,30 @@ final class AttemptSegments implements StepParts {
         return ofMaps == null ? job.outputs().version() : ofMaps.consumedVersion();
     }
 
-    private SegmentFetcher fetcher(String step, int partition, int from, int parts) {
+    private SegmentSupply fetcher(String step, int partition, int from, int parts) {
         SegmentFetcher.Request wanted = new SegmentFetcher.Request(attempt, partition, from, parts, 1);
-        return new SegmentFetcher(wanted, job.result(step).segments(), control);
+        return stored(step).isPresent()
+                ? new CheckpointSegments(job, step, wanted)
+                : new SegmentFetcher(wanted, job.result(step).segments(), control);
+    }
+
+    /** How many parts the result of a step has, if it is read from the checkpoint. */
+    private Optional<Integer> stored(String step) {
+        return job.description().getStep().getStoredList().stream()
+                .filter(result -> result.getStep().equals(step))
+                .map(StoredResult::getParts)
+                .findFirst();
+    }
+
+    /** The whole run file of a part, as one segment. */
+    StepSegments whole(CheckpointPart part) {
+        opened = new StepSegments().add(fetcher(part.step(), RunFiles.WHOLE, part.part(), 1), part.part(), 1);
+        return opened;
     }
 
     @Override
     public int count(String step) {
-        return job.result(step).parts();
+        return stored(step).orElseGet(() -> job.result(step).parts());
     }
 
     @Override

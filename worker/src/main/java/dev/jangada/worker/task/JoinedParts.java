@@ -1,5 +1,6 @@
 package dev.jangada.worker.task;
 
+import dev.jangada.storage.CheckpointFiles;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartSummary;
@@ -70,6 +71,11 @@ final class JoinedParts implements OutputArea, Closeable {
     @Override
     public void publish(Manifest manifest) {
         throw new UnsupportedOperationException("published by another task");
+    }
+
+    @Override
+    public CheckpointFiles checkpoints() throws StorageException {
+        return area.checkpoints();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.jangada.worker.task;
 
+import dev.jangada.storage.CheckpointFiles;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartFiles;
@@ -47,6 +48,11 @@ final class NoOutput implements OutputArea {
     @Override
     public void publish(Manifest manifest) {
         // there is nothing to publish
+    }
+
+    @Override
+    public CheckpointFiles checkpoints() throws StorageException {
+        throw StorageException.permanent("a job without output has no place for checkpoints");
     }
 
     @Override

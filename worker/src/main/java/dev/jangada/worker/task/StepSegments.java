@@ -6,7 +6,7 @@ import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.protocol.v1.FetchErrorKind;
 import dev.jangada.protocol.v1.LostOutput;
-import dev.jangada.worker.shuffle.SegmentFetcher;
+import dev.jangada.worker.shuffle.SegmentSupply;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ final class StepSegments implements SegmentSource, Closeable {
      * @param first the number of its first one
      * @param from by which index the fetcher knows that
      */
-    private record Part(SegmentFetcher fetcher, int first, int from, int count) {
+    private record Part(SegmentSupply fetcher, int first, int from, int count) {
         int number(int index) {
             return index - from + first;
         }
@@ -38,7 +38,7 @@ final class StepSegments implements SegmentSource, Closeable {
     }
 
     /** Adds the segments of tasks from an index on. */
-    StepSegments add(SegmentFetcher fetcher, int from, int segments) {
+    StepSegments add(SegmentSupply fetcher, int from, int segments) {
         parts.add(new Part(fetcher, count, from, segments));
         count += segments;
         return this;

@@ -1,0 +1,114 @@
+package dev.jangada.worker.task;
+
+import dev.jangada.engine.Segment;
+import dev.jangada.engine.run.RunFile;
+import dev.jangada.engine.task.CorruptSegmentException;
+import dev.jangada.engine.task.SegmentUnavailableException;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.protocol.v1.AttemptOutcome;
+import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.MapOutcome;
+import dev.jangada.protocol.v1.StepDescription;
+import dev.jangada.storage.StorageException;
+import dev.jangada.worker.attempt.CheckpointPart;
+import dev.jangada.worker.local.Trees;
+import dev.jangada.worker.shuffle.RunFiles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs a map of a step that writes a checkpoint: copies one part of a result from its holder. Runs no user code. */
+final class CheckpointAttempt {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CheckpointAttempt.class);
+    private static final int CHUNK_BYTES = 64 << 10;
+
+    private final JobRuntime job;
+    private final AttemptRef attempt;
+    private final AttemptControl control;
+
+    CheckpointAttempt(JobRuntime job, AttemptRef attempt, AttemptControl control) {
+        this.job = job;
+        this.attempt = attempt;
+        this.control = control;
+    }
+
+    /** Whether a step writes a checkpoint. */
+    static boolean isFor(JobRuntime step) {
+        return step.description().getStep().getCopiesCount() > 0;
+    }
+
+    /** Deletes the files of superseded checkpoints, if the planner of this step is to. */
+    static void prune(JobRuntime job) {
+        StepDescription step = job.description().getStep();
+        if (!step.hasPruning()) {
+            return;
+        }
+        try {
+            job.output().area().checkpoints().delete(CheckpointPart.superseded(step));
+        } catch (StorageException e) {
+            LOG.warn(
+                    "job={} keeps old checkpoints until its next one, or its end: {}",
+                    step.getFirstJob(),
+                    e.getMessage());
+        }
+    }
+
+    AttemptOutcome run(AttemptSegments sources) throws TaskException, IOException, InterruptedException {
+        CheckpointPart part = CheckpointPart.copiedBy(job.description().getStep(), attempt.getIndex());
+        Path work = job.directory().makeWork(attempt);
+        try (StepSegments segments = sources.whole(part)) {
+            Segment whole = segments.next();
+            copy(whole instanceof Segment.InFile here ? here.file() : download((Segment.Streamed) whole, work), part);
+        } catch (SegmentUnavailableException e) {
+            if (String.valueOf(e.getMessage())
+                    .endsWith("has no partition " + RunFiles.WHOLE)) { // The part is not lost.
+                throw StorageException.permanent(
+                        "The worker that holds " + part.file() + " is of a release without checkpoints; upgrade it.",
+                        e);
+            }
+            throw e;
+        } finally {
+            Trees.delete(work);
+        }
+        return AttemptOutcome.newBuilder()
+                .setMapped(MapOutcome.getDefaultInstance())
+                .build();
+    }
+
+    private void copy(Path run, CheckpointPart part) throws TaskException, IOException {
+        try {
+            new CheckpointFile(job.output().area().checkpoints(), job.identity(), part)
+                    .write(RunFile.open(run), control);
+        } catch (CorruptSegmentException | NoSuchFileException e) {
+            throw new SegmentUnavailableException(0, e);
+        }
+    }
+
+    /** The index of a run file stands at its end, and that of the copy at its beginning. */
+    private Path download(Segment.Streamed whole, Path work) throws TaskException, IOException {
+        Path file = work.resolve("part.run");
+        try (InputStream in = whole.stream();
+                OutputStream out = Files.newOutputStream(file)) {
+            byte[] chunk = new byte[CHUNK_BYTES];
+            for (int read = read(in, chunk); read >= 0; read = read(in, chunk)) {
+                control.check();
+                out.write(chunk, 0, read);
+            }
+        }
+        return file;
+    }
+
+    private static int read(InputStream in, byte[] chunk) throws SegmentUnavailableException {
+        try {
+            return in.read(chunk);
+        } catch (IOException e) {
+            throw new SegmentUnavailableException(0, e);
+        }
+    }
+}

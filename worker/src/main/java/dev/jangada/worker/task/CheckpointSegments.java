@@ -1,0 +1,60 @@
+package dev.jangada.worker.task;
+
+import dev.jangada.engine.Segment;
+import dev.jangada.engine.task.SegmentUnavailableException;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.protocol.v1.FetchErrorKind;
+import dev.jangada.protocol.v1.LostOutput;
+import dev.jangada.worker.attempt.CheckpointPart;
+import dev.jangada.worker.attempt.Outcomes;
+import dev.jangada.worker.shuffle.FetchException;
+import dev.jangada.worker.shuffle.SegmentFetcher;
+import dev.jangada.worker.shuffle.SegmentSupply;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** Supplies an attempt with segments of a result that lies in the job's checkpoint. Used by the attempt's thread. */
+final class CheckpointSegments implements SegmentSupply {
+
+    private final JobRuntime job;
+    private final String step;
+    private final SegmentFetcher.Request wanted;
+    private int supplied;
+
+    CheckpointSegments(JobRuntime job, String step, SegmentFetcher.Request wanted) {
+        this.job = job;
+        this.step = step;
+        this.wanted = wanted;
+    }
+
+    @Override
+    public Segment next() throws TaskException, IOException {
+        CheckpointPart part = new CheckpointPart(step, wanted.from() + supplied++);
+        try {
+            return new CheckpointFile(job.output().area().checkpoints(), job.identity(), part).read(wanted.partition());
+        } catch (FetchException e) {
+            throw new SegmentUnavailableException(part.part(), e);
+        }
+    }
+
+    @Override
+    public Optional<LostOutput> lost(int index, FetchErrorKind trouble, String cause) {
+        return Optional.of(LostOutput.newBuilder()
+                .setReader(wanted.reader())
+                .setLost(new CheckpointPart(step, index).reference())
+                .setTrouble(trouble)
+                .setCause(Outcomes.head(cause, Outcomes.REASON_LENGTH))
+                .build());
+    }
+
+    @Override
+    public List<LostOutput> unreachableOthers(int index) {
+        return List.of();
+    }
+
+    @Override
+    public void close() {
+        // each segment is closed by its reader
+    }
+}
