@@ -105,11 +105,12 @@ class StepsIT {
                 .input("visits", directory.resolve("visits").toString());
     }
 
-    /** With a number of reducers, for otherwise such little input makes one task. */
+    /** With a number of reducers, for otherwise such little input makes one task; without checkpoints, however slow it is. */
     private static Job asked(Job job, String output) {
         return job.output(directory.resolve(output))
                 .arg("gate", gate(output).file().toString())
                 .reducers(2)
+                .checkpointEvery(Duration.ZERO)
                 .withoutSpeculation();
     }
 
