@@ -30,6 +30,12 @@
     </dependency>
     <dependency>
       <groupId>dev.jangada</groupId>
+      <artifactId>jangada-data</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.jangada</groupId>
       <artifactId>jangada-s3-server</artifactId>
       <scope>test</scope>
     </dependency>

@@ -2,7 +2,9 @@ package dev.jangada.benchmarks;
 
 import dev.jangada.benchmarks.kernels.Kernels;
 import dev.jangada.benchmarks.load.LoadBenchmark;
+import dev.jangada.benchmarks.suite.DataSetBenchmark;
 import dev.jangada.benchmarks.suite.Programs;
+import dev.jangada.benchmarks.suite.RoundsBenchmark;
 import dev.jangada.benchmarks.suite.StorageBenchmark;
 import dev.jangada.benchmarks.suite.Suite;
 import dev.jangada.worker.local.Trees;
@@ -102,6 +104,33 @@ public final class Benchmarks implements Callable<Integer> {
     private static Programs programs(String launcher, Path home) {
         return new Programs(
                 launcher, home.resolve("target/jangada-benchmarks-0.1.0-SNAPSHOT.jar"), home.resolve("peers/target"));
+    }
+
+    @Command(
+            name = "rounds",
+            description = "Fifty rounds on a tiny graph, and the memory of all processes over 200 rounds.")
+    int loops(@Option(names = "--dir", description = "where the cluster lives; default: temporary") @Nullable Path dir)
+            throws Exception {
+        new RoundsBenchmark(workDirectory(dir), out).run();
+        return 0;
+    }
+
+    @Command(
+            name = "data",
+            description = "Named data sets in S3Proxy: one get, a second job beside the first, memory against files.")
+    int data(
+            @Option(names = "--megabytes", defaultValue = "1000", description = "of the data set (${DEFAULT-VALUE})")
+                    int size,
+            @Option(names = "--dir", description = "where cluster and data live; default: temporary") @Nullable
+                    Path dir)
+            throws Exception {
+        new DataSetBenchmark(workDirectory(dir), out)
+                .run(
+                        size,
+                        programs(
+                                System.getProperty("jangada.launcher", "bin/jangada"),
+                                Path.of(System.getProperty("jangada.benchmarks", "benchmarks"))));
+        return 0;
     }
 
     @Command(

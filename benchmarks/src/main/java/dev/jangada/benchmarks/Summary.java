@@ -1,6 +1,7 @@
 package dev.jangada.benchmarks;
 
 import java.util.List;
+import java.util.Locale;
 
 /** Median and extremes of some measurements, in their unit. */
 public record Summary(double median, double minimum, double maximum) {
@@ -14,5 +15,10 @@ public record Summary(double median, double minimum, double maximum) {
         int middle = sorted.length / 2;
         double median = sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
         return new Summary(median, sorted[0], sorted[sorted.length - 1]);
+    }
+
+    /** Such as {@code 1.20 s (1.10 to 1.45)}. */
+    public String in(String unit) {
+        return String.format(Locale.ROOT, "%.2f %s (%.2f to %.2f)", median, unit, minimum, maximum);
     }
 }

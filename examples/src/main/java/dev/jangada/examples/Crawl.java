@@ -1,6 +1,7 @@
 package dev.jangada.examples;
 
 import static dev.jangada.api.Type.STRING;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.jangada.api.Arguments;
 import dev.jangada.api.Counter;
@@ -22,7 +23,8 @@ import java.util.Optional;
  * become blanks. {@link WebHost} asks for each page once, and only for what robots.txt allows.
  *
  * <p>Arguments: {@code depth}, how many links a page is away at most, 3 if it is not given; {@code pages}, how many URLs there are at
- * most, 1000; {@code delay}, the pause between two requests to a host in seconds, 0.2.
+ * most, 1000; {@code delay}, the pause between two requests to a host in seconds, 0.2; {@code save}, a named data set that gets the pages as files
+ * named by their URLs, instead of both outputs.
  */
 public final class Crawl implements JobDefinition {
 
@@ -52,6 +54,7 @@ public final class Crawl implements JobDefinition {
         int most = arguments.intValue("pages", PAGES, 1, MOST);
         Duration delay = Duration.ofMillis((long) (arguments.doubleValue("delay", DELAY, 0) * MILLIS));
         Shared<Notes> notes = job.notes();
+        String dataSet = arguments.string("save", "");
         Counter asked = job.counter("pages");
         DataSet<Known> begin = job.readText()
                 .map(line -> line.toString().strip())
@@ -59,7 +62,7 @@ public final class Crawl implements JobDefinition {
                 .map(Crawl::begin);
         Shared<List<String>> hosts =
                 begin.map(known -> WebPage.host(known.url())).distinct().toList();
-        begin.distinct()
+        DataSet<Known> crawled = begin.distinct()
                 .top(most, Known::status)
                 .rounds(depth + 1, (known, round) -> {
                     round.until(asked, n -> n == 0);
@@ -75,9 +78,9 @@ public final class Crawl implements JobDefinition {
                                 }
                             })
                             .values();
-                    pages.filter(page -> !page.html().isEmpty())
-                            .map(page -> new Html(page.url(), page.html()))
-                            .writeText("pages");
+                    if (dataSet.isEmpty()) {
+                        html(pages).writeText("pages");
+                    }
                     return known.union(pages.map(page -> new Known(page.url(), page.status())))
                             .union(pages.flatMap(WebPage::links)
                                     .filter(url -> hosts.get().contains(WebPage.host(url)))
@@ -87,9 +90,25 @@ public final class Crawl implements JobDefinition {
                             .values()
                             .top(most, Known::status);
                 })
-                .filter(known -> known.status() > FORBIDDEN)
-                .sortedBy(Known::url)
-                .writeText("urls");
+                .filter(known -> known.status() > FORBIDDEN);
+        if (dataSet.isEmpty()) {
+            crawled.sortedBy(Known::url).writeText("urls");
+        } else {
+            save(crawled, notes, dataSet);
+        }
+    }
+
+    private static DataSet<Html> html(DataSet<WebPage> pages) {
+        return pages.filter(page -> !page.html().isEmpty()).map(page -> new Html(page.url(), page.html()));
+    }
+
+    /** Takes the pages of all rounds from the notes. */
+    private static void save(DataSet<Known> crawled, Shared<Notes> notes, String dataSet) {
+        html(crawled.flatMap(known ->
+                        WebHost.noted(known.url(), notes.get()).stream().toList()))
+                .keyBy(Html::url)
+                .mapValues(page -> page.html().getBytes(UTF_8))
+                .save(dataSet);
     }
 
     private static Known begin(String line) {

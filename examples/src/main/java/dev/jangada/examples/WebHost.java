@@ -81,6 +81,11 @@ final class WebHost {
         return robots.allows(target) ? Optional.of(once(url)) : Optional.empty();
     }
 
+    /** What was answered earlier in this job. */
+    static Optional<WebPage> noted(String url, Notes notes) {
+        return notes.read(url).map(bytes -> PAGES.decoder().decode(bytes, 0, bytes.length));
+    }
+
     /** Takes what is noted, or asks. Attempts go through a host's URLs in the same order, so one request runs at a time. */
     private WebPage once(String url) throws InterruptedException {
         Lease lease = new Lease(notes, url);

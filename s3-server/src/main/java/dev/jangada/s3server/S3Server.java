@@ -123,6 +123,20 @@ public final class S3Server implements Closeable {
                 PASSWORD);
     }
 
+    /** Points this JVM to a server, before it first uses {@code s3:} paths. */
+    public static void useInThisProcess(int port) {
+        System.getProperties()
+                .putAll(Map.of(
+                        "aws.endpointUrlS3",
+                        "http://127.0.0.1:" + port,
+                        "aws.region",
+                        "us-east-1",
+                        "aws.accessKeyId",
+                        USER,
+                        "aws.secretAccessKey",
+                        PASSWORD));
+    }
+
     @Override
     public void close() {
         process.destroyForcibly();

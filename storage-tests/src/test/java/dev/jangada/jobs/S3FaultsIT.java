@@ -2,12 +2,14 @@ package dev.jangada.jobs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.chaos.hook.Hook;
 import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.cli.cluster.NodeOptions;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
+import dev.jangada.data.Home;
 import dev.jangada.s3server.S3Gateway;
 import dev.jangada.s3server.S3Server;
 import dev.jangada.storage.s3.TestStore;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -83,6 +86,27 @@ class S3FaultsIT extends StorageFaults {
                 .asString()
                 .matches(
                         "Finished tasks repeated .*, [1-9][0-9]* after throttling and [1-9][0-9]* after a broken connection .*");
+    }
+
+    @Test
+    void jobWaitsForASlowHomeAndGivesUpOneThatIsAway() {
+        Home home = Home.at(path("home"));
+        AtomicInteger requests = new AtomicInteger();
+        GATEWAY.follow((request, server) ->
+                requests.incrementAndGet() % 10 == 0 ? S3Gateway.error(request, 503, "SlowDown", "") : server.call());
+        CLUSTER.client()
+                .run(Job.builtIn("wordcount")
+                        .input(path("in"))
+                        .output("data:counts")
+                        .home(home));
+
+        GATEWAY.follow((request, server) -> new byte[0]);
+        Job reader = Job.builtIn("sort")
+                .input("data:counts")
+                .output(CLUSTER.data().resolve("sorted"))
+                .home(home);
+        assertThatThrownBy(() -> CLUSTER.client().run(reader.attempts(1)))
+                .hasMessageContainingAll(path("home/counts"), "the store cannot be reached");
     }
 
     @Test

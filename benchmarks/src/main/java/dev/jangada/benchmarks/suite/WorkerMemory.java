@@ -36,16 +36,21 @@ final class WorkerMemory implements AutoCloseable {
         try {
             while (true) {
                 for (ProcessHandle worker : workers) {
-                    long now = Stream.concat(Stream.of(worker), worker.descendants())
-                            .mapToLong(WorkerMemory::kilobytes)
-                            .sum();
-                    mostKilobytes = Math.max(mostKilobytes, now);
+
+                    mostKilobytes = Math.max(mostKilobytes, withChildren(worker));
                 }
                 Thread.sleep(LOOK_MILLIS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // nobody wants to know any more
         }
+    }
+
+    /** What a process and those below it take now, in KiB. */
+    static long withChildren(ProcessHandle process) {
+        return Stream.concat(Stream.of(process), process.descendants())
+                .mapToLong(WorkerMemory::kilobytes)
+                .sum();
     }
 
     private static long kilobytes(ProcessHandle process) {

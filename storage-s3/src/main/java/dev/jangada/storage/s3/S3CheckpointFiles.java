@@ -2,6 +2,7 @@ package dev.jangada.storage.s3;
 
 import dev.jangada.storage.CheckpointFiles;
 import dev.jangada.storage.ReadableFile;
+import dev.jangada.storage.Requests;
 import dev.jangada.storage.StorageException;
 import java.util.ArrayList;
 import java.util.List;
