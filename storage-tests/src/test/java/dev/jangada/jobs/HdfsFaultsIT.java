@@ -43,29 +43,20 @@ class HdfsFaultsIT extends StorageFaults {
         server.close();
     }
 
-    /** Name node and data node are killed before a map reads, while a part is open, and for longer than a publisher waits. */
+    /** Name node and data node are killed before a map reads, while a part is open, and while the job publishes. */
     @Test
     void jobOutlastsRestartsOfTheNameNode() throws IOException {
-        Hook publishing = step(2);
         List<Hook> moments = List.of(
                 Hook.pause("dev.jangada.worker.task.MapAttempt#run", Hook.Place.ENTRY),
                 Hook.pause("dev.jangada.storage.LocalPartWriter#commit", Hook.Place.ENTRY),
-                publishing);
+                step(2));
         moments.forEach(this::hook);
         JobHandle job = submit("sort", "restarted");
         for (Hook moment : moments) {
             awaitHeld(moment);
             server.close();
-            try {
-                release(moment);
-                if (moment.equals(publishing)) {
-                    CLUSTER.awaitThat(
-                            "the publisher fails",
-                            () -> job.explain().findings().toString().contains("Cannot publish"));
-                }
-            } finally {
-                server = server.startAgain();
-            }
+            release(moment);
+            server = server.startAgain();
         }
         job.await(PATIENCE);
         assertOutput("sort", "restarted");

@@ -51,6 +51,9 @@ final class Durable {
         for (Path path = directory; path != null && !Files.isDirectory(path); path = path.getParent()) {
             missing.push(path);
         }
+        if (missing.isEmpty()) { // creating the root of HDFS would fail
+            return;
+        }
         Files.createDirectories(directory);
         for (Path created : missing) {
             Path parent = created.getParent();

@@ -70,7 +70,12 @@ final class HadoopWriteChannel extends HadoopChannel {
     protected void implCloseChannel() throws IOException {
         FSDataOutputStream to = out;
         if (to != null) {
-            to.close();
+            try {
+                to.close();
+            } catch (IOException e) {
+                // Hadoop throws the same object again that a write has thrown, which can't suppress itself.
+                throw new IOException(HadoopErrors.reason(e), e);
+            }
         }
     }
 }
