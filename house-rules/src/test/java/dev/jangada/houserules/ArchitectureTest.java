@@ -54,7 +54,8 @@ class ArchitectureTest {
                     core knows only its own | core.KnowsTheEngine
                     core stands on api      | core.BringsALibrary
                     storage knows only its own     | storage.KnowsTheEngine
-                    engine knows only its own      | engine.KnowsTheWorker
+                    data knows only its own        | data.KnowsTheEngine
+            engine knows only its own      | engine.KnowsTheWorker
                     engine has no network          | engine.OpensASocket
                     master knows only its own      | master.KnowsTheWorker
                     worker knows only its own      | worker.KnowsTheMaster

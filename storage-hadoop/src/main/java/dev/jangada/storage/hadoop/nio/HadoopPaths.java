@@ -25,7 +25,8 @@ public final class HadoopPaths implements Function<String, Path> {
     /**
      * A name node has a file complete when a data node has told of its last block. Who asks too early asks again, by default after 0.4 s
      * and up to 5 times. Parts are often small, so here it is after 20 ms and up to 10 times. And a name node that does not answer is asked
-     * again for about 11 s, so that the attempts of a task outlast its restart. What hdfs-site.xml says holds instead.
+     * again, so that the attempts of a task outlast its restart: 10 times in about 11 s, at each layer of the client that retries.
+     * What hdfs-site.xml says holds instead.
      */
     private static final Map<String, String> PATIENCE = Map.of(
             "dfs.client.block.write.locateFollowingBlock.initial.delay.ms", "20",
