@@ -219,6 +219,7 @@ class StepsIT {
     }
 
     @Test
+    @Tag("nightly")
     void jobGoesBackToItsCheckpoint() throws IOException {
         try (Jangada jangada = Jangada.connect(masters)) {
             JobHandle without = jangada.submit(trade("trade").overwrite());
