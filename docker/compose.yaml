@@ -23,6 +23,7 @@ x-master: &master
   environment:
     <<: *environment
     JANGADA_BIND_HOST: 0.0.0.0
+    JANGADA_HOME: /data/home # of named data sets; masters only tell it to clients
     JANGADA_CLUSTER_ID: ${JANGADA_CLUSTER_ID:-compose}
 
 x-worker: &worker

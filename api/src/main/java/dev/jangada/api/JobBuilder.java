@@ -48,7 +48,7 @@ public interface JobBuilder {
     DataSet<Document> readDocuments(String... inputs);
 
     /**
-     * Reads a named data set: each key once, in no order. The job sees the version that was the latest when it began.
+     * Reads a named data set: each key once, in no order. The job sees the version that was the latest when it was planned.
      *
      * @param keyClass of the keys, as they were saved; {@code String} for what {@code jangada data put} has stored
      * @param valueClass of the values, likewise. With other classes the job fails and says which ones are right

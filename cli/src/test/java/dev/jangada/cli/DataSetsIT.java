@@ -16,6 +16,7 @@ import dev.jangada.testing.LocalRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -156,6 +157,27 @@ class DataSetsIT {
         }
         assertThat(succeed("data get rest 2")).isEqualTo("779\n");
         assertThat(succeed("data get left 2")).isEqualTo("500\n");
+    }
+
+    @Test
+    void jobThatBeginsAgainReadsTheVersionThatItReadAtFirst() throws IOException {
+        numbers("left", 2);
+        Gate gate = new Gate(directory.resolve("gate"));
+        Gate later = gate.number(2).close();
+        JobHandle job = jangada.submit(program("twice")
+                .arg("gate", gate.file().toString())
+                .arg("to", "again")
+                .reducers(2)
+                .checkpointEvery(Duration.ZERO));
+        await().forever().until(later::isReached);
+        home().data("left", Long.class, Long.class).putAll(Map.of(4L, 500L));
+
+        succeed("cluster kill w1 --dir ~cluster");
+        later.open();
+        succeed("cluster start --dir ~cluster");
+
+        assertThat(job.await().steps().orElseThrow().restarts()).isOne();
+        assertThat(succeed("data get again 2")).isEqualTo("779\n");
     }
 
     @Test

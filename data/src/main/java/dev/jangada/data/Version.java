@@ -17,6 +17,8 @@ import java.util.List;
  */
 public record Version(
         long number, Instant time, Operation operation, String writer, String parent, long changed, Content content) {
+    private static final int HASH_BITS = 30;
+
     static final Version NONE = new Version(0, Instant.EPOCH, Operation.REMOVE, "", "", 0, Content.NONE);
 
     /** Names what a writer does. */
@@ -46,6 +48,15 @@ public record Version(
         public Content {
             runs = List.copyOf(runs);
         }
+    }
+
+    /** Its number and a hash of its writer, by which jobs ask for it: numbers begin anew when somebody deletes the whole directory. */
+    public long id() {
+        return (number << HASH_BITS) | (writer.hashCode() & ((1L << HASH_BITS) - 1));
+    }
+
+    static long numberOf(long id) {
+        return id >>> HASH_BITS;
     }
 
     /** Whether there is such a data set; it may be empty. */

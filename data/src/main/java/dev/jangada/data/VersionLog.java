@@ -81,9 +81,11 @@ public final class VersionLog {
         return new Snapshot(this, latest, PartCache.NONE);
     }
 
-    /** The data set as it was in a version, read through a cache. */
-    public Snapshot snapshot(long number, PartCache cache) throws StorageException {
-        return new Snapshot(this, read(number).orElseThrow(() -> superseded(number)), cache);
+    /** The data set as it was in the version with an {@link Version#id id}, read through a cache. */
+    public Snapshot snapshot(long id, PartCache cache) throws StorageException {
+        long number = Version.numberOf(id);
+        return new Snapshot(
+                this, read(number).filter(version -> version.id() == id).orElseThrow(() -> superseded(number)), cache);
     }
 
     /** The numbers of the versions that are kept, the oldest first. */

@@ -135,6 +135,17 @@ class LocalHomeTest extends HomeContract {
     }
 
     @Test
+    void dataSetThatWasDeletedByHandAndMadeAgainIsNotTakenForTheOldOne() throws IOException {
+        texts(home()).putAll(Map.of("a", "1"));
+        long planned = home().versions("x").latest().id();
+        Files.move(directory.resolve("home/x"), directory.resolve("trash"));
+        texts(home()).putAll(Map.of("a", "2"));
+
+        assertThatThrownBy(() -> home().versions("x").snapshot(planned, PartCache.NONE))
+                .hasMessageContaining("is no longer in");
+    }
+
+    @Test
     void lostVersionDoesNotBringBackTheOneBefore() throws IOException {
         texts(home()).putAll(Map.of("a", "1"));
         texts(home()).putAll(Map.of("a", "2"));
@@ -146,7 +157,7 @@ class LocalHomeTest extends HomeContract {
 
     private long fetched(PartCache cache, Map<String, String> expected) throws IOException {
         Snapshot snapshot =
-                home().versions("x").snapshot(home().versions("x").latest().number(), cache);
+                home().versions("x").snapshot(home().versions("x").latest().id(), cache);
         assertThat(all(snapshot)).isEqualTo(expected);
         return snapshot.fetchedBytes();
     }

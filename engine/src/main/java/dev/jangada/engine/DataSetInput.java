@@ -31,7 +31,7 @@ record DataSetInput(int source, List<Found> dataSets, Optional<SortedSet<Utf8>> 
         DataRange range(Partition partition) {
             return new DataRange(
                     address,
-                    snapshot.version().number(),
+                    snapshot.version().id(),
                     partition,
                     snapshot.version().bytes() / partition.count());
         }

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param name the name by which the job's definition reads it; empty if it has none
  * @param pattern a file, directory or glob, as {@link dev.jangada.storage.Storage#list(String, String)} takes it
  * @param displayName the same as the user wrote it
- * @param version which one is read, if the pattern is the {@link DataSetAddress} of a named data set; 0 for the latest
+ * @param version the id of the one that is read, if the pattern is the {@link DataSetAddress} of a named data set; 0 for the latest
  */
 public record InputPattern(String name, String pattern, String displayName, long version) {
 

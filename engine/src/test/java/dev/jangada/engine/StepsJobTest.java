@@ -11,6 +11,7 @@ import dev.jangada.api.Keyed;
 import dev.jangada.api.Shared;
 import dev.jangada.api.Utf8;
 import dev.jangada.engine.task.Counters;
+import dev.jangada.testing.LocalRun;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,6 +60,38 @@ class StepsJobTest {
 
     private List<String> run(JobDefinition job, int reducers) throws Exception {
         return run(job, reducers, Map.of("text", TEXT));
+    }
+
+    @Test
+    void sharedValueOfMoreThan64MiBIsRefused() {
+        JobDefinition job = all -> {
+            Shared<List<byte[]>> large = all.generate(1)
+                    .flatMap(one -> Collections.nCopies(65, new byte[1 << 20]))
+                    .toList();
+            all.readText().map(line -> large.get().size()).writeText();
+        };
+
+        assertThatThrownBy(() -> run(job, 1)).hasMessageContainingAll("more than 64 MiB", "join the data sets instead");
+    }
+
+    @Test
+    void joinOfKeysOfTwoTypesIsRefused() {
+        JobDefinition job = all -> all.readText()
+                .<Object>keyBy(Utf8::toString, (Object[]) new String[0])
+                .join(all.readText().<Object>keyBy(Utf8::length, (Object[]) new Integer[0]), (one, other) -> one)
+                .writeText();
+
+        assertThatThrownBy(() -> run(job, 1))
+                .hasMessageContaining("a join needs keys of one type, but these are STRING");
+    }
+
+    @Test
+    void definitionThatChangesFromCallToCallIsRefused() {
+        AtomicInteger calls = new AtomicInteger();
+
+        assertThatThrownBy(
+                        LocalRun.of(job -> job.generate(calls.incrementAndGet()).writeText())::run)
+                .hasMessageContaining("described another job");
     }
 
     private static DataSet<Hits> hits(JobBuilder job) {

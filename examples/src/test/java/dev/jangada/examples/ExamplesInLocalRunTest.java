@@ -27,6 +27,9 @@ class ExamplesInLocalRunTest {
     static List<ExampleCase> cases() {
         List<ExampleCase> cases = new ArrayList<>(List.of(
                 new ExampleCase("grep", Map.of("pattern", "the"), "dlib.txt"),
+                new ExampleCase("match", Map.of("pattern", "w.sdom"), "dlib.txt", "ncdc.txt"),
+                new ExampleCase("put", Map.of("key", "2"), "users.tsv"),
+                new ExampleCase("url-index", Map.of(), "pages/index.html", "pages/sailing.html"),
                 new ExampleCase("noop", Map.of("tasks", "3")),
                 new ExampleCase("pause", Map.of("tasks", "3", "millis", "1")),
                 new ExampleCase("sort", Map.of("record", "3", "key", "1"), "records")));

@@ -175,6 +175,24 @@ final class LocalListing {
         found.put(path, new InputFile(path, display(file), attributes.size(), version, identity));
     }
 
+    /** The output of a job that was copied or deleted in part would be read as a smaller input. */
+    private void checkWhole(Path manifest) throws IOException {
+        List<PartSummary> parts;
+        try {
+            parts = ManifestJson.read(manifest).parts();
+        } catch (StorageException | AccessDeniedException e) {
+            return; // It is another program's.
+        }
+        for (PartSummary part : parts) {
+            Path file = manifest.resolveSibling(part.name());
+            if (!LocalPaths.present(file)) {
+                throw StorageException.permanent("The input " + displayAs + " lacks " + display(file)
+                        + ", which a job wrote there: restore it, or delete " + display(manifest)
+                        + " to read what is left.");
+            }
+        }
+    }
+
     /** Files that the system makes up as they are read have no length, and other content each time and on each machine. */
     private void checkEmpty(Path file) throws IOException {
         try (ReadableFile opened = LocalReadableFile.open(file)) {
@@ -254,6 +272,8 @@ final class LocalListing {
                 }
             } else if (attributes.isRegularFile() && !skipped(file)) {
                 add(file, attributes);
+            } else if (file.endsWith(OutputArea.MANIFEST)) {
+                checkWhole(file);
             }
             return FileVisitResult.CONTINUE;
         }

@@ -34,6 +34,20 @@ class LocalListingTest {
     }
 
     @Test
+    void outputThatHasLostAPartIsRefused() throws IOException {
+        List<PartSummary> parts =
+                List.of(new PartSummary("part-r-00000", 0, 0, 0, 0), new PartSummary("part-r-00001", 0, 0, 0, 0));
+        Files.write(
+                file("in/out/_manifest.json", ""),
+                ManifestJson.encode(new Manifest(new JobIdentity("c", "life", "job-1"), "test", parts)));
+        file("in/out/part-r-00000", "");
+
+        assertThatThrownBy(() -> names("in", "in")).hasMessageContaining("lacks in/out/part-r-00001");
+        file("in/out/part-r-00001", "");
+        assertThat(names("in", "in")).hasSize(2);
+    }
+
+    @Test
     void fileIsListedByItself() throws IOException {
         Path file = file("a.txt", "abc");
 

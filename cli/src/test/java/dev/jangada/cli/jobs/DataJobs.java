@@ -58,7 +58,7 @@ public final class DataJobs implements JobDefinition {
         return job.load("left", Long.class, Long.class);
     }
 
-    /** Reads in two steps, and waits in the first. */
+    /** Reads in two steps, each of which has a gate. */
     private static void twice(JobBuilder job) {
         Gate gate = new Gate(Path.of(job.arguments().string("gate")));
         Shared<Long> sum = left(job)
@@ -68,6 +68,11 @@ public final class DataJobs implements JobDefinition {
                     return n;
                 })
                 .fold(0L, Long::sum);
-        left(job).mapValues(n -> sum.get() - n).append(job.arguments().string("to"));
+        left(job)
+                .mapValues(n -> {
+                    gate.number(2).pass();
+                    return sum.get() - n;
+                })
+                .append(job.arguments().string("to"));
     }
 }

@@ -4,12 +4,17 @@ import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.Keyed;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Joins visits with users, counts them by country and URL, and sorts by how many there are. There is a {@link Gate} before the last of
  * these steps, where the argument {@code gate} says.
  */
 public final class GatedPlaces implements JobDefinition {
+
+    /** Would take records from steps that run again in the same JVM. */
+    private static final Set<Object> SEEN = ConcurrentHashMap.newKeySet();
 
     record User(String name, String country) {}
 
@@ -28,6 +33,7 @@ public final class GatedPlaces implements JobDefinition {
                 .join(users, (visit, user) -> new Place(user.country(), visit.url()))
                 .values()
                 .count()
+                .filter((place, count) -> SEEN.add(place))
                 .map((place, count) -> {
                     gate.pass();
                     return new Hits(count, place);

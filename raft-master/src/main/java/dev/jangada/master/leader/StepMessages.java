@@ -39,8 +39,10 @@ final class StepMessages {
                     .ifPresent(done ->
                             description.putAllCounters(done.stepCounters().values()));
         }
-        state.job(step.first())
-                .ifPresent(first -> addCheckpoint(step, first.steps().checkpoints(), description));
+        state.job(step.first()).ifPresent(first -> {
+            addCheckpoint(step, first.steps().checkpoints(), description);
+            first.steps().taken().ifPresent(taken -> description.setRestarts(taken.undone()));
+        });
         return description.build();
     }
 

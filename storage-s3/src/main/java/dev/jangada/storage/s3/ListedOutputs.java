@@ -117,6 +117,13 @@ final class ListedOutputs {
         Optional<String> job = mark(output, OutputArea.SUCCESS);
         if (job.isPresent() && job.equals(mark(output, S3Places.CLAIM))) {
             boolean wasSettledAllTheTime = job.get().equals(settled.put(output, job.get()));
+            Optional<String> missing =
+                    published.stream().filter(key -> !listed.contains(key)).min(String::compareTo);
+            if (wasSettledAllTheTime && missing.isPresent()) {
+                throw StorageException.permanent("The input " + displayAs + " lacks " + input.with(missing.get())
+                        + ", which a job wrote there: restore it, or delete " + input.with(output + S3Places.CLAIM)
+                        + " to read what is left.");
+            }
             return wasSettledAllTheTime ? Optional.of(Set.of()) : Optional.empty();
         }
         Set<String> surplus = new HashSet<>(listed);

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Object;
@@ -99,13 +100,16 @@ final class S3Listing {
             return false;
         }
         Optional<HeadObjectResponse> head = objects.head(place);
-        head.ifPresent(object -> add(place.key(), displayAs, object.contentLength(), object.eTag()));
+        if (head.isPresent()) {
+            add(place.key(), displayAs, head.get().contentLength(), head.get().eTag());
+        }
         return head.isPresent();
     }
 
     /** Takes the objects whose names below a base match the segments; returns the test of whether a key does. */
     private Predicate<String> takeAll(
-            String prefix, String base, List<GlobPattern.Segment> segments, String displayBase) {
+            String prefix, String base, List<GlobPattern.Segment> segments, String displayBase)
+            throws StorageException {
         for (S3Object object : objects.list(place, prefix)) {
             List<String> names = names(object.key(), base);
             int matching = matching(segments, 0, names, 0);
@@ -155,7 +159,8 @@ final class S3Listing {
      * @param names its key behind the base, cut at slashes
      * @param named how many of them the input names
      */
-    private void take(S3Object object, List<String> names, int named, String displayBase, String base) {
+    private void take(S3Object object, List<String> names, int named, String displayBase, String base)
+            throws StorageException {
         matched = true;
         String last = names.get(names.size() - 1);
         String directory = object.key().substring(0, object.key().length() - last.length());
@@ -174,7 +179,11 @@ final class S3Listing {
         }
     }
 
-    private void add(String key, String displayName, long length, String etag) {
+    private void add(String key, String displayName, long length, @Nullable String etag) throws StorageException {
+        if (etag == null) {
+            throw StorageException.permanent("The store gives no ETag for " + displayName
+                    + ", so a change of it would go unnoticed: upload it again.");
+        }
         matched = true;
         String path = place.with(key).toString();
         found.put(key, new InputFile(path, displayName, length, S3Version.of(etag), path));

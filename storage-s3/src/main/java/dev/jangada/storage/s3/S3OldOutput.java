@@ -2,6 +2,7 @@ package dev.jangada.storage.s3;
 
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.ManifestJson;
+import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.Requests;
 import dev.jangada.storage.StorageException;
@@ -102,7 +103,8 @@ final class S3OldOutput {
 
     private StorageException unsettled() {
         return StorageException.permanent("The output " + places.displayAs()
-                + " is not complete: wait for the end of the job that publishes there, or if there is none, remove all of it"
-                + " (aws s3 rm --recursive " + places.output() + ").");
+                + " is not complete: wait for the end of the job that publishes there, which " + places.claim()
+                + " names. If that was killed, choose another output, or remove all of this one once you no longer need it: where it has a "
+                + OutputArea.MANIFEST + ", jobs still read it whole.");
     }
 }

@@ -101,6 +101,15 @@ class S3OverwriteIT {
     }
 
     @Test
+    void outputThatHasLostAPartIsRefusedAsAnInput() throws IOException {
+        first();
+        TestStore.clear(CLIENT, out + "BR/");
+
+        assertThatThrownBy(() -> STORAGE.list(TestStore.path(out)))
+                .hasMessageContaining("lacks " + TestStore.path(out + "BR/part-r-00001"));
+    }
+
+    @Test
     void whatNoJobWroteIsNeverReplaced() throws IOException {
         for (String name : List.of("mine.txt", "part-r-00000")) {
             String precious = "x".repeat(first().owner().job().length());

@@ -1,6 +1,7 @@
 package dev.jangada.worker.attempt;
 
 import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.TaskStage;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Remembers which tasks of a job the static state of its classes has met. A task that comes again, after a failure or because
- * its output was lost, must not find what it left there: its output would lack it.
+ * Remembers which tasks of a job the static state of its classes has met. A task that comes again, after a failure, because
+ * its output was lost or because the job went back, must not find what it left there: its output would lack it.
  */
 public final class TaskHistory {
     /** By the id of the job, or of the step. */
@@ -17,14 +18,18 @@ public final class TaskHistory {
 
     private final Set<String> sampled = new HashSet<>();
 
+    /** How often the job had gone back when the earliest attempt began. */
+    private int restarts = Integer.MAX_VALUE;
+
     private record Task(TaskStage stage, int index) {
         static Task of(AttemptRef attempt) {
             return new Task(attempt.getStage(), attempt.getIndex());
         }
     }
 
-    /** An attempt begins. */
-    public void add(AttemptRef attempt) {
+    /** An attempt of a step begins. */
+    public void add(AttemptRef attempt, JobDescription step) {
+        restarts = Math.min(restarts, step.getStep().getRestarts());
         tasks.computeIfAbsent(attempt.getJob(), job -> new HashSet<>()).add(Task.of(attempt));
     }
 
@@ -34,8 +39,9 @@ public final class TaskHistory {
     }
 
     /** Whether an attempt at the same task has begun before, or the task's records may have been seen. */
-    public boolean hasSeen(AttemptRef attempt) {
-        return sampled.contains(attempt.getJob())
+    public boolean hasSeen(AttemptRef attempt, JobDescription step) {
+        return restarts < step.getStep().getRestarts()
+                || sampled.contains(attempt.getJob())
                 || tasks.getOrDefault(attempt.getJob(), Set.of()).contains(Task.of(attempt));
     }
 
@@ -49,5 +55,6 @@ public final class TaskHistory {
     public void clear() {
         tasks.clear();
         sampled.clear();
+        restarts = Integer.MAX_VALUE;
     }
 }

@@ -85,10 +85,14 @@ final class JobExecutor implements ChildProcess.Owner {
 
     /** The same job as it is known now, for an attempt that gets a child of its own. */
     synchronized JobExecutor forOne(AttemptRef attempt, ChildExecutor.Tools ownTools, AttemptListener ownListener) {
-        KnownStep step = steps.getOrDefault(attempt.getJob(), new KnownStep(description));
+        KnownStep step = stepOf(attempt);
         JobExecutor one = new JobExecutor(step.description(), ownTools, ownListener);
         one.mapOutputs(step.outputs().snapshot());
         return one;
+    }
+
+    private KnownStep stepOf(AttemptRef attempt) {
+        return steps.getOrDefault(attempt.getJob(), new KnownStep(description));
     }
 
     synchronized void describe(JobDescription newer) {
@@ -135,7 +139,7 @@ final class JobExecutor implements ChildProcess.Owner {
         idleTurn++;
         tools.idle().remove(this);
         if (!isBuiltIn()) {
-            seen.add(assignment.getAttempt());
+            seen.add(assignment.getAttempt(), stepOf(assignment.getAttempt()).description());
         }
         if (child != null) {
             child.send(ExecutorCommand.newBuilder().setStart(assignment).build());
@@ -154,7 +158,7 @@ final class JobExecutor implements ChildProcess.Owner {
      * the next one is new.
      */
     synchronized boolean isNewTo(AttemptRef attempt) {
-        if (!seen.hasSeen(attempt)) {
+        if (!seen.hasSeen(attempt, stepOf(attempt).description())) {
             return true;
         }
         retireIfIdle();

@@ -166,7 +166,7 @@ public final class AttemptRunner {
     /** The job's graph. User code then finds its own classes and services by the context class loader, as it expects. */
     private JobGraph graph() throws IOException, TaskException {
         JobClasses classes = job.classes();
-        Class<?> definition = classes.definition(job.request(), attempt);
+        Class<?> definition = classes.definition(job.description(), attempt);
         Thread.currentThread().setContextClassLoader(definition.getClassLoader());
         JobGraph graph = classes.graph(definition, job.request());
         control.check();

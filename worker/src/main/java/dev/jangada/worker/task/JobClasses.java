@@ -8,6 +8,7 @@ import dev.jangada.api.plan.UserClassLoader;
 import dev.jangada.data.DataSetAddress;
 import dev.jangada.protocol.v1.Argument;
 import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.worker.attempt.TaskHistory;
 import java.io.Closeable;
@@ -46,15 +47,16 @@ final class JobClasses implements Closeable {
     }
 
     /** The class of the job's definition, for an attempt that begins now. */
-    synchronized Class<?> definition(JobRequest request, AttemptRef attempt) throws IOException {
+    synchronized Class<?> definition(JobDescription step, AttemptRef attempt) throws IOException {
+        JobRequest request = step.getRequest();
         Class<?> known = definition;
-        if (known == null || (loader != null && seen.hasSeen(attempt))) {
+        if (known == null || (loader != null && seen.hasSeen(attempt, step))) {
             isReloaded = known != null;
             known = JobLoader.load(request, newLoader(request.getArtifactsList()));
             definition = known;
             seen.clear();
         }
-        seen.add(attempt);
+        seen.add(attempt, step);
         return known;
     }
 

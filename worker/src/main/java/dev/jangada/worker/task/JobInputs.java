@@ -60,7 +60,7 @@ record JobInputs(List<InputPattern> patterns, Storage storage) {
         /** Where a job begins that reads all this. */
         Position start(int reduces, JobGraph graph) {
             SortedMap<String, Long> versions = new TreeMap<>();
-            dataSets.forEach((name, version) -> versions.put(name, version.number()));
+            dataSets.forEach((name, version) -> versions.put(name, version.id()));
             return Position.START
                     .begun(reduces, InputFile.state(files), graph.shape())
                     .reading(versions);

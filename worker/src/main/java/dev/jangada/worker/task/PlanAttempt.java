@@ -39,6 +39,9 @@ final class PlanAttempt {
 
     private static final int REDUCES_PER_SLOT = 4;
 
+    /** The notes of user code have digests as their names. */
+    private static final String START_NOTE = "start";
+
     private final JobRuntime job;
     private final AttemptRef attempt;
     /** Of the whole cluster: the job is cut so that all of it has something to do. */
@@ -69,7 +72,7 @@ final class PlanAttempt {
                                 .setLabel(StepLabel.newBuilder().setCall("all").setLeft(0)))
                         .build();
             }
-            position = listing.start(reduces(job.request(), bytes, slots), graph);
+            position = agreed(listing.start(reduces(job.request(), bytes, slots), graph), graph, environment);
         }
         JobInputs inputs = JobInputs.of(job.request(), graph.inputNames(), position, environment.storage());
         environment.cancellation().check();
@@ -139,6 +142,13 @@ final class PlanAttempt {
         // A data set that the job also writes must not be read in a version before the one that its output goes on
         // from.
         return new JobInputs.Listing(listing.files(), inputs.dataSets());
+    }
+
+    /** A job that begins again after a loss reads what it read the first time, or its output would depend on the loss. */
+    private static Position agreed(Position start, JobGraph graph, TaskEnvironment environment) throws IOException {
+        return graph.isOneStep() || !graph.writes()
+                ? start
+                : Position.decode(environment.output().createNote(START_NOTE, start.encode()));
     }
 
     /** How many reduces each step has. */

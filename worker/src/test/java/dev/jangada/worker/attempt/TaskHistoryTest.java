@@ -1,0 +1,35 @@
+package dev.jangada.worker.attempt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.JobDescription;
+import dev.jangada.protocol.v1.StepDescription;
+import dev.jangada.protocol.v1.TaskStage;
+import org.junit.jupiter.api.Test;
+
+class TaskHistoryTest {
+    private static AttemptRef map(String step) {
+        return AttemptRef.newBuilder().setJob(step).setStage(TaskStage.MAP).build();
+    }
+
+    private static JobDescription after(int restarts) {
+        return JobDescription.newBuilder()
+                .setStep(StepDescription.newBuilder().setRestarts(restarts))
+                .build();
+    }
+
+    @Test
+    void stepsShareStaticStateUntilTheJobGoesBack() {
+        TaskHistory history = new TaskHistory();
+        history.add(map("job-1"), JobDescription.getDefaultInstance());
+        history.forget("job-1");
+
+        assertThat(history.hasSeen(map("job-1-2"), after(0))).isFalse();
+        assertThat(history.hasSeen(map("job-1-3"), after(1))).isTrue();
+
+        history.clear();
+        history.add(map("job-1-3"), after(1));
+        assertThat(history.hasSeen(map("job-1-4"), after(1))).isFalse();
+    }
+}
