@@ -193,6 +193,9 @@ public final class Placement {
 
     /** False if no worker with a place may run a task of this job. */
     private boolean place(Job job, TaskId task) {
+        if (task.kind() == TaskKind.ABORT && CleanupPlace.isTooEarly(state, job, nowMillis)) {
+            return false;
+        }
         Optional<WorkerRef> only = task.kind() == TaskKind.ABORT ? CleanupPlace.of(state, job) : Optional.empty();
         return only.isPresent() ? placeAt(only.get(), task) : placeAnywhere(job, task);
     }

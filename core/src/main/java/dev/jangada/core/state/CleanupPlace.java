@@ -12,6 +12,9 @@ import java.util.Optional;
  * cleans up, which begins with that only when the attempt has ended. A worker that is fenced is waited for no more.
  */
 public final class CleanupPlace {
+    /** By then a worker has heard of a stop and ended the attempt, by force if need be, or it is fenced. */
+    private static final long STOP_PATIENCE_MILLIS = 30_000;
+
     private CleanupPlace() {}
 
     /** The only worker that may run the ABORT task of {@code job}; empty if any may. */
@@ -24,6 +27,15 @@ public final class CleanupPlace {
             }
         }
         return Optional.empty();
+    }
+
+    /** Whether cleaning up should wait, since a plan may go on with a worker that drains, and so can't be given that task. */
+    public static boolean isTooEarly(ClusterState state, Job job, long nowMillis) {
+        return attempts(job, TaskKind.PLAN).stream()
+                .anyMatch(plan -> mayGoOn(plan)
+                        && state.trusted(plan.worker()).isPresent()
+                        && !takesWork(state, plan.worker())
+                        && nowMillis < plan.endedMillis() + STOP_PATIENCE_MILLIS);
     }
 
     private static List<Attempt> attempts(Job job, TaskKind kind) {
