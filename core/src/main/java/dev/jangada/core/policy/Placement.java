@@ -149,25 +149,28 @@ public final class Placement {
         }
     }
 
-    /** Places a task that was never tried with the worker that it prefers, if no other one has more free places. */
+    /**
+     * Places a task that was never tried with the worker that it prefers, if no other one has more free places. A worker without tasks of
+     * its own takes the last one of others: so it takes the same ones in each job, and has them cached, too.
+     */
     private boolean placeNearData(Queue queue) {
+        TaskId last = null;
         for (var preferred : queue.preferred.entrySet()) {
             TaskId task = preferred.getKey();
+            if (inFlight.contains(task) || queue.job.task(task).isPresent()) {
+                continue;
+            }
             Place place = placeOf.get(preferred.getValue());
-            boolean isFree = place != null && place.free == places.element().free;
             if (place != null
-                    && isFree
-                    && !inFlight.contains(task)
-                    && queue.job.task(task).isEmpty()
+                    && place.free == places.element().free
                     && exclusion.from(queue.job.id(), place.worker.worker()).isEmpty()) {
-                queue.preferred.remove(task);
-                queue.placedEarly.add(task);
                 places.remove(place);
-                assign(task, place, "it is the one to cache this partition");
+                assign(queue.takeEarly(task), place, "it is the one to cache this partition");
                 return true;
             }
+            last = task;
         }
-        return false;
+        return last != null && placeAnywhere(queue.job, queue.takeEarly(last));
     }
 
     /** The next task of the job that may be placed now; null if there is none. */
@@ -303,6 +306,12 @@ public final class Placement {
             this.job = job;
             this.order = order;
             this.live = job.counts().live();
+        }
+
+        TaskId takeEarly(TaskId task) {
+            preferred.remove(task);
+            placedEarly.add(task);
+            return task;
         }
 
         boolean hasReady() {

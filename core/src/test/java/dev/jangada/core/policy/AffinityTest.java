@@ -10,6 +10,7 @@ import dev.jangada.core.JobSpec;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.WorkerRef;
 import java.nio.ByteBuffer;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -73,5 +74,7 @@ class AffinityTest {
                 .hasSize(MAPS)
                 .doesNotHaveDuplicates()
                 .startsWith(own.keySet().toArray(TaskId[]::new));
+        assertThat(assigned.subList(own.size(), MAPS))
+                .isSortedAccordingTo(Comparator.comparingInt(TaskId::index).reversed());
     }
 }
