@@ -55,7 +55,7 @@ class ArchitectureTest {
                     core stands on api      | core.BringsALibrary
                     storage knows only its own     | storage.KnowsTheEngine
                     data knows only its own        | data.KnowsTheEngine
-            engine knows only its own      | engine.KnowsTheWorker
+                    engine knows only its own      | engine.KnowsTheWorker
                     engine has no network          | engine.OpensASocket
                     master knows only its own      | master.KnowsTheWorker
                     worker knows only its own      | worker.KnowsTheMaster
