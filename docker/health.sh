@@ -2,7 +2,7 @@
 # The health check of a container: exit code 0 when it does its work, else 1 with the reason on standard output. It is run
 # every few seconds in each container, so it starts no JVM and nothing else but this shell.
 #
-#   master    its /healthz says 200: it works and knows a leader
+#   master    its /readyz says 200: it works and knows a leader
 #   worker    its port for map outputs answers, and the leader says that it is attached. Without a leader it is healthy as
 #             long as its port answers: to restart workers because masters are down would throw their work away
 #   console   it answers, whatever the answer
@@ -53,7 +53,7 @@ master() {
   local address
   address=$(http_addresses "$(setting group)" "$(setting id)")
   [ -n "$address" ] || say "this master has no HTTP address, so there is nothing to ask" 0
-  get "${address% }" /healthz || say "no answer from $address" 1
+  get "${address% }" /readyz || say "no answer from $address" 1
   [ "$STATUS" = 200 ] || say "$BODY" 1
   say "$BODY" 0
 }

@@ -2,15 +2,13 @@ package dev.jangada.cli;
 
 import dev.jangada.cli.config.Setting;
 import dev.jangada.cli.config.Settings;
-import dev.jangada.cli.console.ConsoleGateway;
-import dev.jangada.client.NoLeaderException;
 import dev.jangada.client.rpc.HostPort;
 import dev.jangada.client.rpc.MasterAddresses;
-import dev.jangada.client.rpc.MasterClient;
-import dev.jangada.protocol.v1.MasterInfo;
+import dev.jangada.master.http.ApiClient;
+import dev.jangada.master.http.ConsoleServer;
+import dev.jangada.master.http.Instruments;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -29,9 +27,6 @@ import picocli.CommandLine.Command;
 final class ConsoleCommand extends ServerCommand {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleCommand.class);
 
-    /** How long one request waits for a master that can name the others. */
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
-
     private static final List<Setting> SETTINGS = List.of(
             Setting.of("masters", "HOST:PORT,...", "", "API addresses of masters"),
             Setting.of("http-address", "HOST:PORT", "127.0.0.1:7100", "where it listens"),
@@ -47,8 +42,7 @@ final class ConsoleCommand extends ServerCommand {
         Optional<HostPort> address = settings.parsed("http-address", HostPort::parse);
         address.ifPresent(given -> Loopback.check(settings, "http-address", given.host()));
         settings.check();
-        MasterClient client = new MasterClient(masters.orElseThrow(), PATIENCE);
-        ConsoleGateway gateway = listen(address.orElseThrow(), client);
+        ConsoleServer gateway = listen(address.orElseThrow(), masters.orElseThrow());
         LOG.info("the console is at http://{}/", address.orElseThrow());
         CountDownLatch ended = new CountDownLatch(1);
         return new Server() {
@@ -58,35 +52,26 @@ final class ConsoleCommand extends ServerCommand {
             }
 
             @Override
-            public void stop() {
+            public void stop() throws Exception {
                 gateway.close();
-                client.close();
                 ended.countDown();
             }
         };
     }
 
-    private static ConsoleGateway listen(HostPort address, MasterClient client) throws IOException {
+    private static ConsoleServer listen(HostPort address, MasterAddresses masters) throws Exception {
         try {
-            return ConsoleGateway.start(
-                    new InetSocketAddress(address.host(), address.port()), () -> httpAddresses(client));
+            return ConsoleServer.start(
+                    new InetSocketAddress(address.host(), address.port()),
+                    new ApiClient(
+                            masters.addresses().stream().map(HostPort::toString).toList()),
+                    List::of,
+                    Instruments.NONE);
         } catch (IOException e) {
-            client.close();
             throw new IOException(
                     "can't listen on " + address + " (" + e.getMessage() + "): choose another --http-address, or stop"
                             + " what uses it",
                     e);
-        }
-    }
-
-    private static List<String> httpAddresses(MasterClient client) {
-        try {
-            return client.masterList().getMastersList().stream()
-                    .map(MasterInfo::getHttpAddress)
-                    .filter(http -> !http.isEmpty())
-                    .toList();
-        } catch (NoLeaderException e) {
-            return List.of(); // the gateway says that no master answers, and asks again with the next request
         }
     }
 }

@@ -13,7 +13,8 @@ import java.util.Set;
  * time is loading classes, which another core can do meanwhile.
  */
 final class FirstCall {
-    private static final Set<String> CALLERS = Set.of("run", "jobs", "output", "workers", "masters");
+    private static final Set<String> CALLERS =
+            Set.of("run", "jobs", "output", "workers", "masters", "status", "top", "events", "logs", "why");
     private static final String OPTION = "--masters";
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 

@@ -11,7 +11,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Numbers, sizes and times as people read and write them. */
 final class Format {
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,9})(ms|s|m|h)?");
+    private static final Pattern DURATION = Pattern.compile("(\\d{1,9})(ms|s|m|h|d)?");
     private static final String[] UNITS = {"bytes", "kB", "MB", "GB", "TB", "PB"};
 
     private Format() {}
@@ -48,14 +48,14 @@ final class Format {
 
     /** The local date and time with milliseconds. */
     static String time(Instant instant) {
-        return DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS", Locale.ROOT)
+        return DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS xxx", Locale.ROOT)
                 .withZone(ZoneId.systemDefault())
                 .format(instant);
     }
 
     /** The local date and time. */
     static String dateTime(Instant instant) {
-        return DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT)
+        return DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss xxx", Locale.ROOT)
                 .withZone(ZoneId.systemDefault())
                 .format(instant);
     }
@@ -81,6 +81,7 @@ final class Format {
         return switch (unit) {
             case "ms" -> Duration.ofMillis(number);
             case "m" -> Duration.ofMinutes(number);
+            case "d" -> Duration.ofDays(number);
             case "h" -> Duration.ofHours(number);
             default -> Duration.ofSeconds(number);
         };

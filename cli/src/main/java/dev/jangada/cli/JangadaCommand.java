@@ -54,6 +54,11 @@ public final class JangadaCommand {
         commands.put("run", RunCommand::new);
         commands.put("plan", PlanCommand::new);
         commands.put("jobs", JobsCommand::new);
+        commands.put("why", WhyCommand::new);
+        commands.put("logs", LogsCommand::new);
+        commands.put("status", StatusCommand::new);
+        commands.put("top", TopCommand::new);
+        commands.put("events", EventsCommand::new);
         commands.put("data", DataCommand::new);
         commands.put("output", OutputCommand::new);
         commands.put("workers", WorkersCommand::new);
@@ -62,6 +67,8 @@ public final class JangadaCommand {
         commands.put("master", console -> new MasterCommand(console).commandLine());
         commands.put("worker", console -> new WorkerCommand(console).commandLine());
         commands.put("console", console -> new ConsoleCommand(console).commandLine());
+        commands.put("support", SupportCommand::new);
+        commands.put("completion", CompletionCommand::new);
         return commands;
     }
 

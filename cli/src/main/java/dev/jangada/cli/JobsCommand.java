@@ -4,27 +4,22 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.jangada.client.JobExplanation;
 import dev.jangada.client.JobStatus;
-import dev.jangada.client.NoLeaderException;
 import dev.jangada.client.rpc.MasterAddresses;
 import dev.jangada.client.rpc.MasterClient;
 import dev.jangada.client.rpc.StatusDecoder;
 import dev.jangada.protocol.v1.ExplainJobResponse;
-import dev.jangada.protocol.v1.GetJobLogsResponse;
 import dev.jangada.protocol.v1.JobInfo;
+import dev.jangada.protocol.v1.ListJobsRequest;
 import dev.jangada.protocol.v1.ListJobsResponse;
-import dev.jangada.protocol.v1.ResponseHeader;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,13 +36,10 @@ import picocli.CommandLine.Parameters;
             "  jangada jobs list -o json",
             "  jangada jobs watch job-17",
             "  jangada jobs cancel job-17 --reason 'wrong input'",
-            "  jangada jobs explain job-17",
-            "  jangada jobs logs job-17 map/3/0"
+            "  jangada jobs explain job-17"
         })
 final class JobsCommand {
     private static final String JOB = "JOB";
-    /** Masters that run and reach each other have a leader before that. */
-    private static final Duration ELECTION = Duration.ofSeconds(8);
 
     private final Console console;
 
@@ -55,73 +47,37 @@ final class JobsCommand {
         this.console = console;
     }
 
-    /** A client for commands that only look: without a leader for so long, old news are better than none. */
-    private MasterClient lookingClient(ClusterOptions options) {
-        return new MasterClient(options.required(console), ELECTION);
-    }
-
-    /** What the leader says; without one, what any master knows, with its date. */
-    private <T> T known(Supplier<T> leader, Supplier<Optional<T>> others, Function<T, ResponseHeader> headerOf) {
-        try {
-            return leader.get();
-        } catch (NoLeaderException e) {
-            T answer = others.get().orElseThrow(() -> e);
-            Instant asOf = Instant.ofEpochMilli(headerOf.apply(answer).getAsOfMillis());
-            console.say(
-                    "no master leads now, so this may be old: the last change in it is of " + Format.dateTime(asOf));
-            return answer;
-        }
-    }
-
-    private JobInfo known(MasterClient client, String job) {
-        return known(
-                        () -> ExplainJobResponse.newBuilder()
-                                .setJob(client.job(job))
-                                .build(),
-                        () -> client.explanationLastKnown(job),
-                        answer -> answer.getHeader())
-                .getJob();
-    }
-
     @Command(name = "list", description = "List the newest jobs first.")
     void list(
             @Option(names = "--limit", paramLabel = "N", defaultValue = "50", description = "at most so many; 0: all")
                     int limit,
+            @Option(names = "--state", paramLabel = "STATE", defaultValue = "", description = "such as failed, or live")
+                    String state,
+            @Option(
+                            names = "--search",
+                            paramLabel = "WORDS",
+                            defaultValue = "",
+                            description = "labels as KEY=VALUE, or parts of id, name or submitter")
+                    String search,
             @Mixin ClusterOptions options,
             @Mixin OutputForm outputForm) {
         if (limit < 0) {
             throw CommandException.usage("--limit is at least 0, not " + limit);
         }
-        try (MasterClient client = lookingClient(options)) {
-            List<JobInfo> jobs = known(
-                            () -> ListJobsResponse.newBuilder()
-                                    .addAllJobs(client.jobs(limit))
-                                    .build(),
-                            () -> client.jobsLastKnown(limit),
-                            response -> response.getHeader())
-                    .getJobsList();
+        try (ClusterReader cluster = new ClusterReader(console, options)) {
+            List<JobInfo> jobs = cluster.jobs(
+                    ListJobsRequest.newBuilder().setLimit(limit).setState(state).setSearch(search));
             outputForm.print(
-                    console, ListJobsResponse.newBuilder().addAllJobs(jobs).build(), () -> {
-                        Table table = new Table("JOB", "NAME", "STATE", "PROGRESS#", "ATTEMPTS#", "SUBMITTED", "TOOK#");
-                        jobs.stream()
-                                .map(StatusDecoder::job)
-                                .forEach(job -> table.row(
-                                        job.id(),
-                                        job.name(),
-                                        job.state(),
-                                        ProgressText.brief(job),
-                                        job.attempts().started(),
-                                        Format.dateTime(job.times().submitted()),
-                                        job.duration().map(Format::duration).orElse("")));
-                        table.print(console.out());
-                    });
+                    console,
+                    ListJobsResponse.newBuilder().addAllJobs(jobs).build(),
+                    () -> StatusReport.jobs(jobs).print(console.out()));
         }
     }
 
     @Command(name = "status", description = "Show one job.")
     void status(@Parameters(paramLabel = JOB) String job, @Mixin ClusterOptions options, @Mixin OutputForm outputForm) {
-        try (MasterClient client = lookingClient(options)) {
-            JobInfo info = known(client, job);
+        try (ClusterReader cluster = new ClusterReader(console, options)) {
+            JobInfo info = cluster.job(job);
             outputForm.print(console, info, () -> printStatus(StatusDecoder.job(info)));
         }
     }
@@ -192,8 +148,8 @@ final class JobsCommand {
     @Command(name = "counters", description = "Show what a job has counted; each task counts once.")
     void counters(
             @Parameters(paramLabel = JOB) String job, @Mixin ClusterOptions options, @Mixin OutputForm outputForm) {
-        try (MasterClient client = lookingClient(options)) {
-            JobInfo info = known(client, job);
+        try (ClusterReader cluster = new ClusterReader(console, options)) {
+            JobInfo info = cluster.job(job);
             if (outputForm.json()) {
                 console.out().println(countersJson(info));
                 return;
@@ -227,9 +183,8 @@ final class JobsCommand {
     @Command(name = "explain", description = "Tell what happened to a job and why.")
     void explain(
             @Parameters(paramLabel = JOB) String job, @Mixin ClusterOptions options, @Mixin OutputForm outputForm) {
-        try (MasterClient client = lookingClient(options)) {
-            ExplainJobResponse response = known(
-                    () -> client.explain(job), () -> client.explanationLastKnown(job), answer -> answer.getHeader());
+        try (ClusterReader cluster = new ClusterReader(console, options)) {
+            ExplainJobResponse response = cluster.explanation(job);
             outputForm.print(console, response, () -> printExplanation(StatusDecoder.explanation(response)));
         }
     }
@@ -264,29 +219,6 @@ final class JobsCommand {
                                     attempt.reason(),
                                     attempt.endReason())));
             table.print(console.out());
-        }
-    }
-
-    @Command(
-            name = "logs",
-            description =
-                    "Show what the attempts of a job printed last: of those that failed or were lost as the masters"
-                            + " keep it, of those that run as their workers told it within the last seconds. Each comes"
-                            + " with the place of the whole log on its worker, where it stays for 7 days.")
-    void logs(
-            @Parameters(paramLabel = JOB) String job,
-            @Parameters(
-                            paramLabel = "ATTEMPT",
-                            arity = "0..1",
-                            description = "such as map/3/0, or map/3 for all attempts of that task")
-                    @Nullable
-                    String attempt,
-            @Mixin ClusterOptions options,
-            @Mixin OutputForm outputForm) {
-        try (MasterClient client = options.client(console)) {
-            GetJobLogsResponse logs = client.logs(job);
-            JobLogs chosen = JobLogs.of(job, logs, Optional.ofNullable(attempt));
-            outputForm.print(console, chosen.message(), () -> chosen.print(console.out()));
         }
     }
 }

@@ -44,6 +44,7 @@ final class MasterCommand extends ServerCommand {
                     "PLACE",
                     "",
                     "where named data sets lie: a directory that all workers share, s3://... or hdfs://..."),
+            Setting.of("otlp-endpoint", "URL", "", "a collector for traces of jobs, such as http://collector:4318"),
             Setting.of("snapshot-entries", "N", "", "advanced: after how many log entries it takes a snapshot"),
             Setting.of("entries-kept", "N", "", "advanced: how many entries before a snapshot stay in the log"),
             Setting.of(
@@ -117,7 +118,8 @@ final class MasterCommand extends ServerCommand {
                 snapshots(settings),
                 logFormat(settings),
                 Fatal.haltProcess(),
-                settings.find("home").map(place -> Home.at(place).place()).orElse(""));
+                settings.find("home").map(place -> Home.at(place).place()).orElse(""),
+                settings.find("otlp-endpoint").orElse(""));
     }
 
     private static int logFormat(Settings settings) {

@@ -13,6 +13,8 @@ import dev.jangada.embedded.EmbeddedStartException;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
@@ -89,6 +91,12 @@ final class RunCommand implements Callable<Integer> {
 
     @Option(names = "--name", paramLabel = "NAME", description = "what to call the job")
     private @Nullable String displayName;
+
+    @Option(
+            names = "--label",
+            paramLabel = "KEY=VALUE",
+            description = "a label to find the job by, and to sum up its slot time; may be repeated")
+    private Map<String, String> labels = new LinkedHashMap<>();
 
     @Option(names = "--detach", description = "print the job's id once it is accepted, and do not wait")
     private boolean detach;
@@ -243,6 +251,9 @@ final class RunCommand implements Callable<Integer> {
         }
         if (attempts != null) {
             job = job.attempts(JobWords.atLeastOne("--attempts", attempts));
+        }
+        for (Map.Entry<String, String> label : labels.entrySet()) {
+            job = job.label(label.getKey(), label.getValue());
         }
         job = withPatience(job);
         return displayName == null ? job : job.named(displayName);

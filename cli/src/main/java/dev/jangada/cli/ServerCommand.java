@@ -3,12 +3,14 @@ package dev.jangada.cli;
 import dev.jangada.cli.config.Setting;
 import dev.jangada.cli.config.Settings;
 import dev.jangada.cli.config.SettingsException;
+import dev.jangada.cli.logging.JsonLines;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,6 +19,8 @@ import picocli.CommandLine.Option;
 
 /** A command that is a server until it is told to end. Its settings are options too. */
 abstract class ServerCommand implements Callable<Integer> {
+    private static final Setting JSON_LOGS = Setting.flag("json-logs", "write the log as JSON, an object on each line");
+
     private final Console console;
     private final List<Setting> settings;
     private @Nullable CommandLine commandLine;
@@ -33,7 +37,7 @@ abstract class ServerCommand implements Callable<Integer> {
 
     ServerCommand(Console console, List<Setting> settings) {
         this.console = console;
-        this.settings = settings;
+        this.settings = Stream.concat(settings.stream(), Stream.of(JSON_LOGS)).toList();
     }
 
     /** The command with an option for each setting. */
@@ -64,6 +68,9 @@ abstract class ServerCommand implements Callable<Integer> {
         if (printConfig) {
             console.out().print(values.print());
             return ExitCode.SUCCEEDED;
+        }
+        if (values.isOn(JSON_LOGS.key())) {
+            JsonLines.use();
         }
         NameLookups.shorten();
         try {

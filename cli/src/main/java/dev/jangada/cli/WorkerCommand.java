@@ -9,6 +9,7 @@ import dev.jangada.worker.ExecutorKind;
 import dev.jangada.worker.ExecutorSettings;
 import dev.jangada.worker.Worker;
 import dev.jangada.worker.WorkerConfiguration;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -46,6 +47,7 @@ final class WorkerCommand extends ServerCommand {
             Setting.of("memory-per-slot", "MIB", MEBIBYTES_PER_SLOT, "heap for each slot"),
             Setting.of("listen-host", "HOST", "127.0.0.1", "where it serves map outputs"),
             Setting.of("listen-port", "PORT", "0", "the port for that; 0 for any"),
+            Setting.of("probe-port", "PORT", "0", "the port of /livez and /readyz on the same host; 0 for any"),
             Setting.of("advertised-host", "HOST", "", "the name under which other workers find it"),
             Setting.of("drain-grace", "TIME", "30s", "how long an ending worker waits for what runs"),
             Setting.of(
@@ -69,12 +71,23 @@ final class WorkerCommand extends ServerCommand {
     @Override
     Server start(Settings settings) throws Exception {
         WorkerConfiguration configuration = configuration(settings);
+        int probePort = settings.number("probe-port", 0);
         settings.check();
         Worker worker = Worker.start(configuration);
+        ProbeServer probes;
+        try {
+            probes = new ProbeServer(settings.text("listen-host"), probePort);
+        } catch (IOException e) {
+            worker.close();
+            throw e;
+        }
+        probes.serve(worker.telemetry(), configuration.dataPort().reachableHost());
         return new Server() {
             @Override
             public void awaitEnd() throws Exception {
-                worker.awaitTermination();
+                try (probes) {
+                    worker.awaitTermination();
+                }
             }
 
             @Override

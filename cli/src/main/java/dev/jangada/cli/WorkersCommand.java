@@ -2,6 +2,8 @@ package dev.jangada.cli;
 
 import dev.jangada.client.rpc.MasterClient;
 import dev.jangada.client.rpc.StatusDecoder;
+import dev.jangada.protocol.v1.ClientGrpc;
+import dev.jangada.protocol.v1.DrainWorkerRequest;
 import dev.jangada.protocol.v1.ListWorkersResponse;
 import dev.jangada.protocol.v1.WorkerInfo;
 import java.util.List;
@@ -25,8 +27,8 @@ final class WorkersCommand {
 
     @Command(name = "list", description = "List the workers that the leader knows.")
     void list(@Mixin ClusterOptions options, @Mixin OutputForm form) {
-        try (MasterClient client = options.client(console)) {
-            show(client.workers(), form);
+        try (ClusterReader cluster = new ClusterReader(console, options)) {
+            show(cluster.workers().getWorkersList(), form);
         }
     }
 
@@ -37,6 +39,23 @@ final class WorkersCommand {
             @Mixin OutputForm form) {
         try (MasterClient client = options.client(console)) {
             show(client.drain(worker), form);
+        }
+    }
+
+    @Command(name = "resume", description = "Give work again to a worker that drains, or was drained and still runs.")
+    void resume(
+            @Parameters(paramLabel = "WORKER", description = "its id") String worker,
+            @Mixin ClusterOptions options,
+            @Mixin OutputForm form) {
+        try (MasterClient client = options.client(console)) {
+            show(
+                    client.ask(
+                                    ClientGrpc.getResumeWorkerMethod(),
+                                    DrainWorkerRequest.newBuilder()
+                                            .setWorker(worker)
+                                            .build())
+                            .getWorkersList(),
+                    form);
         }
     }
 

@@ -50,7 +50,7 @@ class JobLogsIT {
                     .arg("gate", gate.toString()));
             await().atMost(LONG)
                     .untilAsserted(() -> assertThat(logs(masters, job.id()))
-                            .contains("map/0/0 on w1, RUNNING", "heard from worker w1@1", "reading one"));
+                            .contains("map/0/0 on w1, RUNNING", "read from worker w1", "reading one"));
 
             cluster("kill", "w1");
             await().atMost(LONG)
@@ -61,11 +61,11 @@ class JobLogsIT {
             job.await(LONG);
 
             TestConsole one = new TestConsole();
-            assertThat(one.run("jobs", "logs", job.id(), "map/0/0", "-o", "json", "--masters", masters))
+            assertThat(one.run("logs", job.id(), "map/0/0", "-o", "json", "--masters", masters))
                     .isZero();
             assertThat(one.out()).contains("\"text\" : \"reading one");
             TestConsole none = new TestConsole();
-            assertThat(none.run("jobs", "logs", job.id(), "map/7", "--masters", masters))
+            assertThat(none.run("logs", job.id(), "map/7", "--masters", masters))
                     .isEqualTo(ExitCode.FAILED);
             assertThat(none.err()).contains("no log of map/7 of " + job.id());
         } finally {
@@ -75,7 +75,7 @@ class JobLogsIT {
 
     private static String logs(String masters, String job) {
         TestConsole console = new TestConsole();
-        int code = console.run("jobs", "logs", job, "--masters", masters);
+        int code = console.run("logs", job, "--masters", masters);
         return code == ExitCode.SUCCEEDED ? console.out() : "";
     }
 }

@@ -54,14 +54,14 @@ class OperatorViewIT {
                     .ignoreExceptionsInstanceOf(IOException.class) // its console may begin later than its API
                     .until(() -> get(group, "/metrics").body().contains("jangada_masters_silent 1"));
             await().atMost(ServerGroup.PATIENCE)
-                    .until(() -> get(group, "/healthz").statusCode() == 200);
+                    .until(() -> get(group, "/readyz").statusCode() == 200);
             await().atMost(ServerGroup.PATIENCE) // the one that will be left may lag behind
-                    .until(() -> get(group, "/v1/overview").body().contains("job-1"));
+                    .until(() -> get(group, "/v1/jobs").body().contains("job-1"));
 
             group.kill("m2");
             await().atMost(ServerGroup.PATIENCE)
                     .until(() -> get(group, "/metrics").body().contains("jangada_raft_leader_known 0"));
-            assertThat(get(group, "/healthz").statusCode()).isEqualTo(503);
+            assertThat(get(group, "/readyz").statusCode()).isEqualTo(503);
             TestConsole list = ask(group, "jobs list");
             assertThat(list.out()).contains("job-1", "SUBMITTED");
             assertThat(list.err()).contains("no master leads now, so this may be old");

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,6 +34,7 @@ public final class Job {
     private List<String> inputNames = List.of();
     private @Nullable String output;
     private SortedMap<String, String> arguments = new TreeMap<>();
+    private Map<String, String> labels = Map.of();
     private int reducers;
     private boolean overwrite;
     private boolean append;
@@ -60,6 +62,7 @@ public final class Job {
         inputNames = from.inputNames;
         output = from.output;
         arguments = from.arguments;
+        labels = from.labels;
         reducers = from.reducers;
         overwrite = from.overwrite;
         append = from.append;
@@ -195,6 +198,22 @@ public final class Job {
             job.arguments = new TreeMap<>(arguments);
             job.arguments.put(key, value);
         });
+    }
+
+    /**
+     * Adds a label, by which operators find jobs and sum up their slot time; the job's code does not see it. Key and value are 1 to 63
+     * ASCII letters, digits, dots, dashes, slashes or underscores, and all labels have 250 characters at most: else the submit is refused.
+     */
+    public Job label(String key, String value) {
+        return with(job -> {
+            job.labels = new TreeMap<>(labels);
+            job.labels.put(key, value);
+        });
+    }
+
+    /** Its labels. */
+    public Map<String, String> labels() {
+        return Collections.unmodifiableMap(labels);
     }
 
     /** Adds a jar with classes that the job uses and the cluster does not have. */

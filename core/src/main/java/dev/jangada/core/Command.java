@@ -66,6 +66,22 @@ public sealed interface Command {
         }
     }
 
+    /** By an operator: a worker that drains, or was drained and still runs, gets work again. */
+    record ResumeWorker(WorkerId worker) implements Command {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.resumeWorker(this);
+        }
+    }
+
+    /** By the leader: puts into the journal what it has seen beside the state, such as a full disk. */
+    record RecordEvent(ClusterEvent event) implements Command {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.recordEvent(this);
+        }
+    }
+
     /** By the leader: removes a worker that is drained and not needed, or that has been fenced for long. */
     record RetireWorker(WorkerId worker) implements Command {
         @Override
@@ -112,7 +128,13 @@ public sealed interface Command {
     }
 
     /** By a worker: compare-and-set of the task's winner. */
-    record CommitAttempt(AttemptId attempt, WorkerRef worker, AttemptResult result) implements Command {
+    record CommitAttempt(AttemptId attempt, WorkerRef worker, AttemptResult result, AttemptStatistics statistics)
+            implements Command {
+        /** Without statistics. */
+        public CommitAttempt(AttemptId attempt, WorkerRef worker, AttemptResult result) {
+            this(attempt, worker, result, AttemptStatistics.NONE);
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.commitAttempt(this);
@@ -219,6 +241,10 @@ public sealed interface Command {
         R registerWorker(RegisterWorker command);
 
         R drainWorker(DrainWorker command);
+
+        R resumeWorker(ResumeWorker command);
+
+        R recordEvent(RecordEvent command);
 
         R fenceWorker(FenceWorker command);
 

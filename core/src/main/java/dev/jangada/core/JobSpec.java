@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param inputs files, directories or globs
  * @param output where the output is published; empty if the job writes none
  * @param options how to run it
+ * @param origin whose it is
  */
 public record JobSpec(
         String name,
@@ -21,16 +22,39 @@ public record JobSpec(
         List<Argument> arguments,
         List<Input> inputs,
         Optional<String> output,
-        Options options) {
+        Options options,
+        JobOrigin origin) {
     public JobSpec {
         artifacts = List.copyOf(artifacts);
         arguments = List.copyOf(arguments);
         inputs = List.copyOf(inputs);
     }
 
+    /** Of nobody. */
+    public JobSpec(
+            String name,
+            String definition,
+            List<String> artifacts,
+            List<Argument> arguments,
+            List<Input> inputs,
+            Optional<String> output,
+            Options options) {
+        this(name, definition, artifacts, arguments, inputs, output, options, JobOrigin.NONE);
+    }
+
+    /** The same of somebody else. */
+    public JobSpec with(JobOrigin other) {
+        return new JobSpec(name, definition, artifacts, arguments, inputs, output, options, other);
+    }
+
+    /** Name and submitter, for sentences: {@code wordcount, of ana}. */
+    public String title() {
+        return origin.submitter().isEmpty() ? name : name + ", of " + origin.submitter();
+    }
+
     /** The same with other options. */
     public JobSpec with(Options other) {
-        return new JobSpec(name, definition, artifacts, arguments, inputs, output, other);
+        return new JobSpec(name, definition, artifacts, arguments, inputs, output, other, origin);
     }
 
     /** One {@code --arg key=value}. */

@@ -22,8 +22,11 @@ public final class LogFormat {
     /** Jobs write checkpoints, and go back to them. */
     public static final int V6 = 6;
 
+    /** The state has a journal and slot times; jobs have submitters and labels; drained workers can be resumed. */
+    public static final int V7 = 7;
+
     /** The latest format that this version knows. */
-    public static final int LATEST = V6;
+    public static final int LATEST = V7;
 
     private LogFormat() {}
 }

@@ -181,6 +181,7 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
                 usual.snapshots(),
                 usual.logFormat(),
                 usual.fatal(),
+                "",
                 "");
     }
 

@@ -3,11 +3,14 @@ package dev.jangada.engine;
 import dev.jangada.api.plan.MapStage;
 import dev.jangada.engine.run.CountingCursor;
 import dev.jangada.engine.run.GroupCursor;
+import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.user.KeyText;
+import java.io.IOException;
+import java.util.Optional;
 
 /**
  * Notices keys with so many values that their task may take longer than all others, and names them in the log of the attempt, where {@code
- * jobs logs} and {@code jobs explain} find them while it runs.
+ * jangada logs} and {@code jobs explain} find them while it runs.
  */
 final class HeavyKey implements Runnable {
     /** Begins the lines that the engine writes into the logs of attempts. */
@@ -16,10 +19,16 @@ final class HeavyKey implements Runnable {
     private static final long MANY = 1_000_000;
     private static final int FACTOR = 10;
 
+    /** Fewer values hold no task up. */
+    private static final long NOTABLE = 999;
+
     private final MapStage stage;
     private final GroupCursor groups;
     private final CountingCursor records;
     private long seen;
+    private long before;
+    private long most = NOTABLE;
+    private String largest = "";
 
     HeavyKey(MapStage stage, GroupCursor groups, CountingCursor records) {
         this.stage = stage;
@@ -31,6 +40,26 @@ final class HeavyKey implements Runnable {
     void begin() {
         seen = MANY;
         records.alarmAfter(MANY, this);
+    }
+
+    /** The group is done with. */
+    void end() throws IOException, TaskException {
+        while (groups.nextValue()) {
+            // those that the reduce function has left count, too
+        }
+        long passed = records.records() - (groups.hasReadAhead() ? 1 : 0);
+        if (passed - before > most) {
+            most = passed - before;
+            largest = KeyText.of(stage.keyType(), groups.key(), 0, groups.keyLength());
+        }
+        before = passed;
+    }
+
+    /** The key with most values, once all groups have ended, if it stands out. */
+    Optional<ReduceResult.HotKey> hottest() {
+        return largest.isEmpty() || most < records.records() / 4
+                ? Optional.empty()
+                : Optional.of(new ReduceResult.HotKey(largest, most));
     }
 
     /** The group has many values. */

@@ -12,4 +12,8 @@ import java.util.Optional;
  * @param run the run file in the work directory that later steps read; absent in the last step
  * @param counters what was counted
  */
-public record ReduceResult(Optional<PartSummary> part, Optional<RunFile> run, Counters counters) {}
+public record ReduceResult(
+        Optional<PartSummary> part, Optional<RunFile> run, Counters counters, Optional<HotKey> hotKey) {
+    /** Names the key that had most values, if they were a quarter of all or more. */
+    public record HotKey(String key, long values) {}
+}

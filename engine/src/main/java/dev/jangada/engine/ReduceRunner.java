@@ -44,6 +44,7 @@ public final class ReduceRunner {
     private final CounterTally tally = new CounterTally();
     private final PartOutput.Range range = new PartOutput.Range();
     private long segmentBytes;
+    private Optional<ReduceResult.HotKey> hotKey = Optional.empty();
 
     private ReduceRunner(JobPlan plan, TaskEnvironment environment) {
         this.plan = plan;
@@ -91,7 +92,7 @@ public final class ReduceRunner {
         try (PartOutput output = PartOutput.start(parts, environment.output(), task)) {
             output.begin(plan.graph(), task.partition());
             end(sorted, reduce(plan.reduction().orElseThrow(), sorted, output));
-            return new ReduceResult(output.commit(tally), Optional.empty(), tally.snapshot());
+            return new ReduceResult(output.commit(tally), Optional.empty(), tally.snapshot(), hotKey);
         }
     }
 
@@ -107,7 +108,7 @@ public final class ReduceRunner {
             latch.end();
             RunFile run = output.finish();
             end(sorted, groups);
-            return new ReduceResult(Optional.empty(), Optional.of(run), tally.snapshot());
+            return new ReduceResult(Optional.empty(), Optional.of(run), tally.snapshot(), hotKey);
         }
     }
 
@@ -180,6 +181,7 @@ public final class ReduceRunner {
             heavy.begin();
             if (maySkip && skipMode.skipsGroup(groups.key(), groups.keyLength())) {
                 tally.add(Counter.RECORDS_SKIPPED, 1);
+                heavy.end();
                 count++;
                 continue;
             }
@@ -195,12 +197,14 @@ public final class ReduceRunner {
                 throw UserCodeException.atRecord("the reduce function failed for", position, "key " + key, e);
             }
             latch.check();
+            heavy.end();
             count++;
             environment.cancellation().check(); // for each group, since its function may take long
             if ((count & CHECK_MASK) == 0) {
                 check(sorted);
             }
         }
+        hotKey = heavy.hottest();
         return count;
     }
 
@@ -234,6 +238,7 @@ public final class ReduceRunner {
     private long copy(CountingCursor sorted, PartOutput output) throws IOException, TaskException {
         var columns = output.columns(stage.keyType(), stage.valueType());
         GroupCursor groups = new GroupCursor(sorted);
+        HeavyKey heavy = new HeavyKey(stage, groups, sorted);
         long count = 0;
         while (groups.nextGroup()) {
             while (groups.nextValue()) {
@@ -241,8 +246,10 @@ public final class ReduceRunner {
                 output.writePair(columns, sorted.bytes(), sorted.keyOffset(), sorted.keyLength(), range);
                 checkSometimes(sorted);
             }
+            heavy.end();
             count++;
         }
+        hotKey = heavy.hottest();
         return count;
     }
 

@@ -1,6 +1,7 @@
 package dev.jangada.master;
 
-import com.codahale.metrics.MetricRegistry;
+import dev.jangada.core.ClusterEvent;
+import dev.jangada.core.EventKind;
 import dev.jangada.master.artifact.ArtifactCollector;
 import dev.jangada.master.artifact.ArtifactLimits;
 import dev.jangada.master.artifact.ArtifactStore;
@@ -14,14 +15,19 @@ import dev.jangada.master.grpc.PeerIntroducer;
 import dev.jangada.master.grpc.PeerService;
 import dev.jangada.master.grpc.RequestGuard;
 import dev.jangada.master.grpc.WorkerService;
+import dev.jangada.master.http.ApiClient;
 import dev.jangada.master.http.ConsoleServer;
 import dev.jangada.master.leader.CurrentLeadership;
 import dev.jangada.master.leader.LeaderContext;
+import dev.jangada.master.monitor.ClusterMonitor;
+import dev.jangada.master.monitor.JobTelemetry;
+import dev.jangada.master.monitor.MasterMetrics;
 import dev.jangada.master.ratis.RatisConfiguration;
 import dev.jangada.master.ratis.RatisNode;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
+import dev.jangada.protocol.v1.DescribeRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
@@ -31,6 +37,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -125,7 +132,8 @@ public final class Master implements AutoCloseable {
             throws MasterStartException {
         MasterAddress self = configuration.self();
         String cluster = replica.clusterId();
-        MasterSelf describe = new MasterSelf(replica, self, configuration.home());
+        JobTelemetry telemetry = new JobTelemetry(replica, cluster, configuration.otlpEndpoint());
+        parts.push(telemetry);
         JobWatches watches = new JobWatches(replica, cluster);
         parts.push(watches);
         CurrentLeadership seat = new CurrentLeadership(
@@ -137,9 +145,10 @@ public final class Master implements AutoCloseable {
                         configuration.leader(),
                         LeaderContext::monotonicMillis,
                         replica::logMillis,
-                        watches,
+                        watches.andThen(telemetry),
                         configuration.fatal()));
         RequestGuard gate = new RequestGuard(cluster, replica, seat);
+        MasterSelf describe = new MasterSelf(replica, configuration, gate.refusals());
         PeerCalls peers = new PeerCalls(cluster, replica, describe);
         parts.push(peers);
         ArtifactStore store = openArtifacts(configuration);
@@ -147,14 +156,22 @@ public final class Master implements AutoCloseable {
         parts.push(artifacts);
         WorkerService workers = new WorkerService(gate, artifacts);
         GroupChanges changes = new GroupChanges(replica, replica, peers, workers::tellMasters);
-        ClientService clients = new ClientService(gate, peers, artifacts, watches, changes);
+        ClientService clients = new ClientService(gate, peers, artifacts, watches, changes, workers.logs());
         parts.push(ApiServer.start(
                 self.id(),
                 configuration.listenAt(self.apiAddress()),
+                gate.refusals(),
                 List.of(clients, workers, new PeerService(gate, describe, artifacts, replica.encounters()::meet))));
         parts.push(workers);
+        ClusterMonitor monitor = new ClusterMonitor(replica, seat, peers);
+        parts.push(monitor);
         if (!self.httpAddress().isEmpty()) {
-            parts.push(startConsole(configuration, new MasterConsole(gate, clients), MasterMetrics.of(replica, seat)));
+            DescribeRequest brief = DescribeRequest.newBuilder().setBrief(true).build();
+            parts.push(startConsole(
+                    configuration,
+                    replica,
+                    new MasterMetrics(
+                            replica, seat, () -> describe.apply(brief), monitor, telemetry, gate.refusals())));
         }
         ArtifactCollector collector = new ArtifactCollector(replica, store, ArtifactCollector.GRACE);
         parts.push(collector);
@@ -177,11 +194,18 @@ public final class Master implements AutoCloseable {
     }
 
     private static AutoCloseable startConsole(
-            MasterConfiguration configuration, MasterConsole console, MetricRegistry metrics)
-            throws MasterStartException {
+            MasterConfiguration configuration, RatisNode replica, MasterMetrics metrics) throws MasterStartException {
         InetSocketAddress address = configuration.listenAt(configuration.self().httpAddress());
         try {
-            return ConsoleServer.start(address, console, metrics);
+
+            return ConsoleServer.start(
+                    address,
+                    new ApiClient(List.of(configuration.ownApiAddress())),
+                    () -> replica.leadership().masters().stream()
+                            .map(MasterAddress::httpAddress)
+                            .filter(http -> !http.isEmpty())
+                            .toList(),
+                    metrics);
         } catch (Exception e) {
             throw new MasterStartException(
                     Reason.ADDRESS_UNAVAILABLE,
@@ -223,7 +247,16 @@ public final class Master implements AutoCloseable {
     /** While the ports are open still: workers and clients are told of the new leader instead of losing the old one. */
     private void handOver() {
         try {
-            String leader = replica.transferLeadership("").get(HAND_OVER_SECONDS, TimeUnit.SECONDS);
+            ClusterEvent stop = new ClusterEvent(
+                    EventKind.OPERATION,
+                    "master/" + self.id(),
+                    "Master " + self.id() + " was told to end, and hands leadership over.",
+                    false);
+            String leader = seat.session()
+                    .map(session -> session.record(stop))
+                    .orElse(CompletableFuture.completedFuture(false))
+                    .thenComposeAsync(recorded -> replica.transferLeadership(""))
+                    .get(HAND_OVER_SECONDS, TimeUnit.SECONDS);
             LOG.info("master={} handed leadership over to master={}", self.id(), leader);
         } catch (ExecutionException | TimeoutException e) {
             LOG.info("master={} stops without handing leadership over: {}", self.id(), e.toString());

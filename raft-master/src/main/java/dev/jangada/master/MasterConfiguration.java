@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  *     to an older version open
  * @param fatal what ends the master when it must not go on
  * @param home the place of named data sets, which it only tells to clients; empty if the cluster has none
+ * @param otlpEndpoint the URL of a collector that takes traces by OTLP over HTTP; empty for none
  */
 public record MasterConfiguration(
         @Nullable String clusterId,
@@ -52,7 +53,8 @@ public record MasterConfiguration(
         @Nullable SnapshotInterval snapshots,
         int logFormat,
         Fatal fatal,
-        String home) {
+        String home,
+        String otlpEndpoint) {
     public MasterConfiguration {
         founders = List.copyOf(founders);
     }
@@ -77,14 +79,26 @@ public record MasterConfiguration(
                 null,
                 LogFormat.LATEST,
                 fatal,
+                "",
                 "");
     }
 
     /** The same with other addresses. */
     MasterConfiguration at(MasterAddress addresses) {
         return new MasterConfiguration(
-                clusterId, addresses, founders, directory, mode, bindHost, insecure, leader, snapshots, logFormat,
-                fatal, home);
+                clusterId,
+                addresses,
+                founders,
+                directory,
+                mode,
+                bindHost,
+                insecure,
+                leader,
+                snapshots,
+                logFormat,
+                fatal,
+                home,
+                otlpEndpoint);
     }
 
     /** The masters of a new group. */
@@ -120,6 +134,9 @@ public record MasterConfiguration(
         if (group().size() > 1 && hasFreePort()) {
             problems.add("masters of a group need ports that the others know: give a port other than 0");
         }
+        if (!otlpEndpoint.matches("|https?://[A-Za-z0-9\\[][\\w.:\\]/-]*")) {
+            problems.add("the OTLP endpoint is no URL like http://collector:4318");
+        }
         Set<String> addresses = new HashSet<>();
         for (MasterAddress master : group()) {
             for (String address : List.of(master.raftAddress(), master.apiAddress(), master.httpAddress())) {
@@ -153,6 +170,15 @@ public record MasterConfiguration(
                     + " can be reached from other machines, and nothing there is encrypted or asks who calls: use"
                     + " 127.0.0.1, or in a network that you trust allow plaintext beyond loopback");
         }
+    }
+
+    /** Where this process reaches its own API port. */
+    String ownApiAddress() {
+        InetSocketAddress api = listenAt(self.apiAddress());
+        String host = api.getAddress().isAnyLocalAddress()
+                ? "127.0.0.1"
+                : api.getAddress().getHostAddress();
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + api.getPort();
     }
 
     /** Where to listen for {@code address}. */

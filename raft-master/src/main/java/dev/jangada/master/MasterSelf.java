@@ -5,27 +5,40 @@ import dev.jangada.master.ratis.RatisNode;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.StateDigest;
+import dev.jangada.protocol.RefusalCounter;
+import dev.jangada.protocol.ResourceUse;
+import dev.jangada.protocol.v1.DescribeRequest;
 import dev.jangada.protocol.v1.MasterInfo;
-import java.util.function.Supplier;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.DoubleSupplier;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 
 /**
  * A master as it describes itself. The hash of the state costs time in proportion to the state, so it is made a few times
  * a second at most. Thread-safe.
  */
-final class MasterSelf implements Supplier<MasterInfo> {
+final class MasterSelf implements Function<DescribeRequest, MasterInfo> {
     private static final long HASH_KEPT_NANOS = 300_000_000;
 
     private final RatisNode replica;
     private final MasterAddress self;
     private final String version;
     private final String home;
+    private final Path directory;
+    private final RefusalCounter refusals;
+    private final long startedMillis = System.currentTimeMillis();
     private StateDigest digest;
     private long hashedAt;
 
-    MasterSelf(RatisNode replica, MasterAddress self, String home) {
-        this.home = home;
+    MasterSelf(RatisNode replica, MasterConfiguration configuration, RefusalCounter refusals) {
+        this.home = configuration.home();
+        this.directory = configuration.directory();
+        this.refusals = refusals;
         this.replica = replica;
-        this.self = self;
+        this.self = configuration.self();
         String packaged = MasterSelf.class.getPackage().getImplementationVersion();
         this.version = packaged == null ? "development" : packaged;
         this.digest = replica.stateDigest();
@@ -33,24 +46,36 @@ final class MasterSelf implements Supplier<MasterInfo> {
     }
 
     @Override
-    public MasterInfo get() {
+    public MasterInfo apply(DescribeRequest request) {
         Leadership here = replica.leadership();
-        StateDigest state = digest();
-        return MasterInfo.newBuilder()
+        Map<String, DoubleSupplier> raft = replica.metrics().all();
+        ToDoubleFunction<String> measured =
+                name -> raft.getOrDefault(name, () -> 0).getAsDouble();
+        MasterInfo.Builder info = MasterInfo.newBuilder()
                 .setId(self.id())
                 .setRole(here.role().name())
                 .setApiAddress(self.apiAddress())
                 .setRaftAddress(self.raftAddress())
                 .setHttpAddress(self.httpAddress())
                 .setTerm(here.term())
-                .setAppliedIndex(state.index())
-                .setCommitIndex(here.commitIndex())
-                .setStateHash(state.hex())
+                .setAppliedIndex(Math.max(0, here.appliedIndex()))
+                .setCommitIndex(Math.max(0, here.commitIndex()))
                 .setAlive(here.alive())
                 .setVersion(version)
                 .setHome(home)
                 .setKnownFormat(replica.knownFormats().own())
                 .setAgreedFormat(replica.read(ClusterState::format))
+                .setResources(ResourceUse.of(directory))
+                .setSyncP50Seconds(measured.applyAsDouble("ratis.log_worker.syncTime.p50.seconds"))
+                .setSyncP99Seconds(measured.applyAsDouble("ratis.log_worker.syncTime.p99.seconds"))
+                .setElections((long) measured.applyAsDouble("ratis.leader_election.electionCount"))
+                .setSnapshotIndex(replica.snapshotIndex())
+                .setStartedAtMillis(startedMillis);
+        if (!request.getBrief()) {
+            StateDigest state = digest();
+            info.setAppliedIndex(state.index()).setStateHash(state.hex());
+        }
+        return info.addAllRefusals(request.getTakesRefusals() ? refusals.take() : List.of())
                 .build();
     }
 

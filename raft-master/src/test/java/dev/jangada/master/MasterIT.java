@@ -183,6 +183,7 @@ class MasterIT {
                 null,
                 LogFormat.LATEST,
                 FATAL,
+                "",
                 "");
         assertThat(wrong.problems())
                 .anyMatch(problem -> problem.contains("plaintext"))

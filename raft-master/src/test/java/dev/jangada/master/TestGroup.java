@@ -38,6 +38,7 @@ public final class TestGroup implements AutoCloseable {
                     null,
                     LogFormat.LATEST,
                     FATAL,
+                    "",
                     "")));
         }
         Awaitility.await().atMost(Duration.ofSeconds(30)).until(group::hasLeader);

@@ -22,7 +22,7 @@ public record DataPort(String host, int port, String advertisedHost, boolean isI
     }
 
     /** The name under which other workers find it. */
-    String reachableHost() {
+    public String reachableHost() {
         return advertisedHost.isEmpty() ? host : advertisedHost;
     }
 

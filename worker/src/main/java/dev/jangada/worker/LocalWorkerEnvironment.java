@@ -2,6 +2,7 @@ package dev.jangada.worker;
 
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.JobDescription;
+import dev.jangada.protocol.v1.WorkerMetrics;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.worker.artifact.ArtifactCache;
 import dev.jangada.worker.executor.ChildExecutor;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -83,6 +85,16 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
     }
 
     /** The service for the run files that are kept here. */
+    /** What data port and executors have measured. */
+    WorkerMetrics.Builder measure() {
+        LongSummaryStatistics heaps = ChildExecutor.heapsUsed();
+        return WorkerMetrics.newBuilder()
+                .setShuffleServedBytes(shuffle.bytesServed())
+                .setExecutors((int) heaps.getCount())
+                .setExecutorHeapUsedBytes(Math.max(0, heaps.getMax()))
+                .setExecutorHeapBytes(configuration.executors().memoryBytes());
+    }
+
     ShuffleService shuffleService() {
         return shuffle;
     }

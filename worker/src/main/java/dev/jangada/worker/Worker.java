@@ -10,6 +10,7 @@ import dev.jangada.worker.local.WorkerDirectory;
 import dev.jangada.worker.local.WorkerDirectoryException;
 import dev.jangada.worker.session.MasterArtifacts;
 import dev.jangada.worker.session.Session;
+import dev.jangada.worker.session.Telemetry;
 import dev.jangada.worker.session.WorkerCore;
 import dev.jangada.worker.session.WorkerRefusedException;
 import dev.jangada.worker.shuffle.ShuffleServer;
@@ -45,6 +46,7 @@ public final class Worker implements AutoCloseable {
     private final ShuffleServer shuffle;
     private final Session session;
     private final MetricRegistry metrics;
+    private final Telemetry telemetry;
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -54,7 +56,8 @@ public final class Worker implements AutoCloseable {
             LocalWorkerEnvironment workplace,
             ShuffleServer shuffle,
             Session session,
-            MetricRegistry metrics) {}
+            MetricRegistry metrics,
+            Telemetry telemetry) {}
 
     private Worker(WorkerConfiguration configuration, Parts parts) {
         this.configuration = configuration;
@@ -63,6 +66,7 @@ public final class Worker implements AutoCloseable {
         this.shuffle = parts.shuffle();
         this.session = parts.session();
         this.metrics = parts.metrics();
+        this.telemetry = parts.telemetry();
     }
 
     /**
@@ -137,8 +141,9 @@ public final class Worker implements AutoCloseable {
         metrics.register("worker.shuffle.bytes.served", (Gauge<Long>) workplace.shuffleService()::bytesServed);
         WorkerCore.Self self =
                 new WorkerCore.Self(configuration.id(), UUID.randomUUID().toString(), details);
+        Telemetry telemetry = new Telemetry(directory, metrics, workplace::measure);
         Session session =
-                new Session(new WorkerCore(self, directory.clusterId()), workplace, configuration.masters(), metrics);
+                new Session(new WorkerCore(self, directory.clusterId()), workplace, configuration.masters(), telemetry);
         source.follow(session);
         LOG.info(
                 "worker {} starts in {}: {} slots, shuffle at {}, masters {}",
@@ -147,7 +152,7 @@ public final class Worker implements AutoCloseable {
                 configuration.slots(),
                 details.getAddress(),
                 configuration.masters());
-        return new Worker(configuration, new Parts(directory, workplace, shuffle, session, metrics));
+        return new Worker(configuration, new Parts(directory, workplace, shuffle, session, metrics, telemetry));
     }
 
     private static ShuffleServer listen(WorkerConfiguration configuration, LocalWorkerEnvironment workplace)
@@ -179,6 +184,11 @@ public final class Worker implements AutoCloseable {
     /** What the worker counts. */
     public MetricRegistry metrics() {
         return metrics;
+    }
+
+    /** Its probes. */
+    public Telemetry telemetry() {
+        return telemetry;
     }
 
     /** The port at which other workers fetch map outputs. */
@@ -261,6 +271,7 @@ public final class Worker implements AutoCloseable {
             return;
         }
         session.close();
+        telemetry.close();
         shuffle.close();
         workplace.close();
         closeQuietly(directory);

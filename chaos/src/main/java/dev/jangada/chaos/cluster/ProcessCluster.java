@@ -151,9 +151,13 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Where one master is reached by clients. */
     public String masterAddress(String master) {
+        return master(master).api();
+    }
+
+    /** All addresses of a master. */
+    public MasterNode master(String master) {
         return cluster.plan().masters().stream()
                 .filter(node -> node.id().equals(master))
-                .map(MasterNode::api)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("there is no master '" + master + "'"));
     }

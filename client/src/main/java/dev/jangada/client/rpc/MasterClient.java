@@ -1,8 +1,11 @@
 package dev.jangada.client.rpc;
 
+import com.google.protobuf.Message;
 import dev.jangada.client.InvalidJobException;
+import dev.jangada.client.NoLeaderException;
 import dev.jangada.client.RefusedException;
 import dev.jangada.data.Home;
+import dev.jangada.protocol.MessageHeaders;
 import dev.jangada.protocol.v1.CancelJobRequest;
 import dev.jangada.protocol.v1.ChangeMastersRequest;
 import dev.jangada.protocol.v1.ChangeMastersResponse;
@@ -10,13 +13,10 @@ import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.ClientGrpc.ClientBlockingStub;
 import dev.jangada.protocol.v1.DrainWorkerRequest;
 import dev.jangada.protocol.v1.ExplainJobResponse;
-import dev.jangada.protocol.v1.GetJobLogsRequest;
-import dev.jangada.protocol.v1.GetJobLogsResponse;
 import dev.jangada.protocol.v1.GetJobRequest;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.ListJobsRequest;
-import dev.jangada.protocol.v1.ListJobsResponse;
 import dev.jangada.protocol.v1.ListMastersRequest;
 import dev.jangada.protocol.v1.ListMastersResponse;
 import dev.jangada.protocol.v1.ListWorkersRequest;
@@ -27,7 +27,9 @@ import dev.jangada.protocol.v1.ResponseHeader;
 import dev.jangada.protocol.v1.SubmitJobRequest;
 import dev.jangada.protocol.v1.TransferLeadershipRequest;
 import dev.jangada.protocol.v1.WorkerInfo;
+import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ClientCalls;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -129,23 +131,32 @@ public final class MasterClient implements AutoCloseable {
         return jobs;
     }
 
-    /**
-     * The newest jobs as the masters knew them last, though nobody leads; the header says when that was.
-     *
-     * @param limit how many at most; 0 for as many as one answer holds
-     */
-    public Optional<ListJobsResponse> jobsLastKnown(int limit) {
-        return lastKnown(
-                (stub, header) -> stub.listJobs(ListJobsRequest.newBuilder()
-                        .setHeader(header)
-                        .setLimit(limit)
-                        .build()),
-                response -> response.getHeader());
+    /** Any unary call at the leader; the header of {@code request} is filled in. */
+    public <Q extends Message, A extends Message> A ask(MethodDescriptor<Q, A> method, Q request) {
+        return call(unary(method, request), MessageHeaders::of);
     }
 
-    /** What happened to a job as the masters knew it last, though nobody leads; the header says when that was. */
-    public Optional<ExplainJobResponse> explanationLastKnown(String job) {
-        return lastKnown((stub, header) -> stub.explainJob(getJob(header, job)), response -> response.getHeader());
+    /**
+     * A call that only reads. If nobody leads, the master that knows most answers, and the header says that this is stale.
+     *
+     * @throws NoLeaderException if no master answers at all
+     */
+    public <Q extends Message, A extends Message> A query(MethodDescriptor<Q, A> method, Q request) {
+        try {
+            return ask(method, request);
+        } catch (NoLeaderException e) {
+            A known = lastKnown(unary(method, request), MessageHeaders::of).orElseThrow(() -> e);
+            try {
+                return MessageHeaders.of(known).getLeaderId().isEmpty() ? known : ask(method, request);
+            } catch (NoLeaderException again) {
+                return known;
+            }
+        }
+    }
+
+    private static <Q extends Message, A> Call<A> unary(MethodDescriptor<Q, A> method, Q request) {
+        return (stub, header) -> ClientCalls.blockingUnaryCall(
+                stub.getChannel(), method, stub.getCallOptions(), MessageHeaders.with(request, header));
     }
 
     /** The latest of what the masters know that answer. */
@@ -181,16 +192,6 @@ public final class MasterClient implements AutoCloseable {
     /** What happened to a job and why. */
     public ExplainJobResponse explain(String job) {
         return call((stub, header) -> stub.explainJob(getJob(header, job)), response -> response.getHeader());
-    }
-
-    /** What is known of what its attempts printed. */
-    public GetJobLogsResponse logs(String job) {
-        return call(
-                (stub, header) -> stub.getJobLogs(GetJobLogsRequest.newBuilder()
-                        .setHeader(header)
-                        .setJob(job)
-                        .build()),
-                response -> response.getHeader());
     }
 
     /** All workers. */

@@ -165,6 +165,8 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts) {
     private static JobRequest.Builder request(Job job, Map<String, byte[]> artifacts, boolean embedded) {
         JobRequest.Builder request = JobRequest.newBuilder()
                 .setName(job.name())
+                .setSubmitter(System.getProperty("user.name", ""))
+                .putAllLabels(job.labels())
                 .setDefinition(job.definition())
                 .addAllArtifacts(artifacts.keySet())
                 .setOptions(options(job, embedded).setFailureBudget(attempts(job, embedded)));

@@ -55,4 +55,17 @@ final class ClusterDecisions {
         }
         return CommandContext.accepted();
     }
+
+    static Reply record(CommandContext turn, Command.RecordEvent command) {
+        if (turn.format() < LogFormat.V7) {
+            return notYet("a journal");
+        }
+        turn.emit(new Event.Recorded(command.event()));
+        return CommandContext.accepted();
+    }
+
+    /** Masters that don't know a command refuse it as invalid; so must all, until none of those is left. */
+    static Reply notYet(String what) {
+        return CommandContext.refused(Refusal.INVALID, what + " needs a later log format: upgrade all masters first");
+    }
 }

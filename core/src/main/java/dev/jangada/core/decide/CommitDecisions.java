@@ -2,6 +2,7 @@ package dev.jangada.core.decide;
 
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.AttemptResult;
+import dev.jangada.core.AttemptStatistics;
 import dev.jangada.core.Blob;
 import dev.jangada.core.Command;
 import dev.jangada.core.LogFormat;
@@ -47,7 +48,7 @@ final class CommitDecisions {
                     return refusal.get();
                 }
             }
-            win(turn, attempt, result);
+            win(turn, attempt, result, agreed(turn, attempt, command.statistics()));
             goOn(turn, job, command.attempt().task().kind(), result);
             return CommandContext.accepted();
         });
@@ -76,7 +77,7 @@ final class CommitDecisions {
                         turn, "the plan of " + job, planned.plan().shared().size() + from);
     }
 
-    private static void win(CommandContext turn, Attempt attempt, AttemptResult result) {
+    private static void win(CommandContext turn, Attempt attempt, AttemptResult result, AttemptStatistics statistics) {
         AttemptId id = attempt.id();
         for (Attempt other : List.copyOf(attempt.task().attempts())) {
             if (other.isLive() && !other.equals(attempt)) {
@@ -86,7 +87,7 @@ final class CommitDecisions {
         if (attempt.state() == AttemptState.ASSIGNED) {
             turn.emit(new Event.AttemptStarted(id));
         }
-        turn.emit(new Event.AttemptCommitted(id, result));
+        turn.emit(new Event.AttemptCommitted(id, result, statistics));
     }
 
     private static void goOn(CommandContext turn, Job job, TaskKind done, AttemptResult result) {
@@ -190,5 +191,17 @@ final class CommitDecisions {
             turn.emit(new Event.SplitsAdded(command.attempt(), known.size(), added));
         }
         return CommandContext.accepted();
+    }
+
+    /** Masters before format 7 don't see them. No attempt has run for longer than it exists. */
+    private static AttemptStatistics agreed(CommandContext turn, Attempt attempt, AttemptStatistics said) {
+        if (turn.format() < LogFormat.V7) {
+            return AttemptStatistics.NONE;
+        }
+        long ran = Math.max(0, Math.min(said.runMillis(), turn.stamp().timeMillis() - attempt.assignedMillis()));
+        return attempt.id().task().kind() == TaskKind.REDUCE && !said.hotKey().isEmpty()
+                ? new AttemptStatistics(
+                        ran, Limits.cut(said.hotKey(), Limits.KEY_LENGTH), Math.max(0, said.hotKeyValues()))
+                : new AttemptStatistics(ran, "", 0);
     }
 }

@@ -90,6 +90,16 @@ public final class Coordinator {
         }
 
         @Override
+        public Reply resumeWorker(Command.ResumeWorker command) {
+            return WorkerDecisions.resume(turn, command);
+        }
+
+        @Override
+        public Reply recordEvent(Command.RecordEvent command) {
+            return ClusterDecisions.record(turn, command);
+        }
+
+        @Override
         public Reply fenceWorker(Command.FenceWorker command) {
             return WorkerDecisions.fence(turn, command);
         }

@@ -1,6 +1,7 @@
 package dev.jangada.core.decide;
 
 import dev.jangada.core.Command;
+import dev.jangada.core.JobOrigin;
 import dev.jangada.core.JobSpec;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.Refusal;
@@ -24,13 +25,15 @@ final class JobDecisions {
         ClusterState state = turn.state();
         // Before format 6 some masters don't see the interval; and a submit may be repeated after the format was
         // raised.
-        JobSpec asBefore =
-                command.spec().with(command.spec().options().checkpointEvery(JobSpec.Options.CHECKPOINT_MILLIS));
-        JobSpec spec = turn.format() >= LogFormat.V6 ? command.spec() : asBefore;
+        JobSpec said =
+                turn.format() >= LogFormat.V7 ? command.spec() : command.spec().with(JobOrigin.NONE);
+        JobSpec asBefore = said.with(said.options().checkpointEvery(JobSpec.Options.CHECKPOINT_MILLIS));
+        JobSpec spec = turn.format() >= LogFormat.V6 ? said : asBefore;
         Optional<Job> known = state.jobByToken(command.token());
         if (known.isPresent()) {
             Job job = known.get();
-            return job.spec().equals(spec) || job.spec().equals(asBefore)
+            JobSpec first = job.spec().with(spec.origin());
+            return first.equals(spec) || first.equals(asBefore)
                     ? new Reply.JobAccepted(job.id())
                     : conflict(job.id().value());
         }

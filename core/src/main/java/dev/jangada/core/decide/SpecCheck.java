@@ -1,8 +1,10 @@
 package dev.jangada.core.decide;
 
+import dev.jangada.core.JobOrigin;
 import dev.jangada.core.JobSpec;
 import dev.jangada.core.state.Limits;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Checks the bounds of a submitted job. Says what is wrong first of all, in a sentence. */
 final class SpecCheck {
@@ -17,6 +19,9 @@ final class SpecCheck {
     private static final int INPUTS = 10_000;
     private static final int PATH_LENGTH = 4_096;
     private static final int TOTAL_LENGTH = 1 << 20;
+    private static final int SUBMITTER_LENGTH = 100;
+    private static final int LABELS_LENGTH = 250;
+    private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._/-]{0,62}");
 
     private long total;
     private Optional<String> wrong = Optional.empty();
@@ -36,6 +41,7 @@ final class SpecCheck {
                 "the job's texts have more than " + TOTAL_LENGTH
                         + " characters: name directories or globs instead of files, and put long arguments into files");
         check.options(spec.options());
+        check.origin(spec.origin());
         return check.wrong;
     }
 
@@ -57,6 +63,17 @@ final class SpecCheck {
             text("an input", input.path(), 1, PATH_LENGTH);
             text("an input", input.displayName(), 0, PATH_LENGTH);
         }
+    }
+
+    private void origin(JobOrigin origin) {
+        text("the submitter", origin.submitter(), 0, SUBMITTER_LENGTH);
+        text("the text of all labels", origin.labelText(), 0, LABELS_LENGTH);
+        origin.labels()
+                .forEach((key, value) -> that(
+                        LABEL.matcher(key).matches() && LABEL.matcher(value).matches(),
+                        "the label '" + key + "=" + value
+                                + "' is not one: key and value are 1 to 63 ASCII letters, digits, dots,"
+                                + " dashes, slashes or underscores, and begin with a letter or digit"));
     }
 
     private void options(JobSpec.Options options) {

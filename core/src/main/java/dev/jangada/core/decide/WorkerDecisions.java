@@ -2,6 +2,7 @@ package dev.jangada.core.decide;
 
 import dev.jangada.core.Command;
 import dev.jangada.core.Generations;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.Refusal;
 import dev.jangada.core.Reply;
 import dev.jangada.core.WorkerId;
@@ -10,6 +11,7 @@ import dev.jangada.core.WorkerRef;
 import dev.jangada.core.state.Event;
 import dev.jangada.core.state.Limits;
 import dev.jangada.core.state.Worker;
+import dev.jangada.core.state.WorkerState;
 import java.util.Optional;
 
 /** Workers that come, are drained, are fenced and go. */
@@ -50,7 +52,7 @@ final class WorkerDecisions {
         }
         long generation = Generations.of(turn.stamp().term());
         boolean sameGeneration = Generations.of(worker.ref().epoch()) == generation;
-        if (sameProcess && sameGeneration && worker.isTrusted()) {
+        if (sameProcess && sameGeneration && (worker.isTrusted() || worker.isDrained())) {
             if (!worker.profile().equals(command.profile())) {
                 turn.emit(new Event.WorkerProfileChanged(command.worker(), command.profile()));
             }
@@ -104,6 +106,25 @@ final class WorkerDecisions {
                         Refusal.WRONG_STATE,
                         "worker " + command.worker() + " is " + found.get().state() + ": there is nothing to drain");
         };
+    }
+
+    /** The epoch of a drained worker was never void, and holds nothing: it can go on. That of a fenced one can't. */
+    static Reply resume(CommandContext turn, Command.ResumeWorker command) {
+        if (turn.format() < LogFormat.V7) {
+            return ClusterDecisions.notYet("resuming a worker");
+        }
+        Optional<Worker> found = turn.state().worker(command.worker());
+        if (found.isEmpty()) {
+            return unknown(command.worker());
+        }
+        Worker worker = found.get();
+        if (worker.state() == WorkerState.DRAINING || worker.isDrained()) {
+            turn.emit(new Event.WorkerResumed(worker.id()));
+        }
+        return worker.isTrusted()
+                ? CommandContext.accepted()
+                : CommandContext.refused(
+                        Refusal.WRONG_STATE, "worker " + worker.id() + " is " + worker.state() + ": start it again");
     }
 
     static Reply fence(CommandContext turn, Command.FenceWorker command) {

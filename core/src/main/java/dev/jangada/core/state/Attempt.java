@@ -2,6 +2,7 @@ package dev.jangada.core.state;
 
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.AttemptResult;
+import dev.jangada.core.AttemptStatistics;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.Failure;
@@ -33,6 +34,7 @@ public final class Attempt {
     private long consumedVersion;
     private @Nullable PartMetadata part;
     private long[] counters = NO_COUNTERS;
+    private AttemptStatistics statistics = AttemptStatistics.NONE;
 
     /** An attempt that is assigned now, as {@code assigned} says. */
     Attempt(Task task, Event.AttemptAssigned assigned, EntryPosition now) {
@@ -62,6 +64,7 @@ public final class Attempt {
         attempt.endedMillis = image.endedMillis();
         attempt.failure = image.failure().orElse(null);
         attempt.endReason = image.endReason();
+        attempt.statistics = image.statistics();
         attempt.outputBytes = image.outputBytes();
         attempt.consumedVersion = image.consumedVersion();
         attempt.part = image.part().orElse(null);
@@ -91,7 +94,8 @@ public final class Attempt {
                 outputBytes,
                 consumedVersion,
                 part(),
-                values);
+                values,
+                statistics);
     }
 
     void addTo(StableHash hash) {
@@ -108,6 +112,9 @@ public final class Attempt {
         hash.add(counters.length);
         for (long value : counters) {
             hash.add(value);
+        }
+        if (!statistics.equals(AttemptStatistics.NONE)) {
+            hash.add(statistics.runMillis()).add(statistics.hotKey()).add(statistics.hotKeyValues());
         }
     }
 
@@ -169,6 +176,16 @@ public final class Attempt {
         return endedMillis;
     }
 
+    /** What its worker has measured, if it has succeeded. */
+    public AttemptStatistics statistics() {
+        return statistics;
+    }
+
+    /** When it got a slot; 0 if it has none yet. Short attempts report only their end, and how long they ran. */
+    public long slotSinceMillis() {
+        return statistics.runMillis() > 0 ? endedMillis - statistics.runMillis() : startedMillis;
+    }
+
     /** What kind of failure ended it. */
     public Optional<Failure.Kind> failure() {
         return Optional.ofNullable(failure);
@@ -217,7 +234,9 @@ public final class Attempt {
         endedMillis = millis;
     }
 
-    void commit(AttemptResult result, CounterTable names, long millis) {
+    void commit(Event.AttemptCommitted event, CounterTable names, long millis) {
+        AttemptResult result = event.result();
+        statistics = event.statistics();
         state = AttemptState.COMMITTED;
         endedMillis = millis;
         CounterSet set = result.counters();

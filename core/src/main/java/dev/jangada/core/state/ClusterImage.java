@@ -1,6 +1,7 @@
 package dev.jangada.core.state;
 
 import dev.jangada.api.JobId;
+import dev.jangada.core.AttemptStatistics;
 import dev.jangada.core.Blob;
 import dev.jangada.core.Failure;
 import dev.jangada.core.JobSpec;
@@ -25,6 +26,8 @@ import java.util.Optional;
  * @param jobs in the order of submission
  * @param forgotten tokens of dropped jobs, oldest first
  * @param workers by id
+ * @param journal oldest first
+ * @param usage by hour
  */
 public record ClusterImage(
         long timeMillis,
@@ -34,12 +37,16 @@ public record ClusterImage(
         List<TermRecord> terms,
         List<JobImage> jobs,
         List<ForgottenJob> forgotten,
-        List<WorkerImage> workers) {
+        List<WorkerImage> workers,
+        List<Journal.Entry> journal,
+        List<SlotUsage.Row> usage) {
     public ClusterImage {
         terms = List.copyOf(terms);
         jobs = List.copyOf(jobs);
         forgotten = List.copyOf(forgotten);
         workers = List.copyOf(workers);
+        journal = List.copyOf(journal);
+        usage = List.copyOf(usage);
     }
 
     /**
@@ -138,7 +145,8 @@ public record ClusterImage(
             long outputBytes,
             long consumedVersion,
             Optional<PartMetadata> part,
-            List<Long> counters) {
+            List<Long> counters,
+            AttemptStatistics statistics) {
         public AttemptImage {
             counters = List.copyOf(counters);
         }
@@ -152,7 +160,8 @@ public record ClusterImage(
             WorkerState state,
             long sinceMillis,
             String reason,
-            List<String> superseded) {
+            List<String> superseded,
+            boolean isDrained) {
         public WorkerImage {
             superseded = List.copyOf(superseded);
         }

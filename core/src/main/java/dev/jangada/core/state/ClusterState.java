@@ -29,6 +29,8 @@ public final class ClusterState {
     public static final int HASH_VERSION = 2;
 
     private final ArrayDeque<TermRecord> terms = new ArrayDeque<>();
+    private final Journal journal = new Journal();
+    private final SlotUsage usage = new SlotUsage();
     private long timeMillis;
     private long jobsSubmitted;
     private int format = LogFormat.FIRST;
@@ -65,6 +67,8 @@ public final class ClusterState {
         state.format = image.format();
         state.incarnation = image.incarnation();
         state.terms.addAll(image.terms());
+        image.journal().forEach(state.journal::put);
+        image.usage().forEach(state.usage::add);
         image.forgotten().forEach(job -> state.forgotten.put(job.token(), job));
         image.workers().forEach(worker -> state.workers.put(worker.ref().worker(), Worker.of(worker)));
         image.jobs().forEach(job -> state.jobs.put(job.id(), Job.of(job)));
@@ -87,7 +91,9 @@ public final class ClusterState {
                 List.copyOf(terms),
                 jobImages,
                 List.copyOf(forgotten.values()),
-                workerImages);
+                workerImages,
+                List.copyOf(journal.entries().values()),
+                usage.rows());
     }
 
     /** A hash of everything in it; equal on all replicas that applied the same log. */
@@ -109,6 +115,8 @@ public final class ClusterState {
         if (format > LogFormat.FIRST) { // masters of the version before hash the same as long as they take part
             hash.add(format).add(incarnation.name()).add(incarnation.term());
         }
+        journal.addTo(hash);
+        usage.addTo(hash);
         return hash.value();
     }
 
@@ -139,6 +147,16 @@ public final class ClusterState {
 
     void begin(Incarnation next) {
         incarnation = next;
+    }
+
+    /** What has happened. */
+    public Journal journal() {
+        return journal;
+    }
+
+    /** Who has used the slots. */
+    public SlotUsage usage() {
+        return usage;
     }
 
     /** How many jobs were ever submitted. */

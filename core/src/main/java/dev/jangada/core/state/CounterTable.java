@@ -93,4 +93,10 @@ final class CounterTable {
         totals = Arrays.copyOf(totals, index + 1);
         return index;
     }
+
+    /** The value of {@code name} among those of an attempt. */
+    long of(long[] values, String name) {
+        int index = indexes.getOrDefault(name, values.length);
+        return index < values.length ? values[index] : 0;
+    }
 }

@@ -3,7 +3,9 @@ package dev.jangada.core.state;
 import dev.jangada.api.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.AttemptResult;
+import dev.jangada.core.AttemptStatistics;
 import dev.jangada.core.Blob;
+import dev.jangada.core.ClusterEvent;
 import dev.jangada.core.Failure;
 import dev.jangada.core.JobSpec;
 import dev.jangada.core.NextStep;
@@ -159,7 +161,7 @@ public sealed interface Event {
     }
 
     /** An attempt won its task. */
-    record AttemptCommitted(AttemptId attempt, AttemptResult result) implements Event {
+    record AttemptCommitted(AttemptId attempt, AttemptResult result, AttemptStatistics statistics) implements Event {
         @Override
         public void accept(Visitor visitor) {
             visitor.attemptCommitted(this);
@@ -338,6 +340,22 @@ public sealed interface Event {
         }
     }
 
+    /** A worker is given attempts again, in the epoch that it had. */
+    record WorkerResumed(WorkerId worker) implements Event {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.workerResumed(this);
+        }
+    }
+
+    /** The journal has another entry. */
+    record Recorded(ClusterEvent event) implements Event {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.recorded(this);
+        }
+    }
+
     /** Voids all that a worker holds in this epoch. */
     record WorkerFenced(WorkerRef worker, String reason) implements Event {
         @Override
@@ -427,6 +445,10 @@ public sealed interface Event {
         void workerProfileChanged(WorkerProfileChanged event);
 
         void workerDraining(WorkerDraining event);
+
+        void workerResumed(WorkerResumed event);
+
+        void recorded(Recorded event);
 
         void workerFenced(WorkerFenced event);
 

@@ -25,6 +25,7 @@ final class EventApplier implements Event.Visitor {
 
     private final ClusterState cluster;
     private final Existing known;
+    private final WorkerApplier workers;
     private final TransitionWatcher watcher;
     private EntryPosition now = new EntryPosition(0, 0, 0, LogFormat.FIRST);
 
@@ -32,11 +33,13 @@ final class EventApplier implements Event.Visitor {
         this.cluster = cluster;
         this.known = new Existing(cluster);
         this.watcher = watcher;
+        this.workers = new WorkerApplier(cluster, watcher);
     }
 
     void apply(EntryPosition stamp, Event event) {
         now = stamp;
         event.accept(this);
+        JournalApplier.note(cluster, stamp, event);
     }
 
     @Override
@@ -185,7 +188,8 @@ final class EventApplier implements Event.Visitor {
         take(Transitions.ATTEMPT.edge(attempt.state(), AttemptState.COMMITTED, attempt));
         worker.removeLive(attempt);
         job.count(job.counts().ended(AttemptState.COMMITTED));
-        attempt.commit(event.result(), job.counterTable(), now.timeMillis());
+        attempt.commit(event, job.counterTable(), now.timeMillis());
+        cluster.usage().charge(job, attempt, now);
         task.beware(task.caution().alone(false));
         job.counterTable().add(attempt.counters());
         move(stage(job.id(), event.attempt().task().kind()), task.index(), TaskState.COMMITTED);
@@ -275,6 +279,7 @@ final class EventApplier implements Event.Visitor {
         Job job = job(id.task().job());
         String reason = Limits.cut(why, Limits.REASON_LENGTH);
         attempt.end(to, reason, kind, now.timeMillis());
+        cluster.usage().charge(job, attempt, now);
         worker(attempt.worker()).removeLive(attempt);
         job.count(job.counts().ended(to));
         tell(
@@ -388,17 +393,17 @@ final class EventApplier implements Event.Visitor {
 
     @Override
     public void workerRegistered(Event.WorkerRegistered event) {
-        WorkerId id = event.worker().worker();
-        Worker worker = cluster.workerOrNull(id);
-        if (worker == null) {
-            Worker added = new Worker(event.worker(), event.incarnation(), event.profile(), now.timeMillis());
-            cluster.add(added);
-            return;
-        }
-        require(event.worker().epoch() > worker.ref().epoch(), worker, "gets epoch " + event.worker());
-        take(Transitions.WORKER.edge(worker.state(), WorkerState.ACTIVE, worker));
-        worker.register(event.worker(), event.incarnation(), event.profile());
-        worker.move(WorkerState.ACTIVE, "", now.timeMillis());
+        workers.registered(event, now);
+    }
+
+    @Override
+    public void workerResumed(Event.WorkerResumed event) {
+        workers.resumed(worker(event.worker()), now);
+    }
+
+    @Override
+    public void recorded(Event.Recorded event) {
+        cluster.journal().add(now.timeMillis(), event.event());
     }
 
     @Override
@@ -408,24 +413,19 @@ final class EventApplier implements Event.Visitor {
 
     @Override
     public void workerDraining(Event.WorkerDraining event) {
-        move(worker(event.worker()), WorkerState.DRAINING, "");
+        workers.move(worker(event.worker()), WorkerState.DRAINING, "", now);
     }
 
     @Override
     public void workerFenced(Event.WorkerFenced event) {
         cluster.liveJobs().forEach(job -> job.reach().forget(event.worker()));
-        move(worker(event.worker()), WorkerState.FENCED, Limits.cut(event.reason(), Limits.REASON_LENGTH));
+        workers.move(worker(event.worker()), WorkerState.FENCED, event.reason(), now);
     }
 
     @Override
     public void workerRetired(Event.WorkerRetired event) {
         Worker worker = worker(event.worker());
-        move(worker, WorkerState.GONE, worker.reason());
-    }
-
-    private void move(Worker worker, WorkerState to, String why) {
-        take(Transitions.WORKER.edge(worker.state(), to, worker));
-        worker.move(to, why, now.timeMillis());
+        workers.move(worker, WorkerState.GONE, worker.reason(), now);
     }
 
     private void moveAll(Stage stage, TaskState from, TaskState to) {

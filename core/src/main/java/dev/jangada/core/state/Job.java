@@ -289,6 +289,11 @@ public final class Job {
         return counters.totals();
     }
 
+    /** A counter of one of its committed attempts; 0 if that has none of this name. */
+    public long counter(Attempt attempt, String name) {
+        return counters.of(attempt.counters(), name);
+    }
+
     /** Where it stands among steps. */
     public JobSteps steps() {
         return steps;

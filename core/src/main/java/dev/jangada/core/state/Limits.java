@@ -68,6 +68,21 @@ public final class Limits {
     /** Characters of a failure's log tail. */
     public static final int LOG_TAIL_LENGTH = 8_000;
 
+    /** Characters of a hot key. */
+    public static final int KEY_LENGTH = 100;
+
+    /** How long events and slot times are kept: five weeks, so that a whole month can be looked at. */
+    public static final long ACCOUNTS_MILLIS = 35L * 24 * 3_600_000;
+
+    /** Events of one kind in the journal: a flood of one kind does not push out the others. */
+    public static final int EVENTS_PER_KIND = 1_000;
+
+    /** Rows of slot time; the oldest hour is dropped first. */
+    public static final int USAGE_ROWS = 10_000;
+
+    /** Rows of one hour that name jobs and labels; as many again name only submitters, and a last one nobody. */
+    public static final int USAGE_ROWS_PER_HOUR = 100;
+
     private Limits() {}
 
     /** The beginning of {@code text}, at most {@code length} characters, never half a code point. */

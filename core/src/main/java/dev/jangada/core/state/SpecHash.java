@@ -1,15 +1,16 @@
 package dev.jangada.core.state;
 
+import dev.jangada.core.JobOrigin;
 import dev.jangada.core.JobSpec;
 
 /** A stable hash of what a client asked for, to tell a repeated submit from another one. */
 public final class SpecHash {
     private SpecHash() {}
 
-    /** The hash of all parts of {@code spec}. */
+    /** The hash of all parts of {@code spec} but its origin. */
     public static long of(JobSpec spec) {
         StableHash hash = new StableHash();
-        addTo(hash, spec);
+        addTo(hash, spec.with(JobOrigin.NONE));
         return hash.value();
     }
 
@@ -33,6 +34,9 @@ public final class SpecHash {
         addPatience(hash, options);
         if (options.checkpointMillis() != JobSpec.Options.CHECKPOINT_MILLIS) { // since log format 6
             hash.add("checkpoints").add(options.checkpointMillis());
+        }
+        if (!spec.origin().equals(JobOrigin.NONE)) { // since log format 7
+            hash.add(spec.origin().submitter()).add(spec.origin().labelText());
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.jangada.core.state;
 
 import dev.jangada.core.Failure;
+import dev.jangada.core.JobOrigin;
 import dev.jangada.core.JobSpec;
 
 /** Estimates the memory that texts of the replicated state take; equal on all masters, whatever their JVMs do. */
@@ -17,6 +18,11 @@ public final class StateBytes {
         long bytes = of(spec.name())
                 + of(spec.definition())
                 + spec.output().map(StateBytes::of).orElse(0L);
+        if (!spec.origin().equals(JobOrigin.NONE)) {
+            bytes += of(spec.origin().submitter())
+                    + of(spec.origin().labelText())
+                    + 2 * TEXT * spec.origin().labels().size();
+        }
         for (String artifact : spec.artifacts()) {
             bytes += of(artifact);
         }

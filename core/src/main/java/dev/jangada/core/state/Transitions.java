@@ -103,10 +103,14 @@ public final class Transitions<S extends Enum<S> & Documented> {
             .edge(WorkerState.ACTIVE, WorkerState.DRAINING, "an operator drains it")
             .edge(WorkerState.ACTIVE, WorkerState.FENCED, "its lease ends, or a new process takes its id")
             .edge(WorkerState.DRAINING, WorkerState.FENCED, "its lease ends, or a new process takes its id")
+            .edge(WorkerState.DRAINING, WorkerState.ACTIVE, "an operator resumes it")
             .edge(WorkerState.DRAINING, WorkerState.GONE, "it is retired: nothing needs it any more")
             .edge(WorkerState.FENCED, WorkerState.ACTIVE, "it registers again, with the next epoch")
             .edge(WorkerState.FENCED, WorkerState.GONE, "it is retired")
-            .edge(WorkerState.GONE, WorkerState.ACTIVE, "it registers again, with the next epoch")
+            .edge(
+                    WorkerState.GONE,
+                    WorkerState.ACTIVE,
+                    "it registers again, with the next epoch; or it was drained, and is resumed")
             .build();
 
     private final String noun;

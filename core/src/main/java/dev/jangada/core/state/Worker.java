@@ -1,6 +1,8 @@
 package dev.jangada.core.state;
 
 import dev.jangada.api.JobId;
+import dev.jangada.core.EntryPosition;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerProfile;
 import dev.jangada.core.WorkerRef;
@@ -22,6 +24,7 @@ public final class Worker {
     private WorkerState state = WorkerState.ACTIVE;
     private long sinceMillis;
     private String reason = "";
+    private boolean isDrained;
     private final ArrayDeque<String> superseded = new ArrayDeque<>();
 
     /** Derived from the tasks: what it runs, and how many outputs that are still needed it keeps for each job. */
@@ -40,13 +43,14 @@ public final class Worker {
         Worker worker = new Worker(image.ref(), image.incarnation(), image.profile(), image.sinceMillis());
         worker.state = image.state();
         worker.reason = image.reason();
+        worker.isDrained = image.isDrained();
         worker.superseded.addAll(image.superseded());
         return worker;
     }
 
     ClusterImage.WorkerImage image() {
         return new ClusterImage.WorkerImage(
-                ref, incarnation, profile, state, sinceMillis, reason, List.copyOf(superseded));
+                ref, incarnation, profile, state, sinceMillis, reason, List.copyOf(superseded), isDrained);
     }
 
     void addTo(StableHash hash) {
@@ -56,6 +60,9 @@ public final class Worker {
         hash.add(state).add(sinceMillis).add(reason).add(superseded.size());
         superseded.forEach(hash::add);
         hash.add(live.size()).add(outputs.size());
+        if (isDrained) {
+            hash.add("drained");
+        }
     }
 
     public WorkerId id() {
@@ -147,10 +154,16 @@ public final class Worker {
         profile = said;
     }
 
-    void move(WorkerState to, String why, long millis) {
+    /** Whether it is GONE by draining: its process stays without work, whoever leads, until it is resumed. */
+    public boolean isDrained() {
+        return isDrained;
+    }
+
+    void move(WorkerState to, String why, EntryPosition now) {
+        isDrained = state == WorkerState.DRAINING && to == WorkerState.GONE && now.format() >= LogFormat.V7;
         state = to;
         reason = why;
-        sinceMillis = millis;
+        sinceMillis = now.timeMillis();
     }
 
     void addLive(Attempt attempt) {

@@ -111,4 +111,9 @@ public final class GroupCursor {
     public int keyLength() {
         return keyLength;
     }
+
+    /** Whether a record of the next group has been read already. */
+    public boolean hasReadAhead() {
+        return pending && !inGroup;
+    }
 }

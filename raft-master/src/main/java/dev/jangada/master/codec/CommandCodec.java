@@ -36,6 +36,9 @@ public final class CommandCodec {
             case REGISTER_WORKER -> decode(logged.getRegisterWorker());
             case DRAIN_WORKER ->
                 new Command.DrainWorker(IdCodec.worker(logged.getDrainWorker().getWorker()));
+            case RESUME_WORKER ->
+                new Command.ResumeWorker(IdCodec.worker(logged.getResumeWorker().getWorker()));
+            case RECORD_EVENT -> new Command.RecordEvent(AccountsCodec.decode(logged.getRecordEvent()));
             case FENCE_WORKER ->
                 new Command.FenceWorker(
                         IdCodec.decode(logged.getFenceWorker().getWorker()),
@@ -78,7 +81,10 @@ public final class CommandCodec {
                 new Command.CommitAttempt(
                         IdCodec.decode(logged.getCommitAttempt().getAttempt()),
                         IdCodec.decode(logged.getCommitAttempt().getWorker()),
-                        AttemptCodec.decode(logged.getCommitAttempt().getOutcome()));
+                        AttemptCodec.decode(logged.getCommitAttempt().getOutcome()),
+                        AccountsCodec.statistics(
+                                logged.getCommitAttempt().getRunMillis(),
+                                logged.getCommitAttempt().getOutcome().getHotKey()));
             case FAIL_ATTEMPT ->
                 new Command.FailAttempt(
                         IdCodec.decode(logged.getFailAttempt().getAttempt()),

@@ -4,6 +4,7 @@ import dev.jangada.core.Blob;
 import dev.jangada.core.Command;
 import dev.jangada.protocol.v1.AddSplitsCommand;
 import dev.jangada.protocol.v1.AssignAttemptCommand;
+import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.BeginIncarnationCommand;
 import dev.jangada.protocol.v1.BeginTermCommand;
 import dev.jangada.protocol.v1.CancelJobCommand;
@@ -18,6 +19,7 @@ import dev.jangada.protocol.v1.RaiseFormatCommand;
 import dev.jangada.protocol.v1.RegisterWorkerCommand;
 import dev.jangada.protocol.v1.ReleaseAttemptCommand;
 import dev.jangada.protocol.v1.ReportOutputLostCommand;
+import dev.jangada.protocol.v1.ResumeWorkerCommand;
 import dev.jangada.protocol.v1.RetireWorkerCommand;
 import dev.jangada.protocol.v1.StartAttemptCommand;
 import dev.jangada.protocol.v1.SubmitJobCommand;
@@ -117,11 +119,14 @@ final class CommandEncoder implements Command.Visitor<LoggedCommand> {
 
     @Override
     public LoggedCommand commitAttempt(Command.CommitAttempt command) {
+        AttemptOutcome.Builder outcome = AttemptCodec.encode(command.result()).toBuilder();
+        AccountsCodec.hotKey(command.statistics()).ifPresent(outcome::setHotKey);
         return LoggedCommand.newBuilder()
                 .setCommitAttempt(CommitAttemptCommand.newBuilder()
                         .setAttempt(IdCodec.encode(command.attempt()))
                         .setWorker(IdCodec.encode(command.worker()))
-                        .setOutcome(AttemptCodec.encode(command.result())))
+                        .setRunMillis(command.statistics().runMillis())
+                        .setOutcome(outcome))
                 .build();
     }
 
@@ -202,6 +207,21 @@ final class CommandEncoder implements Command.Visitor<LoggedCommand> {
     public LoggedCommand forgetJob(Command.ForgetJob command) {
         return LoggedCommand.newBuilder()
                 .setForgetJob(ForgetJobCommand.newBuilder().setJob(command.job().value()))
+                .build();
+    }
+
+    @Override
+    public LoggedCommand resumeWorker(Command.ResumeWorker command) {
+        return LoggedCommand.newBuilder()
+                .setResumeWorker(ResumeWorkerCommand.newBuilder()
+                        .setWorker(command.worker().value()))
+                .build();
+    }
+
+    @Override
+    public LoggedCommand recordEvent(Command.RecordEvent command) {
+        return LoggedCommand.newBuilder()
+                .setRecordEvent(AccountsCodec.encode(command.event()))
                 .build();
     }
 }

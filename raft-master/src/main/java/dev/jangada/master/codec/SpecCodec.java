@@ -1,5 +1,6 @@
 package dev.jangada.master.codec;
 
+import dev.jangada.core.JobOrigin;
 import dev.jangada.core.JobSpec;
 import dev.jangada.core.state.Limits;
 import dev.jangada.protocol.v1.Argument;
@@ -9,6 +10,7 @@ import dev.jangada.protocol.v1.JobRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Converts what a client asks to be run. Bounds on sizes are checked where requests arrive, not here. */
 public final class SpecCodec {
@@ -19,7 +21,9 @@ public final class SpecCodec {
                 .setName(spec.name())
                 .setDefinition(spec.definition())
                 .addAllArtifacts(spec.artifacts())
-                .setOptions(encode(spec.options()));
+                .setOptions(encode(spec.options()))
+                .setSubmitter(spec.origin().submitter())
+                .putAllLabels(spec.origin().labels());
         for (JobSpec.Argument argument : spec.arguments()) {
             request.addArguments(Argument.newBuilder().setKey(argument.key()).setValue(argument.value()));
         }
@@ -49,7 +53,8 @@ public final class SpecCodec {
                         arguments,
                         inputs,
                         request.hasOutput() ? Optional.of(request.getOutput()) : Optional.empty(),
-                        options));
+                        options,
+                        new JobOrigin(request.getSubmitter(), new TreeMap<>(request.getLabelsMap()))));
     }
 
     public static JobOptions encode(JobSpec.Options options) {

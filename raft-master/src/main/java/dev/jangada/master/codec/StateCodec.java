@@ -69,6 +69,7 @@ public final class StateCodec {
         for (WorkerImage worker : image.workers()) {
             state.addWorkers(encode(worker));
         }
+        AccountsCodec.encode(image, state);
         return state.build();
     }
 
@@ -85,6 +86,7 @@ public final class StateCodec {
                 .setSinceMillis(worker.sinceMillis())
                 .setReason(worker.reason())
                 .addAllSuperseded(worker.superseded())
+                .setDrained(worker.isDrained())
                 .build();
     }
 
@@ -186,7 +188,9 @@ public final class StateCodec {
                 .setEndReason(attempt.endReason())
                 .setOutputBytes(attempt.outputBytes())
                 .setConsumedVersion(attempt.consumedVersion())
+                .setRunMillis(attempt.statistics().runMillis())
                 .addAllCounters(attempt.counters());
+        AccountsCodec.hotKey(attempt.statistics()).ifPresent(saved::setHotKey);
         attempt.failure().map(AttemptCodec::encode).ifPresent(saved::setFailure);
         attempt.part().map(AttemptCodec::encode).ifPresent(saved::setPart);
         return saved.build();

@@ -19,7 +19,9 @@ import dev.jangada.core.state.ForgottenJob;
 import dev.jangada.core.state.HistoryEntry;
 import dev.jangada.core.state.Incarnation;
 import dev.jangada.core.state.JobCounts;
+import dev.jangada.core.state.Journal;
 import dev.jangada.core.state.RetryRestrictions;
+import dev.jangada.core.state.SlotUsage;
 import dev.jangada.core.state.TaskState;
 import dev.jangada.core.state.TermRecord;
 import dev.jangada.protocol.v1.FailureKind;
@@ -72,6 +74,8 @@ final class StateDecoder {
         for (SavedWorker worker : state.getWorkersList()) {
             workers.add(decode(worker));
         }
+        List<Journal.Entry> journal = AccountsCodec.journal(state);
+        List<SlotUsage.Row> usage = AccountsCodec.usage(state);
         return MalformedMessageException.checked(
                 "state",
                 () -> new ClusterImage(
@@ -82,7 +86,9 @@ final class StateDecoder {
                         terms,
                         jobs,
                         forgotten,
-                        workers));
+                        workers,
+                        journal,
+                        usage));
     }
 
     private static WorkerImage decode(SavedWorker worker) throws MalformedMessageException {
@@ -93,7 +99,8 @@ final class StateDecoder {
                 StateConstants.WORKER.decode(worker.getState()),
                 worker.getSinceMillis(),
                 worker.getReason(),
-                worker.getSupersededList());
+                worker.getSupersededList(),
+                worker.getDrained());
     }
 
     private static JobImage decode(SavedJob job, JobSpec spec) throws MalformedMessageException {
@@ -209,7 +216,8 @@ final class StateDecoder {
                 attempt.getOutputBytes(),
                 attempt.getConsumedVersion(),
                 attempt.hasPart() ? Optional.of(AttemptCodec.decode(attempt.getPart())) : Optional.empty(),
-                attempt.getCountersList());
+                attempt.getCountersList(),
+                AccountsCodec.statistics(attempt.getRunMillis(), attempt.getHotKey()));
     }
 
     static Optional<Failure.Kind> decodeFailure(FailureKind kind) throws MalformedMessageException {

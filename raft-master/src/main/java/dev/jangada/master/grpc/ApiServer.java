@@ -2,6 +2,7 @@ package dev.jangada.master.grpc;
 
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
+import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.v1.WorkerGrpc;
 import io.grpc.BindableService;
 import io.grpc.Metadata;
@@ -47,7 +48,8 @@ public final class ApiServer implements AutoCloseable {
     }
 
     /** Serves at {@code address}; port 0 takes any free one. */
-    public static ApiServer start(String master, InetSocketAddress address, List<BindableService> services)
+    public static ApiServer start(
+            String master, InetSocketAddress address, RefusalCounter refusals, List<BindableService> services)
             throws MasterStartException {
         AtomicInteger count = new AtomicInteger();
         ExecutorService threads =
@@ -64,10 +66,11 @@ public final class ApiServer implements AutoCloseable {
         AnswerBounds answers = new AnswerBounds(unaryMethods(services), timer);
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
                 .executor(threads)
-                .addTransportFilter(new ConnectionBounds(CONNECTIONS_OF_ADDRESS_MAX, CONNECTIONS_MAX))
+                .addTransportFilter(new ConnectionBounds(CONNECTIONS_OF_ADDRESS_MAX, CONNECTIONS_MAX, refusals))
                 .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
                 .addStreamTracerFactory(answers)
                 .intercept(answers)
+                .intercept(new RefusalInterceptor(refusals))
                 .callExecutor(ApiServer::ownThread)
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX)
                 .maxInboundMetadataSize(HEADER_BYTES_MAX)

@@ -1,24 +1,19 @@
 package dev.jangada.master.grpc;
 
 import dev.jangada.api.JobId;
+import dev.jangada.core.ClusterEvent;
 import dev.jangada.core.Command;
+import dev.jangada.core.EventKind;
 import dev.jangada.core.JobSpec;
 import dev.jangada.core.Reply;
 import dev.jangada.core.WorkerId;
-import dev.jangada.core.state.ClusterState;
-import dev.jangada.core.state.Job;
+import dev.jangada.core.state.WorkerState;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.codec.MasterCodec;
 import dev.jangada.master.codec.SpecCodec;
 import dev.jangada.master.leader.Decided;
-import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.leader.LeaderSession;
-import dev.jangada.master.leader.SoftState;
-import dev.jangada.master.view.Explanation;
-import dev.jangada.master.view.FailoverView;
-import dev.jangada.master.view.JobView;
-import dev.jangada.master.view.LogView;
 import dev.jangada.master.view.WorkerView;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.v1.ArtifactChunk;
@@ -34,45 +29,51 @@ import dev.jangada.protocol.v1.FindMissingArtifactsResponse;
 import dev.jangada.protocol.v1.GetJobLogsRequest;
 import dev.jangada.protocol.v1.GetJobLogsResponse;
 import dev.jangada.protocol.v1.GetJobRequest;
+import dev.jangada.protocol.v1.GetStatusRequest;
+import dev.jangada.protocol.v1.GetUsageRequest;
 import dev.jangada.protocol.v1.JobResponse;
+import dev.jangada.protocol.v1.ListAttemptsRequest;
+import dev.jangada.protocol.v1.ListAttemptsResponse;
+import dev.jangada.protocol.v1.ListEventsRequest;
+import dev.jangada.protocol.v1.ListEventsResponse;
 import dev.jangada.protocol.v1.ListJobsRequest;
 import dev.jangada.protocol.v1.ListJobsResponse;
 import dev.jangada.protocol.v1.ListMastersRequest;
 import dev.jangada.protocol.v1.ListMastersResponse;
 import dev.jangada.protocol.v1.ListWorkersRequest;
 import dev.jangada.protocol.v1.ListWorkersResponse;
-import dev.jangada.protocol.v1.RequestHeader;
-import dev.jangada.protocol.v1.ResponseHeader;
+import dev.jangada.protocol.v1.StatusResponse;
 import dev.jangada.protocol.v1.SubmitJobRequest;
 import dev.jangada.protocol.v1.SubmitJobResponse;
 import dev.jangada.protocol.v1.TransferLeadershipRequest;
 import dev.jangada.protocol.v1.TransferLeadershipResponse;
 import dev.jangada.protocol.v1.UploadArtifactResponse;
+import dev.jangada.protocol.v1.UsageResponse;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
-import java.time.DateTimeException;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /** Serves the requests of clients and operators. Thread-safe. */
 public final class ClientService extends ClientGrpc.ClientImplBase {
     private static final int TOKEN_LENGTH = 200;
 
     private final RequestGuard gate;
-    private final PeerCalls peers;
+    private final Queries queries;
     private final ArtifactTransfers artifacts;
     private final JobWatches watches;
     private final GroupChanges changes;
 
     public ClientService(
-            RequestGuard gate, PeerCalls peers, ArtifactTransfers artifacts, JobWatches watches, GroupChanges changes) {
+            RequestGuard gate,
+            PeerCalls peers,
+            ArtifactTransfers artifacts,
+            JobWatches watches,
+            GroupChanges changes,
+            LogQueries logs) {
         this.gate = gate;
-        this.peers = peers;
+        this.queries = new Queries(gate, peers, logs);
         this.artifacts = artifacts;
         this.watches = watches;
         this.changes = changes;
@@ -111,40 +112,57 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
 
     @Override
     public void getJob(GetJobRequest request, StreamObserver<JobResponse> call) {
-        Answers.answer(gate, call, () -> {
-            JobId id = IdCodec.job(request.getJob());
-            return read(request.getHeader(), reading -> jobOf(reading, id));
-        });
+        Answers.answer(gate, call, () -> queries.job(request));
     }
 
-    private static JobResponse jobOf(Reading reading, JobId id) {
-        return JobResponse.newBuilder()
-                .setHeader(reading.header())
-                .setJob(JobView.whole(known(reading.state(), id), reading.state(), reading.soft()))
-                .build();
+    @Override
+    public void listJobs(ListJobsRequest request, StreamObserver<ListJobsResponse> call) {
+        Answers.answer(gate, call, () -> queries.jobs(request));
     }
 
-    private static Job known(ClusterState state, JobId id) {
-        return state.job(id).orElseThrow(() -> unknown(id));
+    @Override
+    public void explainJob(GetJobRequest request, StreamObserver<ExplainJobResponse> call) {
+        Answers.answer(gate, call, () -> queries.explanation(request));
+    }
+
+    @Override
+    public void listAttempts(ListAttemptsRequest request, StreamObserver<ListAttemptsResponse> call) {
+        Answers.answer(gate, call, () -> queries.attempts(request));
+    }
+
+    @Override
+    public void getJobLogs(GetJobLogsRequest request, StreamObserver<GetJobLogsResponse> call) {
+        Answers.answer(gate, call, () -> queries.logs(request));
+    }
+
+    @Override
+    public void listWorkers(ListWorkersRequest request, StreamObserver<ListWorkersResponse> call) {
+        Answers.answer(gate, call, () -> queries.workers(request));
+    }
+
+    @Override
+    public void listMasters(ListMastersRequest request, StreamObserver<ListMastersResponse> call) {
+        Answers.answer(gate, call, () -> queries.masters(request));
+    }
+
+    @Override
+    public void getStatus(GetStatusRequest request, StreamObserver<StatusResponse> call) {
+        Answers.answer(gate, call, () -> queries.status(request));
+    }
+
+    @Override
+    public void listEvents(ListEventsRequest request, StreamObserver<ListEventsResponse> call) {
+        Answers.answer(gate, call, () -> queries.events(request));
+    }
+
+    @Override
+    public void getUsage(GetUsageRequest request, StreamObserver<UsageResponse> call) {
+        Answers.answer(gate, call, () -> queries.usage(request));
     }
 
     static StatusRuntimeException unknown(JobId id) {
         return Errors.exception(
                 ErrorCode.UNKNOWN_JOB, "there is no job " + id + ": it was never submitted, or is forgotten by now");
-    }
-
-    @Override
-    public void listJobs(ListJobsRequest request, StreamObserver<ListJobsResponse> call) {
-        Answers.answer(gate, call, () -> {
-            Optional<JobId> before =
-                    request.getBefore().isEmpty() ? Optional.empty() : Optional.of(IdCodec.job(request.getBefore()));
-            return read(
-                    request.getHeader(),
-                    reading -> ListJobsResponse.newBuilder()
-                            .setHeader(reading.header())
-                            .addAllJobs(JobView.newest(reading.state(), reading.soft(), request.getLimit(), before))
-                            .build());
-        });
     }
 
     @Override
@@ -172,54 +190,8 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             JobId id = IdCodec.job(request.getJob());
             return leader.submit(new Command.CancelJob(id, request.getReason()))
                     .thenApply(Answers::accepted)
-                    .thenApply(decided -> look(leader, reading -> jobOf(reading, id)));
+                    .thenApply(decided -> queries.look(leader, at -> at.jobResponse(id)));
         });
-    }
-
-    @Override
-    public void explainJob(GetJobRequest request, StreamObserver<ExplainJobResponse> call) {
-        Answers.answer(gate, call, () -> {
-            JobId id = IdCodec.job(request.getJob());
-            return read(request.getHeader(), reading -> {
-                Job job = known(reading.state(), id);
-                return Explanation.of(job, reading.state(), reading.soft(), zone(request.getZone()))
-                        .setHeader(reading.header())
-                        .build();
-            });
-        });
-    }
-
-    private static ZoneId zone(String name) {
-        try {
-            return name.isEmpty() ? ZoneOffset.UTC : ZoneId.of(name);
-        } catch (DateTimeException e) {
-            return ZoneOffset.UTC; // the caller's Java knows zones that this one does not
-        }
-    }
-
-    @Override
-    public void getJobLogs(GetJobLogsRequest request, StreamObserver<GetJobLogsResponse> call) {
-        Answers.answer(gate, call, () -> {
-            JobId id = IdCodec.job(request.getJob());
-            return read(
-                    request.getHeader(),
-                    reading -> LogView.of(known(reading.state(), id), reading.state(), reading.soft())
-                            .setHeader(reading.header())
-                            .build());
-        });
-    }
-
-    @Override
-    public void listWorkers(ListWorkersRequest request, StreamObserver<ListWorkersResponse> call) {
-        Answers.answer(gate, call, () -> read(request.getHeader(), ClientService::workers));
-    }
-
-    private static ListWorkersResponse workers(Reading reading) {
-        long now = LeaderContext.monotonicMillis();
-        return ListWorkersResponse.newBuilder()
-                .setHeader(reading.header())
-                .addAllWorkers(WorkerView.all(reading.state(), reading.soft(), now))
-                .build();
     }
 
     @Override
@@ -229,32 +201,37 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             WorkerId worker = IdCodec.worker(request.getWorker());
             return leader.submit(new Command.DrainWorker(worker))
                     .thenApply(Answers::accepted)
-                    .thenApply(decided -> look(leader, ClientService::workers));
+                    .thenApply(decided -> queries.look(leader, Queries.Reading::workers));
         });
     }
 
     @Override
-    public void listMasters(ListMastersRequest request, StreamObserver<ListMastersResponse> call) {
+    public void resumeWorker(DrainWorkerRequest request, StreamObserver<ListWorkersResponse> call) {
         Answers.answer(gate, call, () -> {
-            gate.checkCluster(request.getHeader().getClusterId());
-            return masters();
-        });
-    }
-
-    /** Every master, asked briefly, and the last failover as this master knows it. */
-    public CompletableFuture<ListMastersResponse> masters() {
-        return peers.describeAll().thenApply(masters -> {
-            ListMastersResponse.Builder response =
-                    ListMastersResponse.newBuilder().setHeader(gate.header()).addAllMasters(masters);
-            gate.core().read(FailoverView::last).ifPresent(response::setLastFailover);
-            return response.build();
+            LeaderSession leader = gate.leader(request.getHeader());
+            WorkerId id = IdCodec.worker(request.getWorker());
+            boolean hasEnded = queries.look(
+                    leader,
+                    at -> at.state()
+                            .worker(id)
+                            .filter(worker ->
+                                    worker.state() != WorkerState.ACTIVE && !WorkerView.isResumable(worker, at.soft()))
+                            .isPresent());
+            if (hasEnded) {
+                throw Errors.exception(
+                        ErrorCode.WRONG_STATE,
+                        "the process of worker " + id + " ends or is not attached: start it again");
+            }
+            return leader.submit(new Command.ResumeWorker(id))
+                    .thenApply(Answers::accepted)
+                    .thenApply(decided -> queries.look(leader, Queries.Reading::workers));
         });
     }
 
     @Override
     public void transferLeadership(TransferLeadershipRequest request, StreamObserver<TransferLeadershipResponse> call) {
         Answers.answer(gate, call, () -> {
-            gate.leader(request.getHeader());
+            LeaderSession session = gate.leader(request.getHeader());
             String to = request.getTo();
             List<String> masters = gate.core().leadership().masters().stream()
                     .map(master -> master.id())
@@ -264,15 +241,20 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                         ErrorCode.INVALID,
                         "there is no master " + to + ": the masters are " + String.join(", ", masters));
             }
-            return gate.core().transferLeadership(to).handle((leader, failure) -> {
-                if (failure != null) {
-                    throw Errors.exception(
-                            ErrorCode.WRONG_STATE, "leadership was not handed over: " + failure.getMessage());
-                }
-                return TransferLeadershipResponse.newBuilder()
-                        .setLeaderId(leader)
-                        .build();
-            });
+            String self = gate.core().leadership().self();
+            String asked =
+                    "Master " + self + " was asked to hand leadership to " + (to.isEmpty() ? "another one" : to) + ".";
+            return session.record(new ClusterEvent(EventKind.OPERATION, "master/" + self, asked, false))
+                    .thenComposeAsync(recorded -> gate.core().transferLeadership(to))
+                    .handle((leader, failure) -> {
+                        if (failure != null) {
+                            throw Errors.exception(
+                                    ErrorCode.WRONG_STATE, "leadership was not handed over: " + failure.getMessage());
+                        }
+                        return TransferLeadershipResponse.newBuilder()
+                                .setLeaderId(leader)
+                                .build();
+                    });
         });
     }
 
@@ -312,36 +294,5 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
     public StreamObserver<ArtifactChunk> uploadArtifact(StreamObserver<UploadArtifactResponse> call) {
         return artifacts.upload(
                 (ServerCallStreamObserver<UploadArtifactResponse>) call, gate::leader, artifacts::spread);
-    }
-
-    /**
-     * Gives a read access to the state; not to be kept.
-     *
-     * @param header of the answer
-     */
-    private record Reading(ClusterState state, SoftState soft, ResponseHeader header) {}
-
-    /** A linearizable read on the leader; or what is known here, with its date, if the caller wants no more. */
-    private <T> CompletableFuture<T> read(RequestHeader header, Function<Reading, T> reader) {
-        if (header.getAnyMaster()) {
-            gate.checkCluster(header.getClusterId());
-            return CompletableFuture.completedFuture(gate.core()
-                    .read(state -> reader.apply(new Reading(
-                            state,
-                            SoftState.none(),
-                            gate.header().toBuilder()
-                                    .setAsOfMillis(state.timeMillis())
-                                    .build()))));
-        }
-        LeaderSession leader = gate.leader(header);
-        return gate.core().readPoint().thenApply(index -> {
-            gate.checkSeen(header);
-            return look(leader, reader);
-        });
-    }
-
-    private <T> T look(LeaderSession leader, Function<Reading, T> reader) {
-        ResponseHeader header = gate.header();
-        return gate.core().read(state -> reader.apply(new Reading(state, leader.soft(), header)));
     }
 }

@@ -1,5 +1,6 @@
 package dev.jangada.master.grpc;
 
+import dev.jangada.protocol.RefusalCounter;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.ServerTransportFilter;
@@ -9,20 +10,20 @@ import java.net.SocketAddress;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Ends connections beyond a number, of one address or in all: each takes memory and a file descriptor. Thread-safe. */
 final class ConnectionBounds extends ServerTransportFilter {
-    private static final Logger LOG = LoggerFactory.getLogger(ConnectionBounds.class);
+
     private static final Attributes.Key<InetAddress> COUNTED = Attributes.Key.create("counted");
 
     private final int mostOfAddress;
     private final int most;
+    private final RefusalCounter refusals;
     private final Map<InetAddress, Integer> open = new HashMap<>();
     private int all;
 
-    ConnectionBounds(int mostOfAddress, int most) {
+    ConnectionBounds(int mostOfAddress, int most, RefusalCounter refusals) {
+        this.refusals = refusals;
         this.mostOfAddress = mostOfAddress;
         this.most = most;
     }
@@ -36,7 +37,8 @@ final class ConnectionBounds extends ServerTransportFilter {
         }
         int others = open.getOrDefault(caller.getAddress(), 0);
         if (others >= mostOfAddress || all >= most) {
-            LOG.warn("a connection of {} is refused: it has {} already, and all have {}", caller, others, all);
+            refusals.refused(
+                    "connections", caller.getHostString() + " has " + others + " connections, and all have " + all);
             throw new IllegalStateException("too many connections");
         }
         open.put(caller.getAddress(), others + 1);

@@ -15,6 +15,7 @@ final class Headers {
         Leadership here = core.leadership();
         return ResponseHeader.newBuilder()
                 .setClusterId(clusterId)
+                .setMaster(here.self())
                 .setTerm(place.term())
                 .setIndex(Math.max(0, place.index()))
                 .setLeaderId(here.leader().map(MasterAddress::id).orElse(""))

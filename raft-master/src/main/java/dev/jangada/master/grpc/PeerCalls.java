@@ -10,6 +10,7 @@ import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.PeerGrpc;
 import dev.jangada.protocol.v1.RequestHeader;
 import dev.jangada.protocol.v1.WorkerGrpc;
+import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
@@ -20,21 +21,26 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Calls to the other masters of the group, each over one connection that is made when it is needed. Thread-safe. */
 public final class PeerCalls implements AutoCloseable {
     private static final Duration DESCRIBE_WITHIN = Duration.ofMillis(300);
+    private static final Duration SURVEY_WITHIN = Duration.ofMillis(1_500);
+    private static final Duration GLANCE_KEPT = Duration.ofMillis(900);
     private static final Duration LOOK_WITHIN = Duration.ofSeconds(1);
     private static final Duration STORE_WITHIN = Duration.ofMinutes(5);
 
     private final String clusterId;
     private final ReplicatedCore core;
-    private final Supplier<MasterInfo> self;
+    private final Function<DescribeRequest, MasterInfo> self;
     private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
+    private CompletableFuture<List<MasterInfo>> glanced = new CompletableFuture<>();
+    private String glancedGroup = "";
+    private long glancedAt;
 
-    public PeerCalls(String clusterId, ReplicatedCore core, Supplier<MasterInfo> self) {
+    public PeerCalls(String clusterId, ReplicatedCore core, Function<DescribeRequest, MasterInfo> self) {
         this.clusterId = clusterId;
         this.core = core;
         this.self = self;
@@ -50,13 +56,41 @@ public final class PeerCalls implements AutoCloseable {
 
     /** Every master as it sees itself; those that do not answer at once as UNREACHABLE. */
     CompletableFuture<List<MasterInfo>> describeAll() {
+        return describeAll(DescribeRequest.newBuilder().setHeader(header()).build(), DESCRIBE_WITHIN);
+    }
+
+    /** The same without hashes, and up to a second old: however many people look, each master is asked once a second. */
+    synchronized CompletableFuture<List<MasterInfo>> glance() {
+        Leadership here = core.leadership();
+        String group = here.term() + " " + here.leader() + here.masters();
+        if (!group.equals(glancedGroup)
+                || (glanced.isDone() && System.nanoTime() - glancedAt > GLANCE_KEPT.toNanos())) {
+            glancedAt = System.nanoTime();
+            glancedGroup = group;
+            glanced = survey(false);
+        }
+        return glanced;
+    }
+
+    /** The same without hashes, and with the patience that calling a master down takes. */
+    public CompletableFuture<List<MasterInfo>> survey(boolean takesRefusals) {
+        return describeAll(
+                DescribeRequest.newBuilder()
+                        .setHeader(header())
+                        .setBrief(true)
+                        .setTakesRefusals(takesRefusals)
+                        .build(),
+                SURVEY_WITHIN);
+    }
+
+    private CompletableFuture<List<MasterInfo>> describeAll(DescribeRequest request, Duration within) {
         Leadership here = core.leadership();
         List<CompletableFuture<MasterInfo>> answers = new ArrayList<>();
         for (MasterAddress master : here.masters()) {
             answers.add(
                     master.id().equals(here.self())
-                            ? CompletableFuture.completedFuture(self.get())
-                            : describe(master, DESCRIBE_WITHIN)
+                            ? CompletableFuture.completedFuture(self.apply(request))
+                            : describe(master, request, within)
                                     .thenApply(answer -> isFrom(master, answer) ? answer : unreachable(master))
                                     .exceptionally(failure -> unreachable(master)));
         }
@@ -66,10 +100,16 @@ public final class PeerCalls implements AutoCloseable {
 
     /** A master as it sees itself, a member or not. */
     CompletableFuture<MasterInfo> describe(MasterAddress master, Duration within) {
+        return describe(master, DescribeRequest.newBuilder().setHeader(header()).build(), within);
+    }
+
+    private CompletableFuture<MasterInfo> describe(MasterAddress master, DescribeRequest request, Duration within) {
         Single<MasterInfo> answer = new Single<>();
-        PeerGrpc.newStub(channel(master))
+        channel(master).resetConnectBackoff(); // else one that was down for long seems so for two minutes more
+        // Others may wait for this answer: it must not be cancelled with the call that happens to ask.
+        Context.ROOT.run(() -> PeerGrpc.newStub(channel(master))
                 .withDeadlineAfter(within.toMillis(), TimeUnit.MILLISECONDS)
-                .describe(DescribeRequest.newBuilder().setHeader(header()).build(), answer);
+                .describe(request, answer));
         return answer.future;
     }
 

@@ -13,20 +13,20 @@ import dev.jangada.protocol.v1.UploadArtifactResponse;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Serves the requests of other masters. Thread-safe. */
 public final class PeerService extends PeerGrpc.PeerImplBase {
     private final RequestGuard gate;
-    private final Supplier<MasterInfo> self;
+    private final Function<DescribeRequest, MasterInfo> self;
     private final ArtifactTransfers artifacts;
     private final UnaryOperator<Introduction> meeting;
 
     /** @param meeting answers another master's introduction with this one's */
     public PeerService(
             RequestGuard gate,
-            Supplier<MasterInfo> self,
+            Function<DescribeRequest, MasterInfo> self,
             ArtifactTransfers artifacts,
             UnaryOperator<Introduction> meeting) {
         this.gate = gate;
@@ -48,7 +48,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     public void describe(DescribeRequest request, StreamObserver<MasterInfo> call) {
         Answers.answer(gate, call, () -> {
             gate.checkCluster(request.getHeader().getClusterId());
-            return CompletableFuture.completedFuture(self.get());
+            return CompletableFuture.completedFuture(self.apply(request));
         });
     }
 

@@ -8,6 +8,7 @@ import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.protocol.Errors;
+import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ErrorDetail;
 import dev.jangada.protocol.v1.RequestHeader;
@@ -25,6 +26,7 @@ public final class RequestGuard {
     private static final long LOSS_SAID_EVERY_NANOS = 10_000_000_000L;
 
     private final AtomicLong lossSaidAt = new AtomicLong(System.nanoTime() - 2 * LOSS_SAID_EVERY_NANOS);
+    private final RefusalCounter refusals = new RefusalCounter();
     private final String clusterId;
     private final ReplicatedCore core;
     private final CurrentLeadership seat;
@@ -33,6 +35,11 @@ public final class RequestGuard {
         this.clusterId = clusterId;
         this.core = core;
         this.seat = seat;
+    }
+
+    /** The calls that this master has refused. */
+    public RefusalCounter refusals() {
+        return refusals;
     }
 
     String clusterId() {

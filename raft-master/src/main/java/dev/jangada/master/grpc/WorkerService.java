@@ -28,6 +28,7 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
     private final ArtifactTransfers artifacts;
     private final Set<WorkerStream> streams = ConcurrentHashMap.newKeySet();
     private final PendingRegistrations waiting;
+    private final LogQueries logs = new LogQueries();
 
     public WorkerService(RequestGuard gate, ArtifactTransfers artifacts) {
         this.gate = gate;
@@ -39,6 +40,11 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
     @Override
     public void close() {
         waiting.close();
+    }
+
+    /** The way to the logs of attached workers. */
+    public LogQueries logs() {
+        return logs;
     }
 
     @Override
@@ -83,6 +89,7 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
         private final ServerCallStreamObserver<LeaderMessage> call;
         private volatile @Nullable LeaderSession leader;
         private boolean isOver;
+        private String name = "";
 
         private WorkerStream(ServerCallStreamObserver<LeaderMessage> call) {
             this.call = call;
@@ -96,6 +103,9 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
                 case REPORT -> {
                     if (session == null) {
                         refuse(Errors.detail(ErrorCode.INVALID, "a worker says Hello before it reports"));
+                    } else if (message.getReport().hasLogAnswer()) {
+                        logs.answered(this, message.getReport().getLogAnswer());
+                        receiveNext();
                     } else {
                         session.reported(this, message.getReport());
                     }
@@ -135,6 +145,7 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
                 refuse(loss(hello).get());
             } else {
                 leader = current.get();
+                name = hello.getWorker();
                 current.get().greeted(this, hello);
             }
         }
@@ -169,6 +180,7 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
                 isOver = true;
             }
             streams.remove(this);
+            logs.detached(this);
             LeaderSession session = leader;
             if (session != null) {
                 session.hungUp(this);
@@ -195,6 +207,9 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
         public synchronized void send(LeaderMessage message) {
             if (!isOver) {
                 // Whatever the message acknowledges was applied before it was made.
+                if (message.hasWelcome()) {
+                    logs.attached(name, this);
+                }
                 AppliedCore.Place place = gate.core().applied();
                 call.onNext(message.toBuilder()
                         .setIndex(Math.max(0, place.index()))
@@ -210,6 +225,7 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
 
         @Override
         public synchronized void refuse(ErrorDetail why) {
+            gate.refusals().refused("a worker's session", why);
             LeaderSession session = leader;
             send(LeaderMessage.newBuilder()
                     .setTerm(session == null ? 0 : session.term())
@@ -223,6 +239,7 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
             if (!isOver) {
                 isOver = true;
                 streams.remove(this);
+                logs.detached(this);
                 call.onCompleted();
             }
         }

@@ -1,222 +1,117 @@
 package dev.jangada.master.http;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.google.protobuf.Message;
-import dev.jangada.master.replication.Leadership;
+import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.ProtoJson;
-import dev.jangada.protocol.v1.ListMastersResponse;
-import java.io.ByteArrayOutputStream;
+import dev.jangada.protocol.v1.ErrorCode;
+import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import org.eclipse.jetty.http.HttpHeader;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpMethod;
-import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/**
- * Routes a request to its answer. Every JSON answer carries {@code asOf}: which master answered from which log index,
- * and whether that may be stale.
- */
+/** Routes a request: to a call of the API, the stream of events, the instruments of this process, or a file of the console. */
 final class ConsoleHandler extends Handler.Abstract {
-    private static final JsonFactory JSON = new JsonFactory();
-    private static final int DEFAULT_JOBS = 100;
-    private static final String JSON_TYPE = "application/json";
+    private static final Pattern FILE = Pattern.compile("(/[a-z][a-z-]*)+\\.(html|css|js|svg)");
+    private static final Map<String, String> TYPES =
+            Map.of("html", "text/html", "css", "text/css", "js", "text/javascript", "svg", "image/svg+xml");
 
-    private final ConsoleSource source;
-    private final PrometheusText metrics;
-    private final LeaderProxy leader;
-    private final byte[] page;
+    /** Preact with htm, as its jar from Maven Central has it. */
+    private static final String PREACT = "/META-INF/resources/_static/htm/3.1.1/preact/standalone.module.js";
 
-    ConsoleHandler(ConsoleSource source, PrometheusText metrics, LeaderProxy leader) throws IOException {
-        this.source = source;
-        this.metrics = metrics;
-        this.leader = leader;
-        try (InputStream html = ConsoleHandler.class.getResourceAsStream("console.html")) {
-            if (html == null) {
-                throw new IOException("console.html is missing from the jar of raft-master: build it again");
-            }
-            this.page = html.readAllBytes();
-        }
-    }
+    private final ApiClient api;
+    private final EventStream stream;
+    private final BrowserPolicy browsers;
+    private final Instruments instruments;
 
-    /** Writes the members of a JSON answer after {@code asOf}. */
-    private interface Body {
-        void write(JsonGenerator json) throws IOException;
+    ConsoleHandler(ApiClient api, EventStream stream, BrowserPolicy browsers, Instruments instruments) {
+        this.api = api;
+        this.stream = stream;
+        this.browsers = browsers;
+        this.instruments = instruments;
     }
 
     @Override
-    public boolean handle(Request request, Response response, Callback callback) throws Exception {
+    public boolean handle(Request request, Response response, Callback callback) throws IOException {
         String path = Request.getPathInContext(request);
-        response.getHeaders().put(HttpHeader.CACHE_CONTROL, "no-store");
-        response.getHeaders().put("X-Content-Type-Options", "nosniff");
-        if (!HttpMethod.GET.is(request.getMethod()) && !HttpMethod.HEAD.is(request.getMethod())) {
-            response.getHeaders().put(HttpHeader.ALLOW, "GET, HEAD");
-            send(response, callback, HttpStatus.METHOD_NOT_ALLOWED_405, JSON_TYPE, error("only GET is served here"));
-        } else if (path.equals("/") || path.equals("/index.html")) {
-            send(response, callback, HttpStatus.OK_200, "text/html; charset=utf-8", page);
-        } else if (path.equals("/metrics")) {
-            send(response, callback, HttpStatus.OK_200, PrometheusText.CONTENT_TYPE, metrics.render());
-        } else if (path.equals("/healthz")) {
-            health(response, callback);
-        } else if (path.startsWith("/v1/")) {
-            answer(request, path, response, callback);
-        } else {
-            notFound(
-                    response,
-                    callback,
-                    "there is nothing at " + path + "; see /, /metrics, /healthz, /v1/jobs, "
-                            + "/v1/workers, /v1/masters");
+        Optional<Answer> refusal = browsers.apply(request, response);
+        try {
+            if (refusal.isPresent()) {
+                refusal.get().send(request, response, callback);
+            } else if (path.equals(EventStream.PATH) && HttpMethod.GET.is(request.getMethod())) {
+                stream.open(request, response, callback);
+            } else {
+                answer(request, path).send(request, response, callback);
+            }
+        } catch (StatusRuntimeException e) {
+            Answer.error(e).send(request, response, callback);
         }
         return true;
     }
 
-    private void answer(Request request, String path, Response response, Callback callback) throws Exception {
-        Leadership here = source.leadership();
-        boolean forwarded = request.getHeaders().contains(LeaderProxy.FORWARDED);
-        if (!here.leaderReady() && !forwarded && here.leader().isPresent()) {
-            String address = here.leader().get().httpAddress();
-            if (!address.isEmpty() && !here.leader().get().id().equals(here.self())) {
-                Optional<LeaderProxy.Answer> answer =
-                        leader.ask(address, request.getHttpURI().getPathQuery());
-                if (answer.isPresent()) {
-                    LeaderProxy.Answer passedOn = answer.get();
-                    byte[] body = passedOn.body().getBytes(StandardCharsets.UTF_8);
-                    send(response, callback, passedOn.status(), passedOn.contentType(), body);
-                    return;
-                }
+    private Answer answer(Request request, String path) throws IOException {
+        String verb = HttpMethod.HEAD.is(request.getMethod()) ? "GET" : request.getMethod();
+        if (HttpMethod.OPTIONS.is(verb)) {
+            return Answer.of(204, Answer.TEXT, "");
+        }
+        boolean isRoute = false;
+        for (Route route : Route.ALL) {
+            Optional<Map<String, String>> inPath = route.match(path);
+            if (inPath.isPresent() && route.verb().equals(verb)) {
+                return call(route, request, inPath.get());
+            }
+            isRoute |= inPath.isPresent();
+        }
+        if (isRoute || !verb.equals("GET")) {
+            return Answer.error(405, "WRONG_METHOD", verb + " is not served at " + path, "See /v1/openapi.json.");
+        }
+        return switch (path) {
+            case "/livez" -> Answer.of(instruments.liveness());
+            case "/readyz" -> Answer.of(instruments.readiness());
+            case "/metrics" ->
+                new Answer(200, "text/plain; version=0.0.4; charset=utf-8", ByteBuffer.wrap(instruments.metrics()));
+            case "/v1/openapi.json" -> Answer.of(200, Answer.JSON, OpenApi.text());
+            default -> file(path.equals("/") ? "/index.html" : path);
+        };
+    }
+
+    private Answer call(Route route, Request request, Map<String, String> values) {
+        for (var parameter : Request.extractQueryParameters(request)) {
+            if (parameter.hasMultipleValues() || values.put(parameter.getName(), parameter.getValue()) != null) {
+                throw Errors.exception(ErrorCode.INVALID, "the parameter '" + parameter.getName() + "' is given twice");
             }
         }
-        answerHere(request, path, here, response, callback);
+        return Answer.of(
+                200,
+                Answer.JSON,
+                ProtoJson.print(
+                        api.call(
+                                route.method(),
+                                route.request(values),
+                                route.verb().equals("GET")),
+                        false));
     }
 
-    private void answerHere(Request request, String path, Leadership here, Response response, Callback callback)
-            throws IOException {
-        String[] parts = path.substring("/v1/".length()).split("/", -1);
-        switch (parts.length == 1 ? parts[0] : parts[0] + "/*".repeat(parts.length - 1)) {
-            case "overview" -> sendJson(response, callback, here, this::overview);
-            case "jobs" -> {
-                int limit = limit(request);
-                sendJson(response, callback, here, json -> writeList(json, "jobs", source.jobs(limit)));
-            }
-            case "jobs/*" -> sendOne(response, callback, here, "job", parts[1], source.job(parts[1]));
-            case "jobs/*/*" -> {
-                if (parts[2].equals("explain")) {
-                    sendOne(response, callback, here, "explanation", parts[1], source.explain(parts[1]));
-                } else {
-                    notFound(response, callback, "there is nothing at " + path);
-                }
-            }
-            case "workers" -> sendJson(response, callback, here, json -> writeList(json, "workers", source.workers()));
-            case "masters" -> sendJson(response, callback, here, this::masters);
-            default -> notFound(response, callback, "there is nothing at " + path);
+    private static Answer file(String path) throws IOException {
+        Matcher name = FILE.matcher(path);
+        try (InputStream file = path.length() < 100 && name.matches()
+                ? ConsoleHandler.class.getResourceAsStream(path.equals("/preact.js") ? PREACT : "/console" + path)
+                : null) {
+            return file == null
+                    ? Answer.error(
+                            404,
+                            "NOT_FOUND",
+                            "there is nothing at " + path,
+                            "See /, /v1/openapi.json, /metrics, /livez or /readyz.")
+                    : new Answer(
+                            200, TYPES.get(name.group(2)) + "; charset=utf-8", ByteBuffer.wrap(file.readAllBytes()));
         }
-    }
-
-    private void overview(JsonGenerator json) throws IOException {
-        masters(json);
-        writeList(json, "workers", source.workers());
-        writeList(json, "jobs", source.jobs(DEFAULT_JOBS));
-    }
-
-    private void masters(JsonGenerator json) throws IOException {
-        ListMastersResponse masters = source.masters();
-        writeList(json, "masters", masters.getMastersList());
-        if (masters.hasLastFailover()) {
-            json.writeFieldName("lastFailover");
-            ProtoJson.write(masters.getLastFailover(), json);
-        }
-    }
-
-    private static void writeList(JsonGenerator json, String name, List<? extends Message> items) throws IOException {
-        json.writeArrayFieldStart(name);
-        for (Message item : items) {
-            ProtoJson.write(item, json);
-        }
-        json.writeEndArray();
-    }
-
-    private void sendOne(
-            Response response,
-            Callback callback,
-            Leadership here,
-            String name,
-            String id,
-            Optional<? extends Message> found)
-            throws IOException {
-        if (found.isEmpty()) {
-            notFound(response, callback, "there is no job " + id + "; see /v1/jobs");
-            return;
-        }
-        sendJson(response, callback, here, json -> {
-            json.writeFieldName(name);
-            ProtoJson.write(found.get(), json);
-        });
-    }
-
-    private void sendJson(Response response, Callback callback, Leadership here, Body body) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator json = JSON.createGenerator(bytes)) {
-            json.writeStartObject();
-            json.writeObjectFieldStart("asOf");
-            json.writeStringField("master", here.self());
-            json.writeStringField("role", here.role().name());
-            json.writeNumberField("term", here.term());
-            json.writeNumberField("index", here.appliedIndex());
-            json.writeBooleanField("stale", !here.leaderReady());
-            json.writeEndObject();
-            body.write(json);
-            json.writeEndObject();
-        }
-        send(response, callback, HttpStatus.OK_200, JSON_TYPE, bytes.toByteArray());
-    }
-
-    private void health(Response response, Callback callback) {
-        Leadership here = source.leadership();
-        boolean healthy = here.alive() && here.leader().isPresent();
-        String text = !here.alive()
-                ? "the raft division of " + here.self() + " is closed"
-                : here.leader().map(l -> "leader " + l.id()).orElse("no leader known");
-        send(
-                response,
-                callback,
-                healthy ? HttpStatus.OK_200 : HttpStatus.SERVICE_UNAVAILABLE_503,
-                "text/plain; charset=utf-8",
-                (text + "\n").getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static int limit(Request request) {
-        String text = Request.extractQueryParameters(request).getValue("limit");
-        if (text != null && text.matches("[0-9]{1,6}")) {
-            return Integer.parseInt(text);
-        }
-        return DEFAULT_JOBS;
-    }
-
-    private static byte[] error(String message) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator json = JSON.createGenerator(bytes)) {
-            json.writeStartObject();
-            json.writeStringField("error", message);
-            json.writeEndObject();
-        }
-        return bytes.toByteArray();
-    }
-
-    private static void notFound(Response response, Callback callback, String message) throws IOException {
-        send(response, callback, HttpStatus.NOT_FOUND_404, JSON_TYPE, error(message));
-    }
-
-    private static void send(Response response, Callback callback, int status, String type, byte[] body) {
-        response.setStatus(status);
-        response.getHeaders().put(HttpHeader.CONTENT_TYPE, type);
-        response.write(true, ByteBuffer.wrap(body), callback);
     }
 }

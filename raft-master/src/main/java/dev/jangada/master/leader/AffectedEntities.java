@@ -272,4 +272,14 @@ final class AffectedEntities implements Event.Visitor {
     public void workerRetired(Event.WorkerRetired event) {
         workers.add(event.worker());
     }
+
+    @Override
+    public void workerResumed(Event.WorkerResumed event) {
+        workers.add(event.worker());
+    }
+
+    @Override
+    public void recorded(Event.Recorded event) {
+        // concerns no worker and no job
+    }
 }

@@ -18,7 +18,7 @@ final class CommandSize {
             return SMALL + splits.splits().stream().mapToInt(Blob::size).sum();
         }
         if (command instanceof Command.CommitAttempt commit) {
-            return SMALL + of(commit.result());
+            return SMALL + of(commit.result()) + of(commit.statistics().hotKey());
         }
         if (command instanceof Command.FailAttempt fail) {
             return SMALL + of(fail.failure().message()) + of(fail.failure().logTail());
@@ -31,6 +31,9 @@ final class CommandSize {
                     + fence.logs().stream()
                             .mapToInt(log -> SMALL + of(log.text()))
                             .sum();
+        }
+        if (command instanceof Command.RecordEvent record) {
+            return SMALL + of(record.event().subject()) + of(record.event().text());
         }
         if (command instanceof Command.SubmitJob submit) {
             return SMALL + of(submit.spec());
@@ -55,7 +58,9 @@ final class CommandSize {
     }
 
     private static int of(JobSpec spec) {
-        int bytes = 100 * spec.artifacts().size();
+        int bytes = 100 * spec.artifacts().size()
+                + of(spec.origin().submitter())
+                + of(spec.origin().labelText());
         for (JobSpec.Argument argument : spec.arguments()) {
             bytes += of(argument.key()) + of(argument.value());
         }

@@ -1,5 +1,6 @@
 package dev.jangada.master.leader;
 
+import dev.jangada.core.ClusterEvent;
 import dev.jangada.core.Command;
 import dev.jangada.master.replication.Fatal;
 import dev.jangada.master.replication.NotLeadingException;
@@ -92,6 +93,11 @@ public final class LeaderSession {
             answer.completeExceptionally(ended); // the loop may have looked into the inbox for the last time
         }
         return answer;
+    }
+
+    /** Puts {@code event} into the journal; completes when that is done or can't be, for nothing depends on it. */
+    public CompletableFuture<Boolean> record(ClusterEvent event) {
+        return submit(new Command.RecordEvent(event)).handle((decided, failure) -> failure == null);
     }
 
     /** A worker said Hello on a stream. */

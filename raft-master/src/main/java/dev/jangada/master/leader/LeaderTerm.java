@@ -8,7 +8,6 @@ import dev.jangada.core.decide.Decision;
 import dev.jangada.core.policy.FormatUpgrade;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Event;
-import dev.jangada.core.state.FailureCause;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.replication.Applied;
 import dev.jangada.master.replication.Leadership;
@@ -155,6 +154,13 @@ public final class LeaderTerm {
         surroundings.jobs().termOver(Errors.detail(ErrorCode.NOT_LEADER, String.valueOf(why.getMessage())));
     }
 
+    private void fenced(WorkerRef worker) {
+        if (sessions.of(worker).isPresent()) {
+            soft.detached(worker.worker());
+        }
+        sessions.fence(worker);
+    }
+
     private void register(WorkerSession session) {
         Command register = new Command.RegisterWorker(session.worker(), session.incarnation(), session.profile());
         sessions.add(session);
@@ -286,9 +292,10 @@ public final class LeaderTerm {
             }
             meters.commands().mark(applied.decisions().size());
             meters.assignments().mark(touched.assigned());
-            touched.fenced().forEach(sessions::fence);
+            touched.fenced().forEach(LeaderTerm.this::fenced);
             sessions.touch(touched);
             touched.ended().forEach(soft::ended);
+            surroundings.jobs().applied(applied);
             surroundings.jobs().changed(touched.jobs(), false);
             surroundings.jobs().changed(touched.moved(), true);
         }
@@ -307,13 +314,7 @@ public final class LeaderTerm {
         private void log(Event fact) {
             if (fact instanceof Event.FormatRaised raised) {
                 LOG.info("term={} every master knows log format {}, which holds from now on", term, raised.format());
-            } else if (fact instanceof Event.JobMoved moved) {
-                LOG.info(
-                        "job={} term={} state={} {}",
-                        moved.job(),
-                        term,
-                        moved.to(),
-                        moved.verdict().map(FailureCause::sentence).orElse(""));
+
             } else if (fact instanceof Event.WorkerFenced fenced) {
                 LOG.warn("worker={} term={} is fenced: {}", fenced.worker(), term, fenced.reason());
             }

@@ -6,6 +6,7 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.state.Limits;
+import dev.jangada.protocol.v1.WorkerMetrics;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -13,10 +14,12 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Holds the state that a leader does not replicate. Written by the leader's loop, read by anybody. */
 public final class SoftState {
+    private static final int METRICS_BYTES = 1_024;
     private static final SoftState NONE = new SoftState(0);
 
     private final long readyAtMillis;
     private final Map<WorkerId, Contact> contacts = new ConcurrentHashMap<>();
+    private final Map<WorkerId, WorkerMetrics> metrics = new ConcurrentHashMap<>();
     private final Map<AttemptId, Double> progress = new ConcurrentHashMap<>();
     /** Of live attempts that printed something, a few KB each. */
     private final Map<AttemptId, String> logs = new ConcurrentHashMap<>();
@@ -41,6 +44,22 @@ public final class SoftState {
     /** The leader's contact with {@code worker} in this term. */
     public Optional<Contact> contact(WorkerId worker) {
         return Optional.ofNullable(contacts.get(worker));
+    }
+
+    /** Whether {@code worker} has a session. */
+    public boolean isAttached(WorkerId worker) {
+        return contact(worker).map(Contact::isAttached).orElse(false);
+    }
+
+    /** What an attached worker has measured last. */
+    public Optional<WorkerMetrics> metrics(WorkerId worker) {
+        return Optional.ofNullable(metrics.get(worker));
+    }
+
+    void measured(WorkerId worker, WorkerMetrics last) {
+        if (last.getSerializedSize() <= METRICS_BYTES) {
+            metrics.put(worker, last);
+        }
     }
 
     /** How many workers have a session. */
@@ -72,10 +91,13 @@ public final class SoftState {
 
     void heard(WorkerId worker, boolean isAttached, long nowMillis) {
         contacts.put(worker, new Contact(isAttached, nowMillis));
+        if (!isAttached) {
+            metrics.remove(worker);
+        }
     }
 
-    void forget(WorkerId worker) {
-        contacts.remove(worker);
+    void detached(WorkerId worker) {
+        contact(worker).ifPresent(last -> heard(worker, false, last.heardMillis()));
     }
 
     void progressed(AttemptId attempt, double fraction) {

@@ -10,6 +10,7 @@ import dev.jangada.core.Refusal;
 import dev.jangada.core.Reply;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.decide.Decision;
+import dev.jangada.master.codec.AccountsCodec;
 import dev.jangada.master.codec.AttemptCodec;
 import dev.jangada.master.codec.BlobCodec;
 import dev.jangada.master.codec.IdCodec;
@@ -107,6 +108,9 @@ final class WorkerReports {
                 soft.logged(attempt, log.getText());
             }
         }
+        if (report.hasMetrics()) {
+            soft.measured(worker.worker(), report.getMetrics());
+        }
         Command drain = new Command.DrainWorker(worker.worker());
         if (report.getDraining() && session.askForDrain() && !undecided.isProposed(drain)) {
             proposals.add(drain, CommandBatcher.Answer.NONE);
@@ -131,7 +135,13 @@ final class WorkerReports {
             return; // sent again while it is being decided
         }
         Command command = switch (outcome.getOutcomeCase()) {
-            case COMMITTED -> new Command.CommitAttempt(attempt, worker, AttemptCodec.decode(outcome.getCommitted()));
+            case COMMITTED ->
+                new Command.CommitAttempt(
+                        attempt,
+                        worker,
+                        AttemptCodec.decode(outcome.getCommitted()),
+                        AccountsCodec.statistics(
+                                outcome.getRunMillis(), outcome.getCommitted().getHotKey()));
             case FAILED -> new Command.FailAttempt(attempt, worker, AttemptCodec.decode(outcome.getFailed()));
             case RELEASED -> new Command.ReleaseAttempt(attempt, worker, outcome.getReleased());
             case OUTCOME_NOT_SET -> throw new MalformedMessageException(attempt + " ended without an outcome");

@@ -458,4 +458,10 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         directory.closeQuietly();
         LOG.info("replica stopped cluster={} master={}", clusterId(), selfId);
     }
+
+    /** The log index of its latest snapshot; 0 if it has none. */
+    public long snapshotIndex() {
+        var latest = division.getStateMachine().getLatestSnapshot();
+        return latest == null ? 0 : latest.getIndex();
+    }
 }

@@ -147,7 +147,11 @@ final class JobFindings {
 
     private String at(long millis) {
         String time = TIME.format(Instant.ofEpochMilli(millis).atZone(zone));
-        return zone.equals(ZoneOffset.UTC) ? time + " UTC" : time;
+        return zone.equals(ZoneOffset.UTC)
+                ? time + " UTC"
+                : time
+                        + DateTimeFormatter.ofPattern(" xxx")
+                                .format(Instant.ofEpochMilli(millis).atZone(zone));
     }
 
     private String failover(HistoryEntry entry, JobHistoryEvent.LeaderChanged change) {

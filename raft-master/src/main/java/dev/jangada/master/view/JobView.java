@@ -1,6 +1,6 @@
 package dev.jangada.master.view;
 
-import dev.jangada.api.JobId;
+import dev.jangada.core.JobOrigin;
 import dev.jangada.core.JobSpec;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.state.ClusterState;
@@ -8,19 +8,23 @@ import dev.jangada.core.state.Job;
 import dev.jangada.core.state.JobCounts;
 import dev.jangada.core.state.JobState;
 import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Task;
 import dev.jangada.core.state.TaskState;
 import dev.jangada.master.codec.AttemptCodec;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.leader.SoftState;
+import dev.jangada.protocol.TraceIds;
 import dev.jangada.protocol.v1.Argument;
 import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.JobPhase;
+import dev.jangada.protocol.v1.ListJobsRequest;
+import dev.jangada.protocol.v1.ListJobsResponse;
 import dev.jangada.protocol.v1.StageInfo;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Locale;
 
 /** Jobs as they are shown. */
 public final class JobView {
@@ -28,6 +32,7 @@ public final class JobView {
     private static final double REDUCE_SHARE = 0.38;
     private static final double PUBLISH_SHARE = 0.02;
 
+    private static final int SEARCH_WORDS = 20;
     private static final int PAGE_JOBS = 200;
     private static final int PAGE_BYTES = 1 << 20;
 
@@ -45,32 +50,47 @@ public final class JobView {
     }
 
     /**
-     * A page of jobs, the newest first, without their parts. It ends early when its jobs are large: somebody who doesn't read
-     * his answers must not fill the master's memory with them.
-     *
-     * @param limit how many at most; 0 for as many as a page holds
-     * @param before the job that ended the page before; empty for the first page
+     * A page of jobs, the newest first, without their parts. It ends early when its jobs are large: somebody who doesn't read his
+     * answers must not fill the master's memory with them.
      */
-    public static List<JobInfo> newest(ClusterState state, SoftState soft, int limit, Optional<JobId> before) {
+    public static ListJobsResponse.Builder newest(ClusterState state, SoftState soft, ListJobsRequest request) {
+        long end = request.getBefore().isEmpty() ? Long.MAX_VALUE : numberOf(request.getBefore());
+        List<String> words = List.of(request.getSearch().strip().split(" +", SEARCH_WORDS));
         List<Job> jobs = new ArrayList<>(state.jobs());
-        jobs.removeIf(job -> job.steps().isLater());
-        long end = before.map(JobView::numberOf).orElse(Long.MAX_VALUE);
-        int most = limit <= 0 ? PAGE_JOBS : Math.min(limit, PAGE_JOBS);
-        List<JobInfo> infos = new ArrayList<>();
+        jobs.removeIf(job -> job.steps().isLater()
+                || numberOf(job.id().value()) >= end
+                || !isIn(job, request.getState())
+                || !words.stream().allMatch(word -> has(job, word)));
+        int most = request.getLimit() <= 0 ? PAGE_JOBS : Math.min(request.getLimit(), PAGE_JOBS);
+        ListJobsResponse.Builder page = ListJobsResponse.newBuilder();
         long bytes = 0;
-        for (int i = jobs.size() - 1; i >= 0 && infos.size() < most && bytes < PAGE_BYTES; i--) {
-            if (numberOf(jobs.get(i).id()) < end) {
-                JobInfo info = summary(jobs.get(i), state, soft);
-                infos.add(info);
-                bytes += info.getSerializedSize();
-            }
+        for (int i = jobs.size() - 1; i >= 0 && page.getJobsCount() < most && bytes < PAGE_BYTES; i--) {
+            JobInfo info = summary(jobs.get(i), state, soft);
+            page.addJobs(info).setNext(i > 0 ? info.getId() : "");
+            bytes += info.getSerializedSize();
         }
-        return infos;
+        return page;
+    }
+
+    private static boolean isIn(Job job, String state) {
+        return state.isEmpty()
+                || (state.equalsIgnoreCase("LIVE")
+                        ? !job.isEnded()
+                        : state.equalsIgnoreCase(phase(job.state()).name()));
+    }
+
+    private static boolean has(Job job, String word) {
+        JobOrigin origin = job.spec().origin();
+        return word.contains("=")
+                ? ("," + origin.labelText() + ",").contains("," + word + ",")
+                : (job + " " + job.spec().name() + " " + origin.submitter())
+                        .toLowerCase(Locale.ROOT)
+                        .contains(word.toLowerCase(Locale.ROOT));
     }
 
     /** Jobs are numbered as they are submitted; what has no number was submitted by nobody. */
-    private static long numberOf(JobId job) {
-        String number = job.value().substring(job.value().lastIndexOf('-') + 1);
+    private static long numberOf(String job) {
+        String number = job.substring(job.lastIndexOf('-') + 1);
         return number.matches("[0-9]{1,18}") ? Long.parseLong(number) : 0;
     }
 
@@ -84,6 +104,8 @@ public final class JobView {
                 .setStartedAtMillis(job.startedMillis())
                 .setFinishedAtMillis(job.endedMillis())
                 .setFailovers(job.failovers())
+                .setTraceId(
+                        TraceIds.trace(job.incarnation(), Step.first(job.id()).value()))
                 .putAllCounters(whole.counters().values());
         addSpec(job.spec(), info);
         addCounts(whole.counts(), info);
@@ -105,7 +127,10 @@ public final class JobView {
     }
 
     private static void addSpec(JobSpec spec, JobInfo.Builder info) {
-        info.setName(spec.name()).setDefinition(spec.definition());
+        info.setName(spec.name())
+                .setDefinition(spec.definition())
+                .setSubmitter(spec.origin().submitter())
+                .putAllLabels(spec.origin().labels());
         spec.output().ifPresent(info::setOutput);
         for (JobSpec.Input input : spec.inputs()) {
             info.addInputs(InputPath.newBuilder().setPath(input.path()).setDisplayName(input.displayName()));
@@ -171,6 +196,6 @@ public final class JobView {
 
     /** A task for people: {@code map 4}. */
     static String label(TaskKind kind, int index) {
-        return kind.name().toLowerCase(java.util.Locale.ROOT) + " " + index;
+        return kind.name().toLowerCase(Locale.ROOT) + " " + index;
     }
 }

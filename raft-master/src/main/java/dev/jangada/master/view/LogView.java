@@ -1,44 +1,119 @@
 package dev.jangada.master.view;
 
+import dev.jangada.api.JobId;
+import dev.jangada.core.AttemptId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.FailedAttempt;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.state.Stage;
-import dev.jangada.core.state.TaskState;
 import dev.jangada.core.state.Worker;
 import dev.jangada.master.codec.IdCodec;
+import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.leader.SoftState;
 import dev.jangada.protocol.v1.AttemptLog;
+import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.GetJobLogsResponse;
+import dev.jangada.protocol.v1.LogAnswer;
+import dev.jangada.protocol.v1.LogEnd;
+import dev.jangada.protocol.v1.WorkerToken;
+import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Collects the output that the attempts of a job printed, as far as the masters have it: of failed and lost ones for
- * good, of live ones as heard.
+ * Collects what the attempts of a job printed: from their workers' disks, and from the masters, which keep the ends of failed ones.
  */
 public final class LogView {
     private static final int LIVE_SHOWN = 200;
 
     private LogView() {}
 
-    /** The logs of {@code job}; {@code soft} is that of the leader, or none. */
-    public static GetJobLogsResponse.Builder of(Job job, ClusterState state, SoftState soft) {
-        GetJobLogsResponse.Builder logs = GetJobLogsResponse.newBuilder();
-        for (FailedAttempt failed : job.recentFailures()) {
-            logs.addLogs(log(failed, state));
+    /** The beginning of the ids of the attempts that somebody means by {@code asked}, such as {@code map/3}; empty for all. */
+    public static String prefix(JobId job, String asked) {
+        return asked.isEmpty() || asked.startsWith("job-") ? asked : job + "/" + asked;
+    }
+
+    private static boolean isMeant(AttemptId attempt, String prefix) {
+        return prefix.isEmpty() || (attempt + "/").startsWith(prefix + "/");
+    }
+
+    private static Stream<Attempt> meant(Job job, ClusterState state, String prefix) {
+        return JobWithSteps.of(job, state).known().stream()
+                .flatMap(step -> step.stages().stream())
+                .flatMap(AttemptsView::attempts)
+                .filter(attempt -> isMeant(attempt.id(), prefix));
+    }
+
+    /** The workers that may have such logs: who ran the attempts of steps that are over is not kept. */
+    public static Set<String> holders(Job job, ClusterState state, SoftState soft, String prefix) {
+        Set<String> holders = meant(job, state, prefix)
+                .map(attempt -> attempt.worker().worker().value())
+                .collect(Collectors.toCollection(TreeSet::new));
+        if (job.steps().taken().isPresent() && (prefix.isEmpty() || holders.isEmpty())) {
+            state.workers().stream()
+                    .map(Worker::id)
+                    .filter(soft::isAttached)
+                    .forEach(worker -> holders.add(worker.value()));
         }
-        for (Stage stage : JobWithSteps.of(job, state).stages()) {
-            for (int i = 0; i < stage.size() && logs.getLogsCount() < LIVE_SHOWN; i++) {
-                if (stage.state(i) == TaskState.RUNNING) {
-                    stage.task(i).orElseThrow().attempts().stream()
-                            .filter(Attempt::isLive)
-                            .forEach(attempt -> logs.addLogs(log(attempt, state, soft)));
+        return holders;
+    }
+
+    /** The logs that the masters have and those that workers have sent, by worker; of an attempt, the file is preferred. */
+    public static GetJobLogsResponse.Builder of(
+            Job job, ClusterState state, SoftState soft, String prefix, Map<String, LogAnswer> answers) {
+        Map<AttemptRef, AttemptLog> logs = new LinkedHashMap<>();
+        job.recentFailures().stream()
+                .filter(failed -> isMeant(failed.attempt(), prefix))
+                .forEach(failed -> logs.put(IdCodec.encode(failed.attempt()), log(failed, state)));
+        meant(job, state, prefix)
+                .filter(attempt -> attempt.isLive() || !prefix.isEmpty())
+                .limit(LIVE_SHOWN)
+                .forEach(attempt -> logs.putIfAbsent(IdCodec.encode(attempt.id()), log(attempt, state, soft)));
+        GetJobLogsResponse.Builder response = GetJobLogsResponse.newBuilder();
+        answers.forEach((worker, answer) -> {
+            for (int i = answer.getLogsCount() - 1; i >= 0; i--) {
+                LogEnd end = answer.getLogs(i);
+                AttemptLog known = logs.computeIfAbsent(end.getAttempt(), attempt -> log(attempt, worker, state, soft));
+                if (end.getLength()
+                        >= known.getText().length()) { // else the masters have more, such as an executor's last words
+                    boolean isCut = end.getTextBytes().size() < end.getLength();
+                    logs.put(
+                            end.getAttempt(),
+                            known.toBuilder()
+                                    .setText(end.getText())
+                                    .setLength(end.getLength())
+                                    .setSource((isCut ? "its end, read" : "read") + " from worker " + worker)
+                                    .build());
                 }
             }
+            if (answer.getMore() > 0) {
+                response.addGaps("Worker " + worker + " has " + Sentences.count(answer.getMore(), "older log")
+                        + " more: name a task.");
+            }
+        });
+        return response.addAllLogs(logs.values());
+    }
+
+    private static AttemptLog log(AttemptRef ref, String worker, ClusterState state, SoftState soft) {
+        AttemptLog dropped = AttemptLog.newBuilder()
+                .setAttempt(ref)
+                .setState("ENDED")
+                .setWorker(WorkerToken.newBuilder().setWorker(worker))
+                .build();
+        try {
+            AttemptId id = IdCodec.decode(ref);
+            return state.job(id.task().job())
+                    .flatMap(step -> step.attempt(id))
+                    .map(attempt -> log(attempt, state, soft))
+                    .orElse(dropped);
+        } catch (MalformedMessageException e) {
+            return dropped; // the worker's word for it is all there is
         }
-        return logs;
     }
 
     private static AttemptLog log(FailedAttempt failed, ClusterState state) {
@@ -65,15 +140,16 @@ public final class LogView {
                 .setWorker(IdCodec.encode(attempt.worker()))
                 .setSource(
                         heard.isEmpty()
-                                ? "nothing was heard from worker " + attempt.worker() + " yet"
+                                ? "no output of it was found; workers keep logs for 7 days"
                                 : "heard from worker " + attempt.worker() + " while it runs")
                 .setText(heard)
+                .setMessage(attempt.endReason())
                 .setFile(file(state, attempt.worker(), IdCodec.encode(attempt.id())))
                 .build();
     }
 
     /** As workers name the logs of attempts. */
-    private static String file(ClusterState state, WorkerRef ref, dev.jangada.protocol.v1.AttemptRef attempt) {
+    private static String file(ClusterState state, WorkerRef ref, AttemptRef attempt) {
         return state.worker(ref.worker())
                 .map(Worker::profile)
                 .map(profile -> ref.worker() + ":" + profile.directory() + "/logs/" + attempt.getJob() + "/"

@@ -14,6 +14,9 @@ final class Notices {
     /** Begins such lines. */
     private static final String MARK = "jangada: ";
 
+    /** Is part of the notice of a key with very many values. */
+    static final String OF_KEY = "and one task gets them all";
+
     private static final int MOST = 10;
 
     private Notices() {}

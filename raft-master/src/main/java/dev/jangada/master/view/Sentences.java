@@ -1,6 +1,7 @@
 package dev.jangada.master.view;
 
 import dev.jangada.core.TaskId;
+import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Step;
 import java.util.List;
 import java.util.Locale;
@@ -39,5 +40,29 @@ final class Sentences {
         String named = names.stream().limit(NAMED).collect(Collectors.joining(", "));
         int more = count - Math.min(NAMED, names.size());
         return more > 0 ? named + " and " + more + " more" : named;
+    }
+
+    /** A time in the unit that suits it. */
+    static String duration(long millis) {
+        long seconds = Math.max(0, millis) / 1000;
+        if (seconds < 60) {
+            return millis < 1000 ? Math.max(0, millis) + " ms" : String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
+        }
+        return seconds < 3600
+                ? seconds / 60 + " min " + seconds % 60 + " s"
+                : seconds / 3600 + " h " + seconds % 3600 / 60 + " min";
+    }
+
+    static String number(long number) {
+        return String.format(Locale.ROOT, "%,d", number);
+    }
+
+    static String percent(long part, long all) {
+        return (long) (100.0 * part / Math.max(1, all)) + " %";
+    }
+
+    /** A job with name and submitter. */
+    static String job(Job job) {
+        return job + " (" + job.spec().title() + ")";
     }
 }

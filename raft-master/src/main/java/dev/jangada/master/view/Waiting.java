@@ -1,31 +1,112 @@
 package dev.jangada.master.view;
 
+import dev.jangada.core.EventKind;
+import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.TaskState;
 import dev.jangada.core.state.Worker;
 import dev.jangada.core.state.WorkerState;
 import dev.jangada.master.leader.SoftState;
+import dev.jangada.protocol.v1.Problem;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
-/** Explains why the ready tasks of a job wait. */
+/** Explains why the tasks of jobs wait, and who has the slots instead. For one reading of the state. */
 final class Waiting {
-    private Waiting() {}
+    /** A job that has had no slot for longer is worth a look. */
+    private static final long PATIENCE_MILLIS = 10_000;
 
-    static List<String> reasons(Job job, ClusterState state, SoftState soft) {
-        long ready = 0;
-        for (Stage stage : JobWithSteps.of(job, state).stages()) {
-            ready += stage.count(TaskState.READY);
+    private static final int HOLDERS_NAMED = 3;
+
+    private final ClusterState state;
+    private final SoftState soft;
+    private final long nowMillis;
+
+    /** Slots by the job that has them: a worker runs its attempts in the order in which it got them. */
+    private final Map<Job, Integer> holders = new LinkedHashMap<>();
+
+    Waiting(ClusterState state, SoftState soft, long nowMillis) {
+        this.state = state;
+        this.soft = soft;
+        this.nowMillis = nowMillis;
+        for (Worker worker : state.workers()) {
+            worker.live().stream()
+                    .limit(worker.profile().slots())
+                    .flatMap(attempt -> state.job(attempt.id().task().job()).stream())
+                    .forEach(step -> holders.merge(state.firstStep(step), 1, Integer::sum));
         }
-        if (job.isEnded() || ready == 0 || soft == SoftState.none()) {
-            return List.of();
-        }
-        return List.of(
-                "It has " + Sentences.count(ready, "task") + " ready to run, which wait: " + reason(state, soft) + ".");
     }
 
-    private static String reason(ClusterState state, SoftState soft) {
+    List<String> reasons(Job job) {
+        long ready = ready(job);
+        if (ready == 0) {
+            return List.of();
+        }
+        List<String> reasons = new ArrayList<>();
+        reasons.add("It has " + Sentences.count(ready, "task") + " ready to run, which wait: " + reason() + ".");
+        if (!others(job).isEmpty()) {
+            reasons.add(heldBy(others(job)));
+        }
+        return reasons;
+    }
+
+    /** With those that stand in the queue of a worker, if none of the job runs. */
+    private long ready(Job job) {
+        if (job.isEnded() || soft == SoftState.none()) {
+            return 0;
+        }
+        boolean runs = holders.containsKey(state.firstStep(job));
+        return JobWithSteps.of(job, state).stages().stream()
+                .mapToLong(stage -> (long) stage.count(TaskState.READY) + (runs ? 0 : stage.count(TaskState.RUNNING)))
+                .sum();
+    }
+
+    /** That the job has had no slot for a while, if that is so. */
+    Optional<Problem> problem(Job job) {
+        if (holders.containsKey(state.firstStep(job)) || ready(job) == 0) {
+            return Optional.empty();
+        }
+        Job step = JobWithSteps.of(job, state).step();
+        long since = step.stages().stream()
+                .flatMap(AttemptsView::attempts)
+                .mapToLong(Attempt::endedMillis)
+                .reduce(step.submittedMillis(), Math::max);
+        if (nowMillis - since < PATIENCE_MILLIS) {
+            return Optional.empty();
+        }
+        List<Job> others = others(job);
+        return Optional.of(Problems.of(
+                EventKind.JOB_WAITING,
+                "job/" + job,
+                Sentences.job(job) + " waits for a slot: " + reason() + "."
+                        + (others.isEmpty() ? "" : " " + heldBy(others)),
+                others.isEmpty()
+                        ? "Start a worker, or resume one:"
+                        : "It gets a slot when a task ends. Add a worker, or if it can't wait:",
+                others.isEmpty() ? "jangada workers list" : "jangada jobs cancel " + others.get(0)));
+    }
+
+    private List<Job> others(Job job) {
+        return holders.entrySet().stream()
+                .sorted(Map.Entry.<Job, Integer>comparingByValue().reversed())
+                .map(Map.Entry::getKey)
+                .filter(other -> !other.equals(job))
+                .toList();
+    }
+
+    private String heldBy(List<Job> others) {
+        List<String> named = others.stream()
+                .limit(HOLDERS_NAMED)
+                .map(other -> Sentences.job(other) + " has " + holders.get(other))
+                .toList();
+        return "Of the slots, " + Sentences.list(named, others.size()) + ".";
+    }
+
+    private String reason() {
         int attached = 0;
         int draining = 0;
         int slots = 0;

@@ -1,29 +1,40 @@
 package dev.jangada.master.view;
 
+import dev.jangada.core.EventKind;
 import dev.jangada.core.policy.Exclusion;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Worker;
+import dev.jangada.core.state.WorkerState;
 import dev.jangada.master.codec.WorkerCodec;
 import dev.jangada.master.leader.SoftState;
 import dev.jangada.protocol.v1.WorkerInfo;
+import dev.jangada.protocol.v1.WorkerMetrics;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Workers as they are shown. */
 public final class WorkerView {
+    private static final int RUNNING_NAMED = 16;
+    private static final long RECENT_MILLIS = 15 * 60_000L;
+
     private WorkerView() {}
 
-    /** Every worker, by id; {@code nowMillis} is the leader's monotonic clock. */
-    public static List<WorkerInfo> all(ClusterState state, SoftState soft, long nowMillis) {
+    /** Every worker, by id; {@code nowMillis} is the leader's monotonic clock, {@code wallMillis} the time of day. */
+    public static List<WorkerInfo> all(ClusterState state, SoftState soft, long nowMillis, long wallMillis) {
+        Map<String, Integer> losses = recentLosses(state, wallMillis);
         List<WorkerInfo> workers = new ArrayList<>();
-        Exclusion exclusion = Exclusion.of(state, state.timeMillis());
+        Exclusion exclusion = Exclusion.of(state, wallMillis);
         for (Worker worker : state.workers()) {
-            workers.add(one(worker, soft, nowMillis, exclusion));
+            workers.add(one(worker, soft, nowMillis, exclusion)
+                    .setRecentLosses(losses.getOrDefault("worker/" + worker.id(), 0))
+                    .build());
         }
         return workers;
     }
 
-    private static WorkerInfo one(Worker worker, SoftState soft, long nowMillis, Exclusion exclusion) {
+    private static WorkerInfo.Builder one(Worker worker, SoftState soft, long nowMillis, Exclusion exclusion) {
         WorkerInfo.Builder info = WorkerInfo.newBuilder()
                 .setId(worker.id().value())
                 .setEpoch(worker.ref().epoch())
@@ -35,6 +46,26 @@ public final class WorkerView {
         soft.contact(worker.id())
                 .ifPresent(contact -> info.setAttached(contact.isAttached())
                         .setLastHeardMillisAgo(Math.max(0, nowMillis - contact.heardMillis())));
-        return info.build();
+        soft.metrics(worker.id()).ifPresent(info::setMetrics);
+        worker.live().stream()
+                .limit(Math.min(worker.profile().slots(), RUNNING_NAMED))
+                .forEach(attempt -> info.addRunning(attempt.toString()));
+        return info.setSinceMillis(worker.sinceMillis()).setResumable(isResumable(worker, soft));
+    }
+
+    /** Whether it drains or was drained, and its process is there to take tasks again. */
+    public static boolean isResumable(Worker worker, SoftState soft) {
+        return (worker.state() == WorkerState.DRAINING || worker.isDrained())
+                && soft.isAttached(worker.id())
+                && !soft.metrics(worker.id()).map(WorkerMetrics::getEnding).orElse(false);
+    }
+
+    /** How often workers were fenced in the last 15 minutes, by subject. */
+    static Map<String, Integer> recentLosses(ClusterState state, long nowMillis) {
+        Map<String, Integer> losses = new HashMap<>();
+        state.journal().entries(EventKind.WORKER_LOST).descendingMap().values().stream()
+                .takeWhile(entry -> nowMillis - entry.timeMillis() <= RECENT_MILLIS)
+                .forEach(entry -> losses.merge(entry.event().subject(), 1, Integer::sum));
+        return losses;
     }
 }

@@ -80,7 +80,7 @@ class ApiIT {
     private final PeerCalls peers = new PeerCalls(
             "test",
             core,
-            () -> MasterInfo.newBuilder().setId("m1").setRole("LEADER").build());
+            request -> MasterInfo.newBuilder().setId("m1").setRole("LEADER").build());
     private final ArtifactTransfers artifacts = new ArtifactTransfers(gate, new FakeArtifactDisk(), peers);
     private final GroupChanges changes = new GroupChanges(core, new FakeMasterGroup(), peers, () -> {});
     private final WorkerService workers = new WorkerService(gate, artifacts);
@@ -93,7 +93,8 @@ class ApiIT {
         server = ApiServer.start(
                 "m1",
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                List.of(new ClientService(gate, peers, artifacts, watches, changes), workers));
+                gate.refusals(),
+                List.of(new ClientService(gate, peers, artifacts, watches, changes, workers.logs()), workers));
         channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port())
                 .usePlaintext()
                 .build();

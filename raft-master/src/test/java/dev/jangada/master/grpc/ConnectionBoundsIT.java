@@ -3,6 +3,7 @@ package dev.jangada.master.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.ListJobsRequest;
 import io.grpc.ManagedChannel;
@@ -44,7 +45,7 @@ class ConnectionBoundsIT {
     @Test
     void connectionsBeyondTheBoundEndUntilAnotherIsClosed() throws Exception {
         Server server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                .addTransportFilter(new ConnectionBounds(2, 10))
+                .addTransportFilter(new ConnectionBounds(2, 10, new RefusalCounter()))
                 .build()
                 .start();
         try {

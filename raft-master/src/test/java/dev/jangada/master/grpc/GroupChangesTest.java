@@ -20,7 +20,7 @@ class GroupChangesTest {
     private final FakeReplicatedCore core = new FakeReplicatedCore();
     private final FakeMasterGroup group = new FakeMasterGroup();
     private final PeerCalls peers = new PeerCalls(
-            "test", core, () -> MasterInfo.newBuilder().setId("m1").build());
+            "test", core, request -> MasterInfo.newBuilder().setId("m1").build());
     private final GroupChanges changes = new GroupChanges(core, group, peers, () -> {});
 
     @AfterEach

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.jangada.master.FakeReplicatedCore;
 import dev.jangada.master.replication.Leadership.MasterAddress;
+import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.v1.DescribeRequest;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.PeerGrpc;
@@ -38,8 +39,8 @@ class PeerCallsIT {
     void whoAnswersAtTheAddressOfAnotherMasterIsNotTakenForIt() throws Exception {
         FakeReplicatedCore core = new FakeReplicatedCore();
         InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (ApiServer server = ApiServer.start("m3", any, List.of(new Described("m3")));
-                PeerCalls peers = new PeerCalls("test", core, () -> SELF)) {
+        try (ApiServer server = ApiServer.start("m3", any, new RefusalCounter(), List.of(new Described("m3")));
+                PeerCalls peers = new PeerCalls("test", core, request -> SELF)) {
             String address = "127.0.0.1:" + server.port();
             core.join(
                     new MasterAddress("m2", "127.0.0.1:1", address, ""),

@@ -210,9 +210,18 @@ class RatisNodeIT {
             }
             for (MasterAddress master : group.masters) {
                 RaftMetrics metrics = group.node(master.id()).metrics();
-                assertThat(metrics.now("ratis.log_worker.syncTime.p99.seconds")).isPositive();
-                assertThat(metrics.now("ratis.leader_election.electionCount")).isNotNegative();
-                assertThat(metrics.now("no such thing")).isNaN();
+                assertThat(metrics.all()
+                                .getOrDefault("ratis.log_worker.syncTime.p99.seconds", () -> Double.NaN)
+                                .getAsDouble())
+                        .isPositive();
+                assertThat(metrics.all()
+                                .getOrDefault("ratis.leader_election.electionCount", () -> Double.NaN)
+                                .getAsDouble())
+                        .isNotNegative();
+                assertThat(metrics.all()
+                                .getOrDefault("no such thing", () -> Double.NaN)
+                                .getAsDouble())
+                        .isNaN();
             }
             assertThat(group.node(leader).metrics().all().keySet())
                     .anyMatch(name -> name.contains("flushTime"))

@@ -96,7 +96,7 @@ class ExplanationTest {
 
     private ExplainJobResponse explain(JobId job) {
         ClusterState state = coordinator.state();
-        return Explanation.of(state.job(job).orElseThrow(), state, SoftState.none(), ZoneOffset.UTC)
+        return Explanation.of(state.job(job).orElseThrow(), state, SoftState.none(), ZoneOffset.UTC, 0)
                 .build();
     }
 
@@ -215,7 +215,7 @@ class ExplanationTest {
                         new AttemptResult.Reduced(CounterSet.EMPTY, new PartMetadata("part-r-00000", 1, 1, 0), 3)));
         String reason = "excluded from job-1: job-1/map/2, job-1/reduce/0 failed there and succeeded elsewhere";
         assertThat(explain().getFindingsList()).contains("Worker w1 gets no tasks: " + reason + ".");
-        assertThat(WorkerView.all(coordinator.state(), SoftState.none(), 0))
+        assertThat(WorkerView.all(coordinator.state(), SoftState.none(), 0, 0))
                 .extracting(worker -> worker.getReason())
                 .containsExactly(reason, "");
     }

@@ -136,7 +136,7 @@ class StepsViewTest {
     }
 
     private ExplainJobResponse explained() {
-        return Explanation.of(job(), coordinator.state(), SoftState.none(), ZoneOffset.UTC)
+        return Explanation.of(job(), coordinator.state(), SoftState.none(), ZoneOffset.UTC, 0)
                 .build();
     }
 
@@ -191,7 +191,8 @@ class StepsViewTest {
         assertThat(shown().getAttemptsFailed()).isEqualTo(1);
         assertThat(explained().getFindingsList())
                 .contains("Task map 0 of job-1-2 failed once, last on w1@1: no number.");
-        assertThat(LogView.of(job(), coordinator.state(), SoftState.none()).getLogsList())
+        assertThat(LogView.of(job(), coordinator.state(), SoftState.none(), "", Map.of())
+                        .getLogsList())
                 .anyMatch(log -> log.getText().equals("last words")
                         && log.getAttempt().getJob().equals("job-1-2"));
     }

@@ -15,6 +15,7 @@ import dev.jangada.worker.task.TaskSite;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -271,5 +272,12 @@ public final class ChildExecutor implements Executor {
         tools.spares().close();
         tools.threads().shutdownNow();
         tools.timer().shutdown();
+    }
+
+    /** The bytes of heap that the children of this process use, as they have told last. */
+    public static LongSummaryStatistics heapsUsed() {
+        return ChildProcess.HEAPS_USED.values().stream()
+                .mapToLong(Long::longValue)
+                .summaryStatistics();
     }
 }

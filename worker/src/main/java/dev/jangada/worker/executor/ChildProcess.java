@@ -11,9 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,9 @@ final class ChildProcess {
     private static final int MOST_WAITING = 100_000;
 
     private static final long EXIT_GRACE_MILLIS = 2_000;
+
+    /** By the process ids of living children, which belong to this process and not to one epoch of its worker. */
+    static final Map<Long, Long> HEAPS_USED = new ConcurrentHashMap<>();
 
     private final Process process;
     private Path log;
@@ -186,7 +191,11 @@ final class ChildProcess {
         try (InputStream in = new BufferedInputStream(process.getInputStream(), 64 << 10)) {
             EventFrames frames = new EventFrames(in);
             for (ExecutorEvent event = frames.next(); event != null; event = frames.next()) {
-                owner().event(this, event);
+                if (event.hasResources()) {
+                    HEAPS_USED.put(pid(), event.getResources().getHeapUsedBytes());
+                } else {
+                    owner().event(this, event);
+                }
             }
         } catch (EventFrames.StrayOutputException e) {
             stray = e.text();
@@ -194,6 +203,7 @@ final class ChildProcess {
         } catch (IOException e) {
             kill(); // it ended in the middle of a frame
         }
+        HEAPS_USED.remove(pid());
         int exitCode = awaitExit();
         allEnded.join();
         endedAs(new End(exitCode, stray)).ended(this, exitCode, stray);

@@ -1,5 +1,6 @@
 package dev.jangada.worker.executor;
 
+import dev.jangada.protocol.ResourceUse;
 import dev.jangada.protocol.v1.AttemptProgress;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.ExecutorCommand;
@@ -29,6 +30,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The child JVM: runs the attempts of one job, or of built-in jobs one after the other, as its worker commands
@@ -105,6 +108,14 @@ public final class ExecutorMain {
             return;
         }
         WarmUpThread.stop();
+        var unused = new ScheduledThreadPoolExecutor(1, Daemons.named("executor-metrics"))
+                .scheduleWithFixedDelay(
+                        () -> send(ExecutorEvent.newBuilder()
+                                .setResources(ResourceUse.ofHeap())
+                                .build()),
+                        1,
+                        2,
+                        TimeUnit.SECONDS);
         JvmLeakCheck before = JvmLeakCheck.now();
         ExecutorSetup setup = first.getSetup();
         InProcessExecutor executor = new InProcessExecutor(surroundings(setup), new Reporter(), this::outOfMemory);

@@ -14,7 +14,7 @@ final class InboxReporter implements AttemptListener {
 
     private final WorkerCore core;
     private final Queue<Runnable> inbox;
-    private final SessionMetrics metrics;
+    private final Consumer<Outcome> observer;
     private final Consumer<Assignment> starter;
 
     /**
@@ -22,10 +22,10 @@ final class InboxReporter implements AttemptListener {
      *
      * @param starter starts what waited for another attempt to end; called by the session's thread
      */
-    InboxReporter(WorkerCore core, Queue<Runnable> inbox, SessionMetrics metrics, Consumer<Assignment> starter) {
+    InboxReporter(WorkerCore core, Queue<Runnable> inbox, Consumer<Outcome> observer, Consumer<Assignment> starter) {
         this.core = core;
         this.inbox = inbox;
-        this.metrics = metrics;
+        this.observer = observer;
         this.starter = starter;
     }
 
@@ -62,11 +62,7 @@ final class InboxReporter implements AttemptListener {
     @Override
     public void finished(Outcome outcome) {
         inbox.add(() -> {
-            switch (outcome.getOutcomeCase()) {
-                case COMMITTED -> metrics.committed().mark();
-                case FAILED -> metrics.failed().mark();
-                case RELEASED, OUTCOME_NOT_SET -> metrics.released().mark();
-            }
+            observer.accept(outcome);
             core.finished(outcome).forEach(starter);
         });
     }

@@ -85,6 +85,13 @@ final class MasterLink {
         }
     }
 
+    /** Sends what may be dropped: only if the stream is open and has room. */
+    void offer(WorkerMessage message) {
+        if (!answers.isClosed && isReady()) {
+            send(message);
+        }
+    }
+
     void close() {
         answers.isClosed = true;
         if (requests != null) {

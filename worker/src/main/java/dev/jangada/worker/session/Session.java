@@ -1,12 +1,12 @@
 package dev.jangada.worker.session;
 
-import com.codahale.metrics.MetricRegistry;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ErrorDetail;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.LeaderMessage;
 import dev.jangada.protocol.v1.MasterAddress;
+import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.WorkerMessage;
 import dev.jangada.worker.executor.Executor;
 import java.io.IOException;
@@ -56,7 +56,7 @@ public final class Session implements AutoCloseable {
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
     private final Map<String, JobDescription> jobs = new LinkedHashMap<>();
     private final InboxReporter reporter;
-    private final SessionMetrics metrics;
+    private final Telemetry telemetry;
     private final Carrier carrier = new Carrier();
     private final Thread thread = new Thread(this::run, "session");
     private volatile List<String> masters;
@@ -77,13 +77,13 @@ public final class Session implements AutoCloseable {
     private String lastTrouble = "none was asked yet";
 
     /** A session that is not started. */
-    public Session(WorkerCore core, WorkerEnvironment place, List<String> configuredMasters, MetricRegistry registry) {
+    public Session(WorkerCore core, WorkerEnvironment place, List<String> configuredMasters, Telemetry telemetry) {
         this.core = core;
         this.place = place;
         this.ring = new MasterRing(configuredMasters);
         this.masters = List.copyOf(configuredMasters);
-        this.metrics = SessionMetrics.in(registry, inbox);
-        this.reporter = new InboxReporter(core, inbox, metrics, carrier::start);
+        this.telemetry = telemetry;
+        this.reporter = new InboxReporter(core, inbox, this::finished, carrier::start);
         thread.setDaemon(true);
     }
 
@@ -179,6 +179,7 @@ public final class Session implements AutoCloseable {
         if (isRunning) {
             sendDue();
             connectDue();
+            telemetry.turned(new Telemetry.Standing(core.isAttached(), isDraining, lastTrouble, now));
             if (isDraining && mayLeave()) {
                 drained.complete(null);
             }
@@ -223,16 +224,16 @@ public final class Session implements AutoCloseable {
                 || (core.hasSmallNews() && now - lastSent >= millis(SMALL_NEWS_MILLIS));
         if (isNewsDue) {
             do {
-                core.nextReport().ifPresent(current::send);
-                metrics.reports().mark();
+                core.nextReport().map(telemetry::withMetrics).ifPresent(current::send);
+
             } while (core.hasNews() && current.isReady());
             lastSent = now;
             if (isDraining && leaveDue == NEVER) {
                 leaveDue = now + millis(LEAVE_MILLIS);
             }
         } else if (now - lastSent >= heartbeatNanos) {
-            core.heartbeat().ifPresent(current::send);
-            metrics.reports().mark();
+            core.heartbeat().map(telemetry::withMetrics).ifPresent(current::send);
+
             lastSent = now;
         }
     }
@@ -316,6 +317,10 @@ public final class Session implements AutoCloseable {
         masters = ring.all();
     }
 
+    private void finished(Outcome outcome) {
+        telemetry.finished(outcome, jobs.get(outcome.getAttempt().getJob()));
+    }
+
     private void leave() {
         MasterLink left = link;
         if (left != null) {
@@ -336,6 +341,10 @@ public final class Session implements AutoCloseable {
 
         @Override
         public void message(MasterLink from, LeaderMessage message) {
+            if (message.hasLogQuery()) {
+                telemetry.answer(message.getLogQuery(), answer -> inbox.add(() -> from.offer(answer)));
+                return;
+            }
             inbox.add(() -> {
                 if (from.equals(link)) {
                     received(message);
@@ -371,7 +380,7 @@ public final class Session implements AutoCloseable {
             MasterLink current = link;
             String address = current == null ? "?" : current.address();
             learnMasters(attach.welcome().getMastersList());
-            metrics.attached().inc();
+
             helloMillis = FIRST_HELLO_MILLIS;
             heartbeatNanos = millis(Math.max(10, attach.welcome().getHeartbeatMillis()));
             LOG.info(
@@ -399,7 +408,9 @@ public final class Session implements AutoCloseable {
 
         @Override
         public void describe(Instruction.Describe describe) {
-            jobs.put(describe.job().getJob(), describe.job());
+            if (jobs.put(describe.job().getJob(), describe.job()) == null) {
+                telemetry.began(describe.job());
+            }
             place.keepArtifactsOf(jobs.values());
             current().describe(describe.job());
         }
@@ -476,15 +487,7 @@ public final class Session implements AutoCloseable {
         @Override
         public void end(Instruction.End end) {
             isRunning = false;
-            ended.completeExceptionally(new WorkerRefusedException(end.why().getCode(), sentence(end.why())));
-        }
-
-        private String sentence(ErrorDetail why) {
-            String worker = core.token().getWorker();
-            return why.getCode() == ErrorCode.SUPERSEDED
-                    ? "Another process runs as worker " + worker + ": stop that one, or give this one another id."
-                    : "Worker " + worker + " cannot join these masters: " + why.getMessage()
-                            + "; check the addresses of the masters, or give the worker a new directory.";
+            ended.completeExceptionally(WorkerRefusedException.of(core.token().getWorker(), end.why()));
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.jangada.worker.session;
 
 import dev.jangada.protocol.v1.ErrorCode;
+import dev.jangada.protocol.v1.ErrorDetail;
 
 /**
  * The masters have no place for this worker, and trying again cannot help: it belongs to another cluster, or another
@@ -21,5 +22,14 @@ public final class WorkerRefusedException extends Exception {
     /** The masters' reason. */
     public ErrorCode code() {
         return code;
+    }
+
+    static WorkerRefusedException of(String worker, ErrorDetail why) {
+        return new WorkerRefusedException(
+                why.getCode(),
+                why.getCode() == ErrorCode.SUPERSEDED
+                        ? "Another process runs as worker " + worker + ": stop that one, or give this one another id."
+                        : "Worker " + worker + " cannot join these masters: " + why.getMessage()
+                                + "; check the addresses of the masters, or give the worker a new directory.");
     }
 }

@@ -5,6 +5,7 @@ import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.task.CorruptSegmentException;
 import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.protocol.TraceIds;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.MapOutcome;
@@ -52,10 +53,12 @@ final class CheckpointAttempt {
         try {
             job.output().area().checkpoints().delete(CheckpointPart.superseded(step));
         } catch (StorageException e) {
-            LOG.warn(
-                    "job={} keeps old checkpoints until its next one, or its end: {}",
-                    step.getFirstJob(),
-                    e.getMessage());
+            LOG.atWarn()
+                    .addKeyValue(TraceIds.LOG_KEY, TraceIds.trace(job.description()))
+                    .log(
+                            "job={} keeps old checkpoints until its next one, or its end: {}",
+                            step.getFirstJob(),
+                            e.getMessage());
         }
     }
 

@@ -11,6 +11,7 @@ import dev.jangada.engine.task.TaskException;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.HotKey;
 import dev.jangada.protocol.v1.KeptOutcome;
 import dev.jangada.protocol.v1.Part;
 import dev.jangada.protocol.v1.ReduceOutcome;
@@ -39,6 +40,9 @@ final class ReduceAttempt {
                     job.planned().getReduces());
             ReduceResult result = ReduceRunner.run(plan, task, segments, environment);
             AttemptOutcome.Builder outcome = ResultMessages.counted(result.counters());
+            result.hotKey()
+                    .ifPresent(hot -> outcome.setHotKey(
+                            HotKey.newBuilder().setKey(hot.key()).setValues(hot.values())));
             if (result.run().isPresent()) {
                 RunFile run = result.run().get();
                 job.keep(run.path(), attempt, plan.graph().traits());

@@ -1,0 +1,133 @@
+package dev.jangada.cli;
+
+import com.google.protobuf.Message;
+import dev.jangada.client.NoLeaderException;
+import dev.jangada.client.rpc.MasterClient;
+import dev.jangada.protocol.MessageHeaders;
+import dev.jangada.protocol.v1.ClientGrpc;
+import dev.jangada.protocol.v1.ExplainJobResponse;
+import dev.jangada.protocol.v1.GetJobRequest;
+import dev.jangada.protocol.v1.GetStatusRequest;
+import dev.jangada.protocol.v1.JobInfo;
+import dev.jangada.protocol.v1.ListJobsRequest;
+import dev.jangada.protocol.v1.ListJobsResponse;
+import dev.jangada.protocol.v1.ListWorkersRequest;
+import dev.jangada.protocol.v1.ListWorkersResponse;
+import dev.jangada.protocol.v1.Problem;
+import dev.jangada.protocol.v1.ResponseHeader;
+import dev.jangada.protocol.v1.Severity;
+import dev.jangada.protocol.v1.StatusResponse;
+import io.grpc.MethodDescriptor;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/** Reads a cluster for the commands that only look. Without a leader any master answers, and stderr says how old that is. */
+final class ClusterReader implements AutoCloseable {
+    /** Longer than an election takes. */
+    private static final Duration ELECTION = Duration.ofSeconds(4);
+
+    private final Console console;
+    private final MasterClient client;
+    private boolean isStale;
+
+    ClusterReader(Console console, ClusterOptions options) {
+        this.console = console;
+        this.client = new MasterClient(options.required(console), ELECTION);
+    }
+
+    <Q extends Message, A extends Message> A read(MethodDescriptor<Q, A> method, Q request) {
+        A answer = client.query(method, request);
+        ResponseHeader header = MessageHeaders.of(answer);
+        if (header.getAsOfMillis() > 0 && !isStale) {
+            console.say("no master leads now, so this may be old: the last change in it is of "
+                    + Format.dateTime(Instant.ofEpochMilli(header.getAsOfMillis())));
+        }
+        isStale = header.getAsOfMillis() > 0;
+        return answer;
+    }
+
+    /** That no master answers is a status, too. */
+    StatusResponse status() {
+        try {
+            return read(ClientGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance());
+        } catch (NoLeaderException e) {
+            Problem silence = Problem.newBuilder()
+                    .setSeverity(Severity.DOWN)
+                    .setKind("NO_LEADER")
+                    .setSentence("No master answers.")
+                    .setRemedy(e.getMessage() + ".")
+                    .build();
+            return StatusResponse.newBuilder()
+                    .setVerdict(silence)
+                    .addProblems(silence)
+                    .build();
+        }
+    }
+
+    /** As many pages as it takes for the limit of {@code request}; 0 is none. */
+    List<JobInfo> jobs(ListJobsRequest.Builder request) {
+        int limit = request.getLimit() == 0 ? Integer.MAX_VALUE : request.getLimit();
+        List<JobInfo> jobs = new ArrayList<>();
+        do {
+            ListJobsResponse page = read(
+                    ClientGrpc.getListJobsMethod(),
+                    request.setLimit(limit - jobs.size()).build());
+            jobs.addAll(page.getJobsList());
+            request.setBefore(page.getNext());
+        } while (jobs.size() < limit && !request.getBefore().isEmpty());
+        return jobs;
+    }
+
+    JobInfo job(String job) {
+        return read(
+                        ClientGrpc.getGetJobMethod(),
+                        GetJobRequest.newBuilder().setJob(job).build())
+                .getJob();
+    }
+
+    ExplainJobResponse explanation(String job) {
+        return read(
+                ClientGrpc.getExplainJobMethod(),
+                GetJobRequest.newBuilder()
+                        .setJob(job)
+                        .setZone(ZoneId.systemDefault().getId())
+                        .build());
+    }
+
+    ListWorkersResponse workers() {
+        return read(ClientGrpc.getListWorkersMethod(), ListWorkersRequest.getDefaultInstance());
+    }
+
+    /** Looks each second until {@code look} says that it was the last, or nobody reads stdout; outlasts masters that are all away. */
+    void follow(BooleanSupplier look) throws InterruptedException {
+        boolean hasAnswered = false;
+        boolean isAway = false;
+        while (true) {
+            try {
+                if (look.getAsBoolean() || console.out().checkError()) {
+                    return;
+                }
+                hasAnswered = true;
+                isAway = false;
+            } catch (NoLeaderException e) {
+                if (!hasAnswered) {
+                    throw e;
+                } else if (!isAway) {
+                    console.say("no master answers; this goes on when one does");
+                }
+                isAway = true;
+            }
+            TimeUnit.SECONDS.sleep(1);
+        }
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

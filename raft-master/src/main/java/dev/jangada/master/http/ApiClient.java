@@ -1,0 +1,123 @@
+package dev.jangada.master.http;
+
+import com.google.protobuf.Message;
+import dev.jangada.protocol.Errors;
+import dev.jangada.protocol.MessageHeaders;
+import dev.jangada.protocol.v1.ErrorCode;
+import dev.jangada.protocol.v1.ErrorDetail;
+import dev.jangada.protocol.v1.RequestHeader;
+import dev.jangada.protocol.v1.ResponseHeader;
+import io.grpc.CallOptions;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.ClientCalls;
+import io.netty.channel.ChannelOption;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Makes the calls of the HTTP API over gRPC, as any client would: at the leader, and what only reads at any master if nobody leads.
+ * It does not wait for an election, since pages ask again. Thread-safe.
+ */
+public final class ApiClient implements AutoCloseable {
+    /** Longer than a leader waits for its majority, or for workers' logs. */
+    private static final long PATIENCE_MILLIS = 4_000;
+
+    private static final int ANSWER_BYTES = 64 << 20;
+
+    private final List<String> masters;
+    private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
+
+    /** The last leader, and then the masters that it has named. */
+    private volatile List<String> learned = List.of();
+
+    /** Asks those at the API addresses {@code masters}, and those that these name. */
+    public ApiClient(List<String> masters) {
+        this.masters = masters;
+    }
+
+    /**
+     * The answer to {@code request}.
+     *
+     * @throws StatusRuntimeException if it is refused, or nobody answers
+     */
+    <Q extends Message, A extends Message> A call(MethodDescriptor<Q, A> method, Message request, boolean onlyReads) {
+        Set<String> candidates = new LinkedHashSet<>(learned);
+        candidates.addAll(masters);
+        List<String> followers = new ArrayList<>();
+        StatusRuntimeException last = Status.UNAVAILABLE.asRuntimeException();
+        Deque<String> unasked = new ArrayDeque<>(candidates);
+        while (!unasked.isEmpty()) {
+            String address = unasked.removeFirst();
+            try {
+                A answer = ask(address, method, request);
+                learn(address, answer);
+                return answer;
+            } catch (StatusRuntimeException e) {
+                Optional<ErrorDetail> why = Errors.detailOf(e);
+                if (why.isEmpty()) {
+                    continue; // it is down
+                } else if (why.get().getCode() != ErrorCode.NOT_LEADER
+                        && why.get().getCode() != ErrorCode.NOT_READY) {
+                    throw e;
+                }
+                last = e;
+                followers.add(address);
+                String hint = why.get().getLeaderAddress();
+                if (!hint.isEmpty() && (candidates.add(hint) || unasked.remove(hint))) {
+                    unasked.addFirst(hint);
+                }
+            }
+        }
+        if (!onlyReads || followers.isEmpty()) {
+            throw last;
+        }
+        return ask(
+                followers.get(0),
+                method,
+                MessageHeaders.with(
+                        request, RequestHeader.newBuilder().setAnyMaster(true).build()));
+    }
+
+    private void learn(String address, Message answer) {
+        ResponseHeader header = MessageHeaders.of(answer);
+        if (header.getMasterAddressesCount() > 0) {
+            learned = Stream.concat(Stream.of(address), header.getMasterAddressesList().stream())
+                    .toList();
+        }
+    }
+
+    private <Q extends Message, A> A ask(String address, MethodDescriptor<Q, A> method, Message request) {
+        ManagedChannel channel = channels.computeIfAbsent(
+                address,
+                target -> NettyChannelBuilder.forTarget("dns:///" + target)
+                        .usePlaintext()
+                        .disableServiceConfigLookUp()
+                        .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, 1_000)
+                        .maxInboundMessageSize(ANSWER_BYTES)
+                        .build());
+        channel.resetConnectBackoff();
+        return ClientCalls.blockingUnaryCall(
+                channel,
+                method,
+                CallOptions.DEFAULT.withDeadlineAfter(PATIENCE_MILLIS, TimeUnit.MILLISECONDS),
+                method.parseRequest(request.toByteString().newInput()));
+    }
+
+    @Override
+    public void close() {
+        channels.values().forEach(ManagedChannel::shutdownNow);
+    }
+}

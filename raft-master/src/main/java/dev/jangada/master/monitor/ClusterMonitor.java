@@ -1,0 +1,143 @@
+package dev.jangada.master.monitor;
+
+import dev.jangada.core.ClusterEvent;
+import dev.jangada.core.EventKind;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.master.grpc.PeerCalls;
+import dev.jangada.master.leader.CurrentLeadership;
+import dev.jangada.master.leader.LeaderSession;
+import dev.jangada.master.replication.ReplicatedCore;
+import dev.jangada.master.view.Diagnosis;
+import dev.jangada.protocol.v1.MasterInfo;
+import dev.jangada.protocol.v1.Problem;
+import dev.jangada.protocol.v1.RefusedCalls;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Diagnoses the cluster every two seconds while this master leads, whether anybody looks or not, and records in the journal what
+ * has changed. A cluster at rest gets no log entry from it. Its state belongs to its thread.
+ */
+public final class ClusterMonitor implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterMonitor.class);
+    private static final long INTERVAL_SECONDS = 2;
+
+    /** Refusals of one reason at one process make an event so often at most; it has their number. */
+    private static final long REFUSALS_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private static final int REFUSERS_MAX = 200;
+
+    private final ReplicatedCore core;
+    private final CurrentLeadership seat;
+    private final PeerCalls peers;
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(work -> {
+        Thread monitor = new Thread(work, "monitor");
+        monitor.setDaemon(true);
+        return monitor;
+    });
+    private final Map<Refuser, RefusedCalls> untold = new LinkedHashMap<>();
+    private final Map<Refuser, Long> toldAt = new HashMap<>();
+    private Conditions conditions = new Conditions();
+    private List<String> members = List.of();
+    private volatile List<Problem> problems = List.of();
+
+    private record Refuser(String subject, String reason) {}
+
+    /** Begins to look. */
+    public ClusterMonitor(ReplicatedCore core, CurrentLeadership seat, PeerCalls peers) {
+        this.core = core;
+        this.seat = seat;
+        this.peers = peers;
+        var unused = thread.scheduleWithFixedDelay(this::look, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** What the last look found; nothing unless this master leads. Thread-safe. */
+    List<Problem> problems() {
+        return problems;
+    }
+
+    private void look() {
+        try {
+            List<String> before = members;
+            members = core.leadership().masters().stream()
+                    .map(master -> master.id())
+                    .toList();
+            Optional<LeaderSession> leader = seat.session();
+            if (leader.isPresent()) {
+                look(leader.get(), before);
+            } else {
+                problems = List.of();
+                conditions = new Conditions();
+            }
+        } catch (RuntimeException e) {
+            if (!thread.isShutdown()) {
+                LOG.warn("the cluster could not be diagnosed; that is tried again", e);
+            }
+        }
+    }
+
+    private void look(LeaderSession leader, List<String> membersBefore) {
+        List<MasterInfo> masters = peers.survey(true).join();
+        masters.forEach(master -> master.getRefusalsList().forEach(calls -> note("master/" + master.getId(), calls)));
+        problems = core.read(state -> Diagnosis.problems(
+                state, leader.soft(), masters, Math.max(state.timeMillis(), System.currentTimeMillis())));
+        // A cluster that is being founded lacks masters and workers, and that is no event.
+        List<ClusterEvent> events =
+                core.read(state -> conditions.look(state.workers().isEmpty() ? List.of() : problems, state.journal()));
+        addRefusals(events);
+        if (!membersBefore.isEmpty() && !membersBefore.equals(members)) {
+            events.add(new ClusterEvent(
+                    EventKind.OPERATION,
+                    "master",
+                    "The masters are " + String.join(", ", members) + " now; they were "
+                            + String.join(", ", membersBefore) + ".",
+                    false));
+        }
+        if (core.read(ClusterState::format) >= LogFormat.V7) {
+            events.forEach(event -> LOG.info("event={} {}", event.kind(), event.text()));
+            CompletableFuture.allOf(events.stream().map(leader::record).toArray(CompletableFuture<?>[]::new))
+                    .join();
+        }
+    }
+
+    private void note(String subject, RefusedCalls calls) {
+        Refuser refuser = new Refuser(subject, calls.getReason());
+        if (untold.size() < REFUSERS_MAX || untold.containsKey(refuser)) {
+            untold.merge(
+                    refuser,
+                    calls,
+                    (old, more) -> more.toBuilder()
+                            .setCount(old.getCount() + more.getCount())
+                            .build());
+        }
+    }
+
+    private void addRefusals(List<ClusterEvent> events) {
+        long now = System.nanoTime();
+        toldAt.values().removeIf(at -> now - at > REFUSALS_NANOS);
+        Map.copyOf(untold).forEach((refuser, calls) -> {
+            if (toldAt.size() < REFUSERS_MAX && toldAt.putIfAbsent(refuser, now) == null) {
+                untold.remove(refuser);
+                String text = (calls.getCount() == 1 ? "A call was" : calls.getCount() + " calls were") + " refused by "
+                        + refuser.subject.replace('/', ' ') + " (" + refuser.reason + ")"
+                        + (calls.getCount() == 1 ? ": " : "; the last: ") + calls.getExample() + ".";
+                events.add(new ClusterEvent(EventKind.CALL_REFUSED, refuser.subject, text, false));
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+}

@@ -1,0 +1,61 @@
+package dev.jangada.master.view;
+
+import dev.jangada.core.AttemptId;
+import dev.jangada.core.EventKind;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.FailureCause;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.JobCounts;
+import dev.jangada.core.state.Limits;
+import dev.jangada.master.leader.SoftState;
+import dev.jangada.protocol.v1.Problem;
+import java.util.Optional;
+
+/** Says in one sentence how a job stands, and what to do if it is not well. */
+final class JobVerdict {
+    private JobVerdict() {}
+
+    static Problem of(Job job, ClusterState state, SoftState soft, Waiting waiting) {
+        return failure(job)
+                .or(() -> waiting.problem(job))
+                .or(() -> Skew.problem(job, state, soft))
+                .orElseGet(() -> Problems.none(
+                        "job/" + job,
+                        Sentences.job(job) + " "
+                                + standing(job, JobWithSteps.of(job, state).counts()) + "."));
+    }
+
+    private static String standing(Job job, JobCounts attempts) {
+        int spent = attempts.failed() + attempts.lost();
+        String despite = spent == 0 ? "" : "; " + Sentences.count(spent, "attempt") + " failed or got lost on the way";
+        if (job.verdict().isPresent()) {
+            return "was " + job.verdict().get().sentence();
+        }
+        return (job.isEnded()
+                        ? "succeeded in " + Sentences.duration(job.endedMillis() - job.submittedMillis())
+                        : job.startedMillis() == 0 ? "has not begun yet" : "is under way")
+                + despite;
+    }
+
+    static Optional<Problem> failure(Job job) {
+        return job.verdict()
+                .filter(cause -> cause.kind() != FailureCause.Kind.CANCELLED)
+                .map(cause -> {
+                    boolean isAtRecord = job.recentFailures().stream()
+                            .anyMatch(failed -> cause.attempt().equals(Optional.of(failed.attempt()))
+                                    && failed.failure().record().isPresent());
+                    Optional<AttemptId> culprit =
+                            cause.attempt().filter(attempt -> cause.kind() == FailureCause.Kind.FAILURE_BUDGET_SPENT);
+                    return Problems.of(
+                            EventKind.JOB_FAILED,
+                            "job/" + job,
+                            Sentences.job(job) + " failed: " + Limits.cut(cause.sentence(), Limits.REASON_LENGTH) + ".",
+                            (isAtRecord
+                                            ? "Mend the code or the record, or run it with --skip-records N to leave such records out. "
+                                            : "")
+                                    + (culprit.isPresent() ? "What the attempt printed:" : "The whole story:"),
+                            culprit.map(attempt -> "jangada logs " + job + " " + attempt)
+                                    .orElse("jangada jobs explain " + job));
+                });
+    }
+}

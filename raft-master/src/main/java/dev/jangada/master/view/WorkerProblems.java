@@ -1,0 +1,119 @@
+package dev.jangada.master.view;
+
+import dev.jangada.core.EventKind;
+import dev.jangada.core.policy.Exclusion;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Worker;
+import dev.jangada.core.state.WorkerState;
+import dev.jangada.master.leader.SoftState;
+import dev.jangada.protocol.ResourceUse;
+import dev.jangada.protocol.v1.Problem;
+import dev.jangada.protocol.v1.Severity;
+import dev.jangada.protocol.v1.WorkerMetrics;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Diagnoses the workers. */
+final class WorkerProblems {
+    private static final int FLAPPING_LOSSES = 3;
+    private static final long MISSED_MILLIS = 24 * 3_600_000L;
+
+    private WorkerProblems() {}
+
+    static List<Problem> all(ClusterState state, SoftState soft, long nowMillis) {
+        List<Problem> problems = new ArrayList<>();
+        if (state.workers().stream().noneMatch(worker -> worker.state() == WorkerState.ACTIVE)) {
+            problems.add(none(state, soft));
+        }
+        Map<String, Integer> losses = WorkerView.recentLosses(state, nowMillis);
+        Exclusion exclusion = Exclusion.of(state, nowMillis);
+        for (Worker worker : state.workers()) {
+            String subject = "worker/" + worker.id();
+            String drain = "jangada workers drain " + worker.id();
+            int lost = losses.getOrDefault(subject, 0);
+            if (lost >= FLAPPING_LOSSES && !worker.isDrained()) {
+                problems.add(Problems.of(
+                        EventKind.WORKER_FLAPPING,
+                        subject,
+                        "Worker " + worker.id() + " flaps: it was lost " + lost
+                                + " times in 15 minutes, each time with what it held.",
+                        "Look at its machine's memory and network, and at its log. Until then stop it, or keep tasks from it:",
+                        drain));
+            } else {
+                lost(worker, nowMillis).ifPresent(problems::add);
+            }
+            if (worker.isTrusted()) {
+                soft.metrics(worker.id())
+                        .map(WorkerMetrics::getResources)
+                        .filter(ResourceUse::isDiskFull)
+                        .ifPresent(disk -> problems.add(Problems.of(
+                                EventKind.DISK_FULL,
+                                subject,
+                                "The disk of worker " + worker.id() + " is full: " + Problems.room(disk) + ".",
+                                "Tasks that write there fail. Make room on the disk of "
+                                        + worker.profile().directory() + "; until then:",
+                                drain)));
+                exclusion
+                        .fromAll(worker.id())
+                        .ifPresent(why -> problems.add(Problems.of(
+                                EventKind.WORKER_EXCLUDED,
+                                subject,
+                                "Worker " + worker.id() + " is " + why + ".",
+                                "It gets tasks again by itself. If its machine is broken:",
+                                drain)));
+            }
+        }
+        return problems;
+    }
+
+    private static Problem none(ClusterState state, SoftState soft) {
+        Optional<Worker> drained = state.workers().stream()
+                .filter(worker -> WorkerView.isResumable(worker, soft))
+                .findFirst();
+        return Problems.of(
+                EventKind.NO_WORKERS,
+                "worker",
+                "No worker takes tasks, so jobs wait.",
+                drained.isPresent() ? "Start one, or resume one that was drained:" : "Start one:",
+                drained.map(worker -> "jangada workers resume " + worker.id())
+                        .orElse("jangada worker --id ID --directory DIR"));
+    }
+
+    /** Once it is retired the cluster counts as smaller, not as degraded; it is still named for a day. */
+    private static Optional<Problem> lost(Worker worker, long nowMillis) {
+        if (worker.isTrusted() || worker.reason().isEmpty() || nowMillis - worker.sinceMillis() > MISSED_MILLIS) {
+            return Optional.empty();
+        }
+        Problem lost = Problems.of(
+                EventKind.WORKER_LOST,
+                "worker/" + worker.id(),
+                "Worker " + worker.id() + " is lost, with its "
+                        + Sentences.count(worker.profile().slots(), "slot") + ": " + worker.reason() + ".",
+                "Others take over its tasks. Start it again as it was started, such as:",
+                "jangada worker --id " + worker.id() + " --directory "
+                        + worker.profile().directory());
+        return Optional.of(
+                worker.state() == WorkerState.FENCED
+                        ? lost
+                        : lost.toBuilder().setSeverity(Severity.NOTICE).build());
+    }
+
+    /** What the loss of the worker with most at stake would cost. */
+    static Optional<String> margin(List<Worker> active) {
+        return active.stream()
+                .max(Comparator.comparingInt(
+                        worker -> worker.neededOutputs() + worker.live().size()))
+                .map(worker -> {
+                    int again = worker.neededOutputs() + worker.live().size();
+                    return active.size() == 1
+                            ? "Losing the only worker, " + worker.id() + ", makes all jobs wait."
+                            : again == 0
+                                    ? "Losing a worker costs its slots and no work."
+                                    : "Losing worker " + worker.id() + " costs most: at least "
+                                            + Sentences.count(again, "task") + " would run again.";
+                });
+    }
+}

@@ -1,0 +1,116 @@
+// The connection to the cluster: calls, the stream of its status, and the turn to another master when one is gone.
+import { useEffect, useRef, useState } from './preact.js';
+
+const SILENCE_MILLIS = 12000;
+const CALL_MILLIS = 15000;
+const listeners = new Set();
+
+/** `base` is the origin of the master that is asked, empty for the one that served the page. */
+export const live = { base: '', status: null, isLost: false, heardAt: 0, changes: 0 };
+
+/** The time by the masters' clock: a phone's own may be wrong. */
+export const now = () => (live.status ? live.status.nowMillis + Date.now() - live.heardAt : Date.now());
+export const pause = (millis) => new Promise((done) => setTimeout(done, millis));
+
+function update(change) {
+  Object.assign(live, change);
+  listeners.forEach((listener) => listener({}));
+}
+
+export function query(parameters) {
+  const text = String(new URLSearchParams(Object.entries(parameters).filter(([, value]) => value)));
+  return text && `?${text}`;
+}
+
+async function send(path, options) {
+  const response = await fetch(`${live.base || '.'}/v1/${path}`, options);
+  if (!response.ok) throw Object.assign(new Error(), await response.json(), { status: response.status });
+  return response;
+}
+
+export async function get(path, parameters = {}) {
+  return (await send(path + query(parameters), { signal: AbortSignal.timeout(CALL_MILLIS) })).json();
+}
+
+export async function post(path, parameters = {}) {
+  const response = await send(path + query(parameters), { method: 'POST', headers: { 'X-Jangada-Request': 'console' } });
+  update({ changes: live.changes + 1 });
+  return response.json();
+}
+
+const heard = (status) => update({ status, isLost: false, heardAt: Date.now() });
+
+/** Reads the stream until the tab is hidden: a browser has six connections to a host for all its tabs. */
+async function listen() {
+  const abort = new AbortController();
+  heard(await get('status'));
+  const watchdog = setInterval(() => Date.now() - live.heardAt > SILENCE_MILLIS && abort.abort(), 1000);
+  try {
+    const reader = (await send('stream', { signal: abort.signal })).body.pipeThrough(new TextDecoderStream()).getReader();
+    for (let rest = ''; !document.hidden; ) {
+      const { value, done } = await reader.read();
+      if (done) throw new Error('the stream has ended');
+      const frames = (rest + value).split('\n\n');
+      rest = frames.pop();
+      const status = frames.findLast((frame) => frame.includes('\nevent: status\n'));
+      if (status) heard(JSON.parse(status.slice(status.indexOf('\ndata: ') + 7)));
+    }
+  } finally {
+    clearInterval(watchdog);
+    abort.abort();
+  }
+}
+
+function nextMaster() {
+  const all = (live.status?.masters ?? []).filter((master) => master.httpAddress).map((master) => `${location.protocol}//${master.httpAddress}`);
+  const bases = ['', ...all.filter((origin) => origin !== location.origin)];
+  return bases[(bases.indexOf(live.base) + 1) % bases.length];
+}
+
+export async function connect() {
+  for (;;) {
+    try {
+      await listen();
+      for (let waited = 0; document.hidden && waited < 30; waited++) await pause(500);
+    } catch {
+      update({ isLost: true, base: nextMaster() });
+      await pause(live.base ? 100 : 1000);
+    }
+  }
+}
+
+/** Renders the caller again with each status. */
+export function useLive() {
+  const [, changed] = useState({});
+  useEffect(() => {
+    listeners.add(changed);
+    changed({});
+    return () => listeners.delete(changed);
+  }, []);
+  return live;
+}
+
+/**
+ * The result of `load(dataBefore)`, as `{data, error}`. It is loaded anew when `key` is another one; and again, one call at a
+ * time, when `version` changes (by default with each entry of the masters' log), or each `seconds`. At rest nothing is asked.
+ */
+export function useLoaded(key, load, { seconds = 0, version = live.status.header.index } = {}) {
+  const [, changed] = useState({});
+  const slot = useRef({});
+  if (slot.current.key !== key) slot.current = { key, at: 0 };
+  const own = slot.current;
+  const wanted = `${version} ${live.status.header.stale} ${live.changes}`;
+  useEffect(() => {
+    const age = Date.now() - own.at;
+    const isDue = own.wanted !== wanted || (seconds && age > seconds * 1000 - 100) || (own.mayPass && age > 900);
+    if (own.isLoading || !isDue || live.isLost) return;
+    Object.assign(own, { isLoading: true, wanted, at: Date.now() });
+    load(own.data)
+      .then((data) => ({ data, error: null, mayPass: data.header?.stale && !live.status.header.stale }))
+      .catch((error) => ({ error, mayPass: !(error.status < 429) }))
+      .then((result) => changed({ ...Object.assign(own, result, { isLoading: false }) }));
+  });
+  return own;
+}
+
+export const useGet = (path, parameters = {}, options = {}) => useLoaded(path + query(parameters), () => get(path, parameters), options);

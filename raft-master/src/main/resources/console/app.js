@@ -1,0 +1,94 @@
+// The frame of the console. All pages are loaded at once: the master that served them may be the next to die.
+import { html, render, useEffect, useState } from './preact.js';
+import { here, to } from './address.js';
+import { connect, live, useLive } from './api.js';
+import { duration, time, words, zone } from './format.js';
+import { Pending, Verdict } from './parts.js';
+import { Cluster } from './pages/cluster.js';
+import { Job } from './pages/job.js';
+import { Jobs } from './pages/jobs.js';
+import { Logs } from './pages/logs.js';
+import { Masters } from './pages/masters.js';
+import { Night } from './pages/night.js';
+import { Use } from './pages/use.js';
+import { Workers } from './pages/workers.js';
+
+const PAGES = new Map([['', Cluster], ['jobs', Jobs], ['night', Night], ['workers', Workers], ['masters', Masters], ['use', Use]]);
+
+function Page({ path, filters }) {
+  const [, job, logs] = /^jobs\/([\w-]+)(\/logs)?$/.exec(path) ?? [];
+  const page = job ? (logs ? Logs : Job) : PAGES.get(path);
+  return page
+    ? html`<${page} key=${path} job=${job} filters=${filters} />`
+    : html`<${Verdict} of=${{ severity: 'DEGRADED', sentence: 'There is no such page.' }} />`;
+}
+
+/** Says so whenever what is shown is not the leader's word of this moment. */
+function Freshness() {
+  const header = live.status?.header;
+  const notice = (tone, text) => html`<section class="verdict ${tone}" role="status"><p>${text}</p></section>`;
+  if (live.isLost) {
+    return notice('DOWN', `No master answers this page; it keeps trying.${header ? ` What it shows is of ${time(live.status.nowMillis)}.` : ''}`);
+  }
+  if (header?.stale) {
+    const age = header.asOfMillis ? `: its last change is of ${time(header.asOfMillis)}, ${duration(live.status.nowMillis - header.asOfMillis)} ago` : '';
+    return notice('DOWN', `No leader answers. This is what ${header.master} knows, and it may be old${age}.`);
+  }
+  return live.base && notice('NOTICE', html`
+    The master that served this page stopped answering. It goes on with <a href="${live.base}/${location.hash}">${live.base}</a>.`);
+}
+
+function switchTheme() {
+  const root = document.documentElement.dataset;
+  const isDark = root.theme ? root.theme === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches;
+  root.theme = localStorage.theme = isDark ? 'light' : 'dark';
+}
+
+let keyBefore = '';
+function onKey(event) {
+  if (event.ctrlKey || event.metaKey || event.altKey || event.target.matches('input, select')) return;
+  const page = [...PAGES].find(([, component]) => component.name[0].toLowerCase() === event.key);
+  if (keyBefore === 'g' && page) location.assign(to(page[0]));
+  if (event.key === '/') {
+    event.preventDefault();
+    if (!document.querySelector('[type=search]')) location.assign(to('jobs'));
+    setTimeout(() => document.querySelector('[type=search]')?.focus(), 100);
+  }
+  keyBefore = event.key;
+}
+
+function App() {
+  const { status, isLost } = useLive();
+  const [, moved] = useState({});
+  const { path, filters } = here();
+  const health = isLost ? 'NO_ANSWER' : (status?.verdict.severity ?? 'LOADING');
+  useEffect(() => {
+    addEventListener('hashchange', () => moved({}));
+    matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => moved({})); // for what is drawn
+    moved({});
+  }, []);
+  useEffect(() => {
+    document.title = `${words(health)} · ${path || 'cluster'} · Jangada`;
+  }, [health, path]);
+  useEffect(() => {
+    document.querySelector('main').focus();
+    scrollTo(0, 0);
+  }, [path, filters.id, filters.before]);
+  return html`
+    <header>
+      <strong>Jangada</strong>
+      <nav>${[...PAGES].map(([at, page]) => html`<a href=${to(at)} aria-current=${at === path.split('/')[0] ? 'page' : null}>${page.name}</a>`)}</nav>
+      <a class="pulse tone ${isLost ? 'DOWN' : health}" href=${to('')} aria-live="polite">${words(health)}</a>
+      <button onClick=${switchTheme}>Theme</button>
+    </header>
+    <main tabindex="-1"><${Freshness} />${status ? html`<${Page} path=${path} filters=${filters} />` : html`<${Pending} />`}</main>
+    <footer>
+      <p>${status && `Cluster ${status.header.clusterId}. `}Times are in ${zone}. <a href="${live.base || '.'}/v1/openapi.json">API</a></p>
+      <p class="wide">Keys: <kbd>g</kbd> and the first letter of a page; <kbd>/</kbd> searches.</p>
+    </footer>`;
+}
+
+if (localStorage.theme) document.documentElement.dataset.theme = localStorage.theme;
+addEventListener('keydown', onKey);
+render(html`<${App} />`, document.getElementById('app'));
+connect();

@@ -1,0 +1,38 @@
+// The first page: whether the cluster is well, what is stuck, and what mends it.
+import { html } from '../preact.js';
+import { to } from '../address.js';
+import { live, useGet } from '../api.js';
+import { count } from '../format.js';
+import { Card, LatestEvents, Problems, Table, Verdict } from '../parts.js';
+import { JobTable } from './jobs.js';
+import { masterColumns } from './masters.js';
+import { Slots, workerColumns } from './workers.js';
+
+const WORKERS_SHOWN = 8;
+
+export function Cluster() {
+  const { status } = live;
+  const workers = useGet('workers').data?.workers.filter((worker) => worker.state !== 'GONE' || worker.resumable);
+  const running = useGet('jobs', { state: 'LIVE', limit: 20 }, { seconds: status.liveJobs ? 1 : 0 }).data;
+  const waiting = status.readyTasks ? `, ${count(status.readyTasks, 'task')} waiting` : '';
+  return html`
+    <${Verdict} of=${status.verdict} />
+    <${Problems} of=${status.problems.slice(status.verdict.kind ? 1 : 0)} />
+    <div class="columns">
+      <${Card} title="Masters">
+        <${Table} rows=${status.masters} columns=${masterColumns()} />
+        <p>${status.margins[0]}</p>
+      <//>
+      <${Card} title="Slots: ${status.busySlots} of ${status.slots} busy${waiting}">
+        <${Table} rows=${workers?.slice(0, WORKERS_SHOWN)} none="No workers."
+          columns=${[...workerColumns, ['slots', (worker) => html`<${Slots} of=${worker} />`, 'plain long']]} />
+        ${workers?.length > WORKERS_SHOWN && html`<p><a href=${to('workers')}>All ${workers.length} workers</a></p>`}
+        <p>${status.margins[1]}</p>
+      <//>
+    </div>
+    <${Card} title="Live jobs: ${status.liveJobs}">
+      <${JobTable} jobs=${running?.jobs} none="Nothing runs." />
+      <p><a href=${to('jobs')}>All jobs</a></p>
+    <//>
+    <${LatestEvents} title="Latest troubles" troubles=${true} limit=${5} />`;
+}

@@ -1,0 +1,38 @@
+// The list of jobs.
+import { html } from '../preact.js';
+import { filter, to, withFilters } from '../address.js';
+import { live, now, useGet } from '../api.js';
+import { count, duration, time } from '../format.js';
+import { Card, Choice, Field, Linked, Pending, State, Table, Verdict } from '../parts.js';
+
+export const Progress = ({ of }) => html`<progress value=${of} aria-label="progress" />${Math.floor(of * 100)} %`;
+export const took = (job) => duration((job.finishedAtMillis || now()) - job.submittedAtMillis);
+export const Labels = ({ of }) => Object.entries(of).map(([key, value]) => html`<a class="slot" href=${to('jobs', { search: `${key}=${value}` })}>${key}=${value}</a>`);
+
+export const JobTable = ({ jobs, none }) => html`
+  <${Table} rows=${jobs} none=${none} note=${(job) => job.reason && html`<${Linked} text=${job.reason} />`} columns=${[
+    ['job', (job) => html`<a href=${to(`jobs/${job.id}`)}>${job.id}</a>`, 'plain'],
+    ['name', (job) => html`${job.name} <${Labels} of=${job.labels} />`, 'plain long'],
+    ['state', (job) => html`<${State} of=${job.state} />`, 'plain'],
+    ['progress', (job) => !job.finishedAtMillis && html`<${Progress} of=${job.progress} />${job.steps && ` of step ${job.steps.number}`}`, 'plain'],
+    ['by', (job) => job.submitter || null, 'long'],
+    ['submitted', (job) => time(job.submittedAtMillis)],
+    ['took', took, 'number'],
+  ]} />`;
+
+export function Jobs({ filters: { state, search, before } }) {
+  const { liveJobs, problems } = live.status;
+  const { data, error } = useGet('jobs', { state, search, before, limit: 50 }, { seconds: liveJobs ? 1 : 0 });
+  const well = { severity: 'WELL', sentence: `${count(liveJobs, 'live job')}; none is stuck, and none has failed in the last hour.` };
+  const worst = problems.find((problem) => problem.severity === 'DOWN' || problem.subject.startsWith('job/'));
+  return html`
+    ${error && !data ? html`<${Pending} error=${error} />` : html`<${Verdict} of=${worst ?? well} />`}
+    <${Card} title="Jobs">
+      <div class="row">
+        <${Field} label="Id, name, person or key=value" type="search" value=${search} change=${(text) => filter({ search: text, before: '' })} />
+        <${Choice} label="State" name="state" options=${{ '': 'all', LIVE: 'live', SUCCEEDED: 'succeeded', FAILED: 'failed', CANCELLED: 'cancelled' }} />
+      </div>
+      <${JobTable} jobs=${data?.jobs ?? (error && [])} none="The masters remember no such job." />
+      ${data?.next && html`<p><a href=${withFilters({ before: data.next })}>Older jobs</a></p>`}
+    <//>`;
+}

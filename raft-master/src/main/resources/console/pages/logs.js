@@ -1,0 +1,45 @@
+// What the attempts of a job printed.
+import { html, useRef } from '../preact.js';
+import { to, toLog } from '../address.js';
+import { live, useGet } from '../api.js';
+import { count, words } from '../format.js';
+import { Card, Gaps, Pending, State, Verdict } from '../parts.js';
+
+const name = ({ attempt }) => `${attempt.job}/${words(attempt.stage)}/${attempt.index}/${attempt.number}`;
+const ENDS = { COMMITTED: 'succeeded', FAILED: 'failed', LOST: 'was lost', STOPPED: 'was stopped', RUNNING: 'runs', ASSIGNED: 'waits' };
+
+/** A log that grows gets new nodes at its end, so that a selection in it stays; while there is one, nothing is taken away. */
+function Text({ text }) {
+  const shown = useRef([]);
+  const known = shown.current.join('');
+  if (!text.startsWith(known)) {
+    if (getSelection().isCollapsed) shown.current = [text];
+  } else if (text !== known) shown.current = [...shown.current, text.slice(known.length)];
+  return html`<pre>${shown.current}</pre>`;
+}
+
+function verdict(job, attempt, logs) {
+  const [log] = logs;
+  const sentence = attempt && logs.length === 1
+    ? `${name(log)} ${ENDS[log.state] ?? 'has ended'} on ${log.worker.worker}${log.message && `: ${log.message}`}.`
+    : `Of ${attempt ?? job}, ${count(logs.filter((each) => each.text).length, 'log')} with output can be read.`;
+  // Only the masters' own words go into a command: the address may come from anybody.
+  return { sentence, severity: logs.some((each) => each.state === 'FAILED') ? 'DOWN' : 'NOTICE', command: `jangada logs ${job} ${logs.length === 1 ? name(log) : ''}`.trim() };
+}
+
+export function Logs({ job, filters: { attempt } }) {
+  const isLive = useGet(`jobs/${job}`, {}, { version: live.status.lastEvent }).data?.job.finishedAtMillis === 0;
+  const { data, error } = useGet(`jobs/${job}/logs`, { attempt }, { version: isLive, seconds: isLive && live.status.liveJobs ? 2 : 0 });
+  if (!data) return html`<${Pending} error=${error} />`;
+  return html`
+    <${Verdict} of=${verdict(job, attempt, data.logs)}>
+      <${Gaps} of=${data.gaps} />
+      <div class="row"><a href=${to(`jobs/${job}`)}>Back to ${job}</a>${attempt && html`<a href=${to(`jobs/${job}/logs`)}>All its logs</a>`}</div>
+    <//>
+    ${data.logs.toSorted((one, other) => !one.message - !other.message || name(one).localeCompare(name(other), 'en', { numeric: true })).map((log) => html`
+      <${Card} key=${name(log)} title=${html`<a href=${toLog(name(log))}>${name(log)}</a> on ${log.worker.worker} <${State} of=${log.state} />`}>
+        ${data.logs.length > 1 && log.message && html`<p>${log.message}</p>`}
+        ${log.text && html`<${Text} text=${log.text} />`}
+        <p class="quiet">${log.source}${log.text && log.file && `; the whole log: ${log.file}`}</p>
+      <//>`)}`;
+}

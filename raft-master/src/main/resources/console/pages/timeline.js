@@ -1,0 +1,127 @@
+// Where the time went: a line for each slot, on a canvas. What it costs to draw depends on its pixels, not on the attempts.
+import { html, useEffect, useMemo, useRef, useState } from '../preact.js';
+import { filter, toLog, withFilters } from '../address.js';
+import { now } from '../api.js';
+import { count, duration, words } from '../format.js';
+
+const LEFT = 72;
+const AXIS = 22;
+const LEGEND = { 0: 'map', 1: 'reduce', 2: 'plan, publish', 5: 'stopped', 3: 'result lost', 4: 'failed, lost' };
+const HUES = { FAILED: 4, LOST: 4, OUTPUT_LOST: 3, VOIDED: 3, STOPPED: 5 };
+const hue = (attempt) => HUES[attempt.state] ?? (attempt.id.includes('/map/') ? 0 : attempt.id.includes('/reduce/') ? 1 : 2);
+const start = (attempt) => attempt.startedAtMillis || attempt.endedAtMillis;
+
+/** Workers don't number their slots: an attempt gets the first line that is free, or else the one that is free soonest. */
+function pack(rows, workers) {
+  const slots = new Map(workers.map((worker) => [worker.id, worker.details.slots]));
+  const byWorker = new Map();
+  for (const attempt of rows.filter(start).sort((one, other) => start(one) - start(other))) {
+    if (!byWorker.has(attempt.worker)) byWorker.set(attempt.worker, []);
+    const lanes = byWorker.get(attempt.worker);
+    let lane = lanes.find((each) => each.until <= start(attempt));
+    if (!lane && lanes.length < (slots.get(attempt.worker) || 1)) lanes.push((lane = { worker: attempt.worker, attempts: [], until: 0 }));
+    lane ??= lanes.reduce((best, each) => (each.until < best.until ? each : best));
+    lane.attempts.push(attempt);
+    lane.until = Math.max(lane.until, attempt.endedAtMillis || Infinity);
+  }
+  return [...byWorker.keys()].sort().flatMap((worker) => byWorker.get(worker));
+}
+
+function drawLane(pen, lane, top, { x, to, width, laneHeight, colours }) {
+  const troubles = [];
+  const bar = (attempt) => {
+    const left = Math.max(LEFT, Math.floor(x(start(attempt))));
+    const length = Math.min(width, x(attempt.endedAtMillis || to)) - left;
+    pen.fillStyle = colours[hue(attempt)];
+    pen.fillRect(Math.min(left, width - 2), top, length > 4 ? length - 1 : Math.max(2, length), Math.max(1, laneHeight - 2));
+  };
+  let drawn = LEFT - 1;
+  for (const attempt of lane.attempts) {
+    const right = x(attempt.endedAtMillis || to);
+    if (right < LEFT || start(attempt) > to) continue;
+    if (attempt.state in HUES) troubles.push(attempt);
+    else if (right >= drawn + 1) {
+      bar(attempt);
+      drawn = right;
+    }
+  }
+  troubles.forEach(bar);
+}
+
+function draw(canvas, lanes, view, { job, history, steps }) {
+  const { x, from, to, width, height, laneHeight, colours } = view;
+  Object.assign(canvas, { width: width * devicePixelRatio, height: height * devicePixelRatio });
+  const pen = canvas.getContext('2d');
+  pen.scale(devicePixelRatio, devicePixelRatio);
+  pen.font = '12px system-ui, sans-serif';
+  pen.textBaseline = 'top';
+  let labelled = -Infinity;
+  lanes.forEach((lane, index) => {
+    const top = index * laneHeight;
+    drawLane(pen, lane, top, view);
+    if (lane.worker === lanes[index - 1]?.worker || top < labelled + 13) return;
+    pen.fillStyle = colours[5];
+    pen.fillText(lane.worker.length > 9 ? `…${lane.worker.slice(-8)}` : lane.worker, 0, (labelled = top) + 1, LEFT - 4);
+  });
+  const mark = (millis, thickness) => millis > from && pen.fillRect(x(millis), 0, thickness, height - AXIS + 4);
+  pen.fillStyle = colours[5];
+  steps.forEach((step) => mark(step.beganAtMillis, 0.5));
+  const ticks = Math.max(1, Math.floor((width - LEFT) / 130));
+  for (let tick = 0; tick <= ticks; tick++) {
+    const millis = from + ((to - from) * tick) / ticks;
+    pen.textAlign = tick === 0 ? 'left' : tick === ticks ? 'right' : 'center';
+    pen.fillText(duration(millis - job.submittedAtMillis), x(millis), height - AXIS + 8);
+  }
+  pen.fillStyle = getComputedStyle(canvas).color;
+  history.filter((entry) => entry.kind === 'FAILOVER').forEach((entry) => mark(entry.atMillis, 2));
+}
+
+/** `zoom` is FROM-TO, in ms after the submit. */
+export function Timeline({ rows, workers, explained, zoom }) {
+  const { job } = explained;
+  const canvas = useRef();
+  const pressed = useRef(0);
+  const [width, setWidth] = useState(0);
+  const [pointed, point] = useState(null);
+  const lanes = useMemo(() => pack(rows, workers), [rows, workers]);
+  const [, first = 0, last] = /^(\d+)-(\d+)$/.exec(zoom) ?? [];
+  const from = job.submittedAtMillis + Number(first);
+  const end = useMemo(now, [explained]);
+  const to = Math.max(from + 1, last ? job.submittedAtMillis + Number(last) : job.finishedAtMillis || end);
+  const laneHeight = Math.min(18, Math.max(Math.floor(600 / lanes.length), Math.min(2, 4000 / lanes.length)));
+  const height = lanes.length * laneHeight + AXIS;
+  const x = (millis) => LEFT + ((millis - from) / (to - from)) * (width - LEFT);
+  const theme = `${document.documentElement.dataset.theme} ${matchMedia('(prefers-color-scheme: dark)').matches}`;
+  useEffect(() => {
+    const observer = new ResizeObserver(([entry]) => requestAnimationFrame(() => setWidth(entry.contentRect.width)));
+    observer.observe(canvas.current);
+    return () => observer.disconnect();
+  }, []);
+  useEffect(() => {
+    const colours = Object.keys(LEGEND).map((index) => getComputedStyle(canvas.current.parentNode.querySelector(`.hue-${index}`)).color);
+    if (width) draw(canvas.current, lanes, { x, from, to, width, height, laneHeight, colours }, explained);
+  }, [lanes, from, to, width, theme]);
+
+  const at = ({ offsetX, offsetY }) =>
+    lanes[Math.floor(offsetY / laneHeight)]?.attempts.findLast((attempt) => x(start(attempt)) - 1 <= offsetX && offsetX <= x(attempt.endedAtMillis || to) + 2);
+  const release = (event) => {
+    const ends = [pressed.current, event.offsetX].sort((one, other) => one - other);
+    const millis = (pixel) => Math.round(Number(first) + (Math.max(0, pixel - LEFT) / (width - LEFT)) * (to - from));
+    if (ends[1] - ends[0] > 8) filter({ zoom: ends.map(millis).join('-') });
+    else if (at(event)) location.assign(toLog(at(event).id));
+  };
+  return html`
+    <canvas ref=${canvas} style=${{ height }} role="img" aria-label="${count(rows.length, 'attempt')} on ${count(lanes.length, 'slot')}; the list below has them all"
+      onPointerDown=${(event) => (pressed.current = event.offsetX)} onPointerUp=${release}
+      onPointerMove=${(event) => point(at(event))} onPointerLeave=${() => point(null)} />
+    <div class="row">
+      ${Object.entries(LEGEND).map(([index, text]) => html`<span><span class="swatch hue-${index}" />${text}</span>`)}
+      ${job.failovers > 0 && html`<span><strong>|</strong> new leader</span>`}
+      ${last && html`<a href=${withFilters({ zoom: '' })}>Whole job</a>`}
+    </div>
+    <p class="hint quiet">
+      ${pointed
+        ? `${pointed.id} on ${pointed.worker}: ${words(pointed.state)}, ${duration((pointed.endedAtMillis || end) - start(pointed))}`
+        : 'A line is a slot. Drag to zoom in; a click opens the log.'}
+    </p>`;
+}

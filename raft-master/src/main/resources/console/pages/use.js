@@ -1,0 +1,57 @@
+// Who used the slots.
+import { html } from '../preact.js';
+import { to } from '../address.js';
+import { get, live, now, query, useLoaded } from '../api.js';
+import { duration, time } from '../format.js';
+import { Card, Choice, HOUR, Pending, Period, Table, Verdict, period } from '../parts.js';
+
+const COLOURED = 6;
+const BARS = 60;
+
+function Bars({ shares, times }) {
+  const first = Math.floor(times.fromMillis / HOUR) * HOUR;
+  const span = Math.max(1, (times.toMillis || now()) - first);
+  const hours = [1, 3, 6, 12, 24].find((each) => span / HOUR / each <= BARS) ?? Math.ceil(span / HOUR / BARS);
+  const bars = Array.from({ length: Math.ceil(span / HOUR / hours) }, () => shares.map(() => 0));
+  shares.forEach((share, index) => Object.entries(share.hours).forEach(([hour, millis]) => {
+    const bar = bars[Math.floor((hour - first) / HOUR / hours)];
+    if (bar) bar[index] += millis;
+  }));
+  const highest = Math.max(1, ...bars.map((bar) => bar.reduce((sum, millis) => sum + millis, 0)));
+  return html`
+    <p class="quiet">A bar is ${hours} h; the highest has ${duration(highest)} of slot time.</p>
+    <div class="bars" role="img" aria-label="slot time over time; the table below has the sums">
+      ${bars.map((bar, at) => html`
+        <div>${bar.map((millis, index) => millis > 0 && html`
+          <span class="hue-${index}" style=${{ height: `${(100 * millis) / highest}%` }}
+            title="${shares[index].name}: ${duration(millis)} from ${time(first + at * hours * HOUR)}" />`)}</div>`)}
+    </div>
+    <div class="ends quiet"><span>${time(first)}</span><span>${time(first + bars.length * hours * HOUR)}</span></div>`;
+}
+
+export function Use({ filters }) {
+  const times = period(filters, '7d');
+  const load = () => get('usage', { ...times, by: filters.by });
+  const { data, error } = useLoaded(query(filters), load, { version: live.status.lastEvent, seconds: live.status.liveJobs ? 10 : 300 });
+  const coloured = data?.shares.slice(0, COLOURED);
+  const named = (share) => html`
+    ${coloured.includes(share) && html`<span class="swatch hue-${coloured.indexOf(share)}" />`}
+    ${share.name === '(none)' ? share.name : html`<a href=${to('jobs', { search: share.name })}>${share.name}</a>`}`;
+  return html`
+    <div>${data ? html`<${Verdict} of=${{ severity: 'NOTICE', sentence: data.summary }} />` : html`<${Pending} error=${error} />`}</div>
+    <${Period} of=${times}><${Choice} label="By" name="by" options=${{ '': 'person', label: 'label', job: 'job' }} /><//>
+    ${data?.shares.length > 0 && html`
+      <${Card} title="Slot time">
+        <${Bars} shares=${coloured} times=${times} />
+        <${Table} rows=${data.shares} id=${(share) => share.name} columns=${[
+          [filters.by ?? 'person', named, 'plain long'],
+          ['slot time', (share) => duration(share.slotMillis), 'number'],
+          ['share', (share) => `${Math.floor((100 * share.slotMillis) / data.slotMillis)} %`, 'number'],
+          ['a recent job', (share) => html`<a href=${to(`jobs/${share.lastJob}`)}>${share.lastJob}</a>`],
+        ]} />
+        <p class="quiet">
+          ${`Whole hours count, and failed attempts too.${filters.by === 'label' ? ' A job counts for each of its labels.' : ''}`}
+          ${data.keptSinceMillis > times.fromMillis && ` Nothing is known from before ${time(data.keptSinceMillis)}.`}
+        </p>
+      <//>`}`;
+}

@@ -1,0 +1,74 @@
+// The workers, or with ?id= one of them.
+import { html } from '../preact.js';
+import { to, toLog } from '../address.js';
+import { live, post, useGet } from '../api.js';
+import { bytes, count, duration, number, time } from '../format.js';
+import { Action, Card, Facts, LatestEvents, Pending, State, Table, VerdictOn, disk, heap } from '../parts.js';
+
+const state = (worker) => (worker.state === 'GONE' && worker.resumable ? 'DRAINED' : worker.state);
+const busy = (worker) => Math.min(worker.liveAttempts, worker.details.slots);
+
+export const workerColumns = [
+  ['worker', (worker) => html`<a href=${to('workers', { id: worker.id })}>${worker.id}</a>`, 'plain long'],
+  ['state', (worker) => html`<${State} of=${state(worker)} />`, 'plain'],
+];
+
+export function Slots({ of: worker }) {
+  const free = worker.state === 'ACTIVE' ? worker.details.slots - busy(worker) : 0;
+  return html`
+    ${worker.running.map((attempt) => html`<a class="slot" key=${attempt} href=${toLog(attempt)}>${attempt}</a>`)}
+    ${free > 0 && html`<span class="slot quiet">${free} free</span>`}`;
+}
+
+function trust(worker) {
+  const losses = worker.recentLosses ? ` Lost ${count(worker.recentLosses, 'time')} in the last 15 minutes.` : '';
+  const since = `since ${time(worker.sinceMillis)}`;
+  if (worker.state === 'ACTIVE') return `Trusted ${since}${worker.reason && `, but ${worker.reason}`}.${losses}`;
+  if (worker.state === 'DRAINING') return `Gets no new tasks ${since}; ${count(worker.outputs, 'output')} still needed.${losses}`;
+  return worker.reason ? `Not trusted, and all that it held is void: ${worker.reason}.${losses}` : `Drained ${since}: nothing needs it.${losses}`;
+}
+
+function action({ id, state: now, resumable }) {
+  if (resumable) return html`<${Action} label="Resume" question="Give ${id} tasks again?" act=${() => post(`workers/${id}/resume`)} />`;
+  return now === 'ACTIVE' && html`<${Action} label="Drain" question="Give ${id} no new tasks? It finishes those that it has." act=${() => post(`workers/${id}/drain`)} />`;
+}
+
+const Details = ({ of: { details, metrics, epoch, outputs } }) => html`
+  <${Card} title="Details">
+    <${Facts} of=${[
+      ['epoch', epoch],
+      ['version', details.version],
+      ['data port', details.address],
+      ['probes', metrics?.probeAddress && `http://${metrics.probeAddress}/readyz`],
+      ['directory', details.directory],
+      ['outputs needed', number(outputs)],
+      ['attempts', metrics && `${number(metrics.attemptsSucceeded)} succeeded, ${number(metrics.attemptsFailed)} failed`],
+      ['shuffle', metrics && `${bytes(metrics.shuffleReadBytes)} read, ${bytes(metrics.shuffleServedBytes)} served`],
+      ['spilled', metrics && bytes(metrics.spilledBytes)],
+    ]} />
+  <//>`;
+
+export function Workers({ filters: { id } }) {
+  const { data, error } = useGet('workers', {}, { seconds: 5 });
+  if (!data) return html`<${Pending} error=${error} />`;
+  const workers = data.workers.filter((worker) => !id || worker.id === id);
+  if (id && !workers.length) return html`<${Pending} error=${{ message: `there is no worker ${id}` }} />`;
+  const { status } = live;
+  const subject = id ? `worker/${id}` : 'worker';
+  const well = id ? `Worker ${id} is ${state(workers[0]).toLowerCase()}.` : `${count(status.workers, 'worker')} at work, with ${status.busySlots} of ${count(status.slots, 'slot')} busy.`;
+  return html`
+    <${VerdictOn} subject=${subject} otherwise=${well} />
+    <${Card} title=${id ? `Worker ${id}` : 'Workers'}>
+      <${Table} rows=${workers} note=${(worker) => html`<p class="quiet">${trust(worker)}</p>${worker.running.length > 0 && html`<${Slots} of=${worker} />`}`} columns=${[
+        ...workerColumns,
+        ['busy', (worker) => `${busy(worker)} of ${worker.details.slots}`],
+        ['disk free', ({ metrics }) => disk(metrics?.resources)],
+        ['heap', ({ metrics }) => heap(metrics?.resources)],
+        ['executor heap', ({ metrics }) => metrics?.executors > 0 && `${bytes(metrics.executorHeapUsedBytes)} of ${bytes(metrics.executorHeapBytes)}`],
+        ['heartbeat', (worker) => (worker.attached ? `${duration(worker.lastHeardMillisAgo)} ago` : data.header.stale ? 'not known' : 'none')],
+        ['action', action, 'plain long'],
+      ]} />
+    <//>
+    <${LatestEvents} title="What happened" subject=${subject} />
+    ${id && html`<${Details} of=${workers[0]} />`}`;
+}

@@ -1,0 +1,144 @@
+// What pages are made of. Preact changes only the nodes that differ, so selection, focus and scrolling stay.
+import { html, useEffect, useRef, useState } from './preact.js';
+import { filter, here, to, toLog, toSubject, withFilters } from './address.js';
+import { live, now, useGet } from './api.js';
+import { bytes, time, words } from './format.js';
+
+const TONES = {
+  WELL: ['SUCCEEDED', 'COMMITTED', 'ACTIVE', 'LEADER'],
+  NOTICE: ['PLANNING', 'RUNNING', 'PUBLISHING'],
+  DEGRADED: ['CANCELLING', 'CANCELLED', 'DRAINING', 'DRAINED', 'CANDIDATE', 'OUTPUT_LOST', 'VOIDED'],
+  DOWN: ['FAILING', 'FAILED', 'LOST', 'FENCED', 'UNREACHABLE'],
+};
+const SPANS = { '1h': 'last hour', '12h': '12 hours', '24h': '24 hours', '7d': '7 days', '30d': '30 days' };
+export const HOUR = 3600000;
+
+const toneOf = (problem) => ({ JOB_FAILED: 'DOWN', JOB_WAITING: 'DEGRADED', JOB_SKEWED: 'DEGRADED' })[problem.severity === 'NOTICE' && problem.kind] ?? problem.severity;
+export const State = ({ of }) => html`<span class="tone ${Object.keys(TONES).find((tone) => TONES[tone].includes(of)) ?? ''}">${words(of)}</span>`;
+export const Card = ({ title, children }) => html`<section><h2>${title}</h2>${children}</section>`;
+export const Gaps = ({ of }) => of.map((gap) => html`<p class="quiet">${gap}</p>`);
+export const disk = (use) => (use?.diskBytes ? `${bytes(use.diskFreeBytes)} of ${bytes(use.diskBytes)}` : null);
+export const heap = (use) => (use?.heapBytes ? `${bytes(use.heapUsedBytes)} of ${bytes(use.heapBytes)}` : null);
+
+/** A sentence in which jobs and attempts are links. */
+export const Linked = ({ text }) =>
+  text.split(/((?<![\w/.-])job-\d+(?:(?:-\d+)?\/[a-z]+\/\d+\/\d+)?(?![\w/-]))/).map((part, index) => {
+    const target = index % 2 && (part.includes('/') ? toLog(part) : to(`jobs/${part}`));
+    return target && target !== to(here().path) ? html`<a href=${target}>${part}</a>` : part;
+  });
+
+export function Command({ text }) {
+  const [copied, setCopied] = useState('');
+  const copy = (event) => {
+    getSelection().selectAllChildren(event.target.previousSibling);
+    if (document.execCommand('copy')) setCopied(text); // the newer way works over HTTPS only
+  };
+  return html`<div class="command"><code>${text}</code><button onClick=${copy}>${copied === text ? 'Copied' : 'Copy'}</button></div>`;
+}
+
+function Remedy({ of }) {
+  const id = /^(worker|master)\/(.*)/.exec(of.subject)?.[2];
+  return html`
+    ${of.remedy && html`<p>${of.remedy}</p>`}
+    ${of.command && html`<${Command} text=${of.command} />`}
+    ${id && here().filters.id !== id && html`<p><a href=${toSubject(of.subject)}>What happened to ${id}</a></p>`}`;
+}
+
+/** The beginning of each page. */
+export const Verdict = ({ of, children }) => html`
+  <section class="verdict ${toneOf(of) ?? ''}"><h1><${Linked} text=${of.sentence} /></h1><${Remedy} of=${of} />${children}</section>`;
+
+export const Problems = ({ of }) => of.length > 0 && html`
+  <${Card} title="Needs a look">
+    ${of.map((problem) => html`
+      <div class="stack problem ${toneOf(problem)}" key=${problem.kind + problem.subject}>
+        <p><strong><${Linked} text=${problem.sentence} /></strong></p><${Remedy} of=${problem} />
+      </div>`)}
+  <//>`;
+
+/** The worst problem of a subject, such as `worker` or `worker/w1`, and its others; or `otherwise`. */
+export function VerdictOn({ subject, otherwise }) {
+  const [worst, ...others] = live.status.problems.filter((problem) => `${problem.subject}/`.startsWith(`${subject}/`));
+  return html`<${Verdict} of=${worst ?? { severity: 'WELL', sentence: otherwise }} /><${Problems} of=${others} />`;
+}
+
+/** In place of a page that has no data. */
+export const Pending = ({ error, children }) => error
+  ? html`<${Verdict} of=${{ severity: 'DEGRADED', sentence: `This can't be shown: ${error.message}.`, remedy: error.remedy }}>${children}<//>`
+  : html`<p class="quiet" aria-busy="true">Loading…</p>`;
+
+/** `columns` are [heading, cell, classes]: `long` text wraps, `plain` needs no heading on a phone. A `note` stands below its row. */
+export const Table = ({ rows, columns, id = (row) => row.id, note = () => null, none = 'None.' }) => !rows?.length
+  ? html`<p class="quiet" aria-busy=${!rows}>${rows ? none : 'Loading…'}</p>`
+  : html`
+    <table>
+      <thead><tr>${columns.map(([heading, , classes]) => html`<th class=${classes}>${heading}</th>`)}</tr></thead>
+      ${rows.map((row) => html`
+        <tbody key=${id(row)}>
+          <tr>${columns.map(([heading, cell, classes = '']) => html`
+            <td class=${classes} data-label=${classes.includes('plain') ? null : heading}>${cell(row)}</td>`)}</tr>
+          ${note(row) ? html`<tr><td class="note long" colspan=${columns.length}>${note(row)}</td></tr>` : null}
+        </tbody>`)}
+    </table>`;
+
+export const Facts = ({ of }) => html`
+  <dl>${of.filter(([, value]) => value).flatMap(([name, value]) => [html`<dt key=${name}>${name}</dt>`, html`<dd key="${name}:">${value}</dd>`])}</dl>`;
+
+/** A button that asks before it changes the cluster, and says if that was refused. */
+export function Action({ label, question, act }) {
+  const [said, say] = useState('');
+  const click = () => confirm(question) && act(say).then(() => say(''), (error) => say(`Not done: ${error.message}.`));
+  return html`<span><button onClick=${click}>${label}</button> <span role="status">${said}</span></span>`;
+}
+
+export const Choice = ({ label, name, options }) => html`
+  <label>${label}
+    <select name=${name} onChange=${(event) => filter({ [name]: event.target.value, before: '' })}>
+      ${Object.entries(options).map(([value, text]) => html`<option value=${value} selected=${value === (here().filters[name] ?? '')}>${text}</option>`)}
+    </select>
+  </label>`;
+
+/** What is being typed is left alone, whatever `value` does meanwhile. */
+export function Field({ label, value = '', change, ...attributes }) {
+  const input = useRef();
+  useEffect(() => {
+    if (document.activeElement !== input.current) input.current.value = value;
+  }, [value]);
+  return html`<label>${label}<input ref=${input} onChange=${(event) => change(event.target.value)} ...${attributes} /></label>`;
+}
+
+/** The times that the address means: `from` and `to`, or the `last` hours or days. */
+export function period(filters, usual) {
+  const last = filters.last in SPANS ? filters.last : usual;
+  const toMillis = Date.parse(filters.to) || 0;
+  const fromMillis = Date.parse(filters.from) || (toMillis || now()) - parseInt(last) * (last.endsWith('d') ? 24 : 1) * HOUR;
+  return { fromMillis: Math.max(1, Math.floor(fromMillis)), toMillis };
+}
+
+export function Period({ of, children }) {
+  const field = (label, name, millis) => html`
+    <${Field} label=${label} type="datetime-local" value=${millis ? time(millis).slice(0, 16).replace(' ', 'T') : ''}
+      change=${(text) => filter({ [name]: text && new Date(text).toISOString(), before: '' })} />`;
+  const fixed = { from: new Date(of.fromMillis).toISOString(), to: new Date(of.toMillis || now()).toISOString(), last: '' };
+  return html`
+    <section>
+      <div class="row">${field('From', 'from', of.fromMillis)}${field('To (empty: now)', 'to', of.toMillis)}${children}</div>
+      <div class="row">
+        ${Object.entries(SPANS).map(([last, text]) => html`<a href=${withFilters({ last, from: '', to: '', before: '' })}>${text}</a>`)}
+        <a href=${withFilters(fixed)}>link to exactly this time</a>
+      </div>
+    </section>`;
+}
+
+export const Events = ({ of }) => html`
+  <${Table} rows=${of} id=${(event) => event.sequence} none="No such event in this time." columns=${[
+    ['when', (event) => time(event.atMillis), 'plain quiet'],
+    ['what', (event) => html`<span class="tone ${event.severity === 'WELL' ? '' : toneOf(event)}">${words(event.kind)}</span>`, 'plain'],
+    ['of', (event) => event.subject.includes('/') && html`<a href=${toSubject(event.subject)}>${event.subject.split('/')[1]}</a>`, 'plain'],
+    ['why', (event) => html`<${Linked} text=${event.text} />`, 'plain long'],
+  ]} />`;
+
+export function LatestEvents({ title, limit = 10, ...filters }) {
+  const { data } = useGet('events', { limit, ...filters }, { version: live.status.lastEvent });
+  return html`<${Card} title=${title}><${Events} of=${data?.events} /><p><a href=${to('night', { last: '7d', ...filters })}>All of the last week</a></p><//>`;
+}

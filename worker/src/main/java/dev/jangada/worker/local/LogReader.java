@@ -1,0 +1,103 @@
+package dev.jangada.worker.local;
+
+import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.LogAnswer;
+import dev.jangada.protocol.v1.LogEnd;
+import dev.jangada.protocol.v1.LogQuery;
+import dev.jangada.protocol.v1.TaskStage;
+import dev.jangada.worker.attempt.AttemptNames;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the ends of attempts' logs for the leader. Only regular files that are named like such logs are read. Thread-safe. */
+public final class LogReader {
+    private static final Pattern NAME =
+            Pattern.compile("(plan|map|reduce|publish|abort)-([0-9]{1,9})-([0-9]{1,9})\\.log");
+    private static final int MOST_BYTES = 1 << 20;
+    private static final int LEAST_BYTES_EACH = 2_048;
+
+    /** For the time that the query was on its way, and for file systems with coarse times. */
+    private static final long SLACK_MILLIS = 2_000;
+
+    private record Found(AttemptRef attempt, Path file, long changedMillis) {}
+
+    private LogReader() {}
+
+    /** Answers {@code query}; a log that is deleted meanwhile is left out. */
+    public static LogAnswer answer(LogDirectory logs, LogQuery query) throws IOException {
+        List<Found> found = find(logs, query);
+        found.sort(Comparator.comparingLong(Found::changedMillis).reversed());
+        int bytes = Math.max(LEAST_BYTES_EACH, Math.min(MOST_BYTES, query.getMostBytes()));
+        int count = Math.min(found.size(), bytes / LEAST_BYTES_EACH);
+        LogAnswer.Builder answer = LogAnswer.newBuilder().setId(query.getId()).setMore(found.size() - count);
+        for (Found log : found.subList(0, count)) {
+            try {
+                answer.addLogs(end(log, bytes / count));
+            } catch (NoSuchFileException e) {
+                // pruned, or begun anew this moment
+            }
+        }
+        return answer.build();
+    }
+
+    private static List<Found> find(LogDirectory logs, LogQuery query) throws IOException {
+        List<Found> found = new ArrayList<>();
+        long since = System.currentTimeMillis() - query.getJobAgeMillis() - SLACK_MILLIS;
+        for (String step : names(logs.path())) {
+            if (!(step + "-").startsWith(query.getJob() + "-")) {
+                continue;
+            }
+            for (String name : names(logs.path().resolve(step))) {
+                Matcher parts = NAME.matcher(name);
+                if (!parts.matches()) {
+                    continue;
+                }
+                AttemptRef attempt = AttemptNames.ref(
+                        step,
+                        TaskStage.valueOf(parts.group(1).toUpperCase(Locale.ROOT)),
+                        Integer.parseInt(parts.group(2)),
+                        Integer.parseInt(parts.group(3)));
+                Path file = logs.path().resolve(step).resolve(name);
+                boolean isMeant = query.getPrefix().isEmpty()
+                        || (AttemptNames.text(attempt) + "/").startsWith(query.getPrefix() + "/");
+                long changed = isMeant && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                        ? file.toFile().lastModified()
+                        : Long.MIN_VALUE;
+                if (changed >= since) {
+                    found.add(new Found(attempt, file, changed));
+                }
+            }
+        }
+        return found;
+    }
+
+    private static List<String> names(Path directory) {
+        String[] names = directory.toFile().list();
+        return names == null ? List.of() : List.of(names);
+    }
+
+    private static LogEnd end(Found log, int bytes) throws IOException {
+        try (SeekableByteChannel file = Files.newByteChannel(log.file(), LinkOption.NOFOLLOW_LINKS)) {
+            long length = file.size();
+            int count = (int) Math.min(length, bytes);
+            byte[] end = Channels.newInputStream(file.position(length - count)).readNBytes(count);
+            return LogEnd.newBuilder()
+                    .setAttempt(log.attempt())
+                    .setText(new String(end, StandardCharsets.UTF_8))
+                    .setLength(length)
+                    .build();
+        }
+    }
+}

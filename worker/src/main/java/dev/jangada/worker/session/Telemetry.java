@@ -1,0 +1,166 @@
+package dev.jangada.worker.session;
+
+import com.codahale.metrics.Counter;
+import com.codahale.metrics.MetricRegistry;
+import dev.jangada.protocol.Probe;
+import dev.jangada.protocol.ResourceUse;
+import dev.jangada.protocol.TraceIds;
+import dev.jangada.protocol.v1.JobDescription;
+import dev.jangada.protocol.v1.LogAnswer;
+import dev.jangada.protocol.v1.LogQuery;
+import dev.jangada.protocol.v1.Outcome;
+import dev.jangada.protocol.v1.Report;
+import dev.jangada.protocol.v1.Resources;
+import dev.jangada.protocol.v1.WorkerMessage;
+import dev.jangada.protocol.v1.WorkerMetrics;
+import dev.jangada.worker.attempt.AttemptNames;
+import dev.jangada.worker.executor.Daemons;
+import dev.jangada.worker.local.LogReader;
+import dev.jangada.worker.local.WorkerDirectory;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Adds to a session what only operators need: metrics in its reports, answers to queries for logs, a line of the log for each job
+ * and failure, and the probes. No result depends on it. Disks are touched on threads of its own, so that a disk that hangs holds
+ * up no heartbeat. Thread-safe.
+ */
+public final class Telemetry implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Telemetry.class);
+    private static final int WAITING_QUERIES = 16;
+
+    /** A session's loop turns every 10 seconds at least. */
+    private static final Duration STALLED = Duration.ofSeconds(60);
+
+    private final WorkerDirectory directory;
+    private final Supplier<WorkerMetrics.Builder> others;
+    private final Counter succeeded;
+    private final Counter failed;
+    private final Counter spilled;
+    private final Counter shuffled;
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(2, Daemons.named("telemetry"));
+    private final Semaphore queries = new Semaphore(WAITING_QUERIES);
+    private final AtomicReference<@Nullable WorkerMetrics> untold = new AtomicReference<>();
+    private volatile Resources resources = Resources.getDefaultInstance();
+    private volatile String probeAddress = "";
+    private volatile Standing standing = new Standing(false, false, "none was asked yet", System.nanoTime());
+
+    /** Holds the state of the session at the last turn of its loop. */
+    record Standing(boolean isAttached, boolean isDraining, String trouble, long atNanos) {}
+
+    /** Measures {@code directory}, and counts in {@code registry}; {@code others} has what other parts of the worker measure. */
+    public Telemetry(WorkerDirectory directory, MetricRegistry registry, Supplier<WorkerMetrics.Builder> others) {
+        this.directory = directory;
+        this.others = others;
+        this.succeeded = registry.counter("worker.attempts.committed");
+        this.failed = registry.counter("worker.attempts.failed");
+        this.spilled = registry.counter("worker.sort.bytes.spilled");
+        this.shuffled = registry.counter("worker.shuffle.bytes.read");
+        var unused = threads.scheduleWithFixedDelay(this::measure, 0, 1, TimeUnit.SECONDS);
+    }
+
+    private void measure() {
+        resources = ResourceUse.of(directory.path());
+        untold.set(others.get()
+                .setResources(resources)
+                .setAttemptsSucceeded(succeeded.getCount())
+                .setAttemptsFailed(failed.getCount())
+                .setSpilledBytes(spilled.getCount())
+                .setShuffleReadBytes(shuffled.getCount())
+                .setProbeAddress(probeAddress)
+                .setEnding(standing.isDraining())
+                .build());
+    }
+
+    /** Tells operators where the probes are served. */
+    public void probedAt(String address) {
+        probeAddress = address;
+    }
+
+    /** Whether the process works at all; if not, only a restart helps. */
+    public Probe liveness() {
+        return new Probe()
+                .check(
+                        "session",
+                        System.nanoTime() - standing.atNanos() < STALLED.toNanos(),
+                        "its loop runs",
+                        "its loop has stood still for a minute");
+    }
+
+    /** Whether it can run tasks. */
+    public Probe readiness() {
+        Standing now = standing;
+        return liveness()
+                .check("leader", now.isAttached(), "attached", "not attached; " + now.trouble())
+                .check("shutdown", !now.isDraining(), "not asked for", "it drains, and then ends")
+                .disk(resources);
+    }
+
+    void turned(Standing now) {
+        standing = now;
+    }
+
+    WorkerMessage withMetrics(WorkerMessage report) {
+        WorkerMetrics metrics = untold.getAndSet(null);
+        return metrics == null
+                ? report
+                : report.toBuilder()
+                        .setReport(report.getReport().toBuilder().setMetrics(metrics))
+                        .build();
+    }
+
+    void began(JobDescription job) {
+        if (!job.hasStep()) {
+            LOG.atInfo().addKeyValue(TraceIds.LOG_KEY, TraceIds.trace(job)).log("job={} has work here", job.getJob());
+        }
+    }
+
+    void finished(Outcome outcome, @Nullable JobDescription job) {
+        if (outcome.hasCommitted()) {
+            succeeded.inc();
+            spilled.inc(outcome.getCommitted().getCountersOrDefault("spilled.bytes", 0));
+            shuffled.inc(outcome.getCommitted().getCountersOrDefault("shuffle.bytes", 0));
+        } else if (outcome.hasFailed() && job != null) {
+            failed.inc();
+            LOG.atInfo()
+                    .addKeyValue(TraceIds.LOG_KEY, TraceIds.trace(job))
+                    .log(
+                            "attempt={} failed: {}",
+                            AttemptNames.text(outcome.getAttempt()),
+                            outcome.getFailed().getKind());
+        }
+    }
+
+    /** Answers later, or not at all if too many wait: the leader then says that this worker did not answer. */
+    void answer(LogQuery query, Consumer<WorkerMessage> reply) {
+        if (queries.tryAcquire()) {
+            threads.execute(() -> {
+                try {
+                    LogAnswer answer = LogReader.answer(directory.logs(), query);
+                    reply.accept(WorkerMessage.newBuilder()
+                            .setReport(Report.newBuilder().setLogAnswer(answer))
+                            .build());
+                } catch (IOException e) {
+                    LOG.warn("logs in {} can't be read: {}", directory.path(), e.toString());
+                } finally {
+                    queries.release();
+                }
+            });
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}
