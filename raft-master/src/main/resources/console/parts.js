@@ -44,15 +44,21 @@ function Remedy({ of }) {
     ${id && here().filters.id !== id && html`<p><a href=${toSubject(of.subject)}>What happened to ${id}</a></p>`}`;
 }
 
+/** Of a long sentence only the beginning is loud. */
+function Headline({ text }) {
+  const end = text.length > 110 ? text.search(/[:.] |$/) + 1 : text.length;
+  return html`<${Linked} text=${text.slice(0, end)} /><span class="rest"><${Linked} text=${text.slice(end)} /></span>`;
+}
+
 /** The beginning of each page. */
 export const Verdict = ({ of, children }) => html`
-  <section class="verdict ${toneOf(of) ?? ''}"><h1><${Linked} text=${of.sentence} /></h1><${Remedy} of=${of} />${children}</section>`;
+  <section class="verdict ${toneOf(of) ?? ''}"><h1><${Headline} text=${of.sentence} /></h1><${Remedy} of=${of} />${children}</section>`;
 
 export const Problems = ({ of }) => of.length > 0 && html`
   <${Card} title="Needs a look">
     ${of.map((problem) => html`
       <div class="stack problem ${toneOf(problem)}" key=${problem.kind + problem.subject}>
-        <p><strong><${Linked} text=${problem.sentence} /></strong></p><${Remedy} of=${problem} />
+        <p><strong><${Headline} text=${problem.sentence} /></strong></p><${Remedy} of=${problem} />
       </div>`)}
   <//>`;
 
@@ -133,7 +139,7 @@ export function Period({ of, children }) {
 export const Events = ({ of }) => html`
   <${Table} rows=${of} id=${(event) => event.sequence} none="No such event in this time." columns=${[
     ['when', (event) => time(event.atMillis), 'plain quiet'],
-    ['what', (event) => html`<span class="tone ${event.severity === 'WELL' ? '' : toneOf(event)}">${words(event.kind)}</span>`, 'plain'],
+    ['what', (event) => html`<span class="tone ${event.severity === 'WELL' ? '' : toneOf(event)}">${words(event.kind)}${event.over && ': over'}</span>`, 'plain'],
     ['of', (event) => event.subject.includes('/') && html`<a href=${toSubject(event.subject)}>${event.subject.split('/')[1]}</a>`, 'plain'],
     ['why', (event) => html`<${Linked} text=${event.text} />`, 'plain long'],
   ]} />`;

@@ -90,7 +90,7 @@ final class EventsCommand implements Callable<Integer> {
         return String.format(
                 "%s  %-15s  %s",
                 Format.dateTime(Instant.ofEpochMilli(event.getAtMillis())),
-                event.getKind(),
+                event.getKind() + (event.getOver() ? " over" : ""),
                 PrintableText.ofLine(event.getText()));
     }
 

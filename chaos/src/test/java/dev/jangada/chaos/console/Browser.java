@@ -104,13 +104,13 @@ final class Browser implements AutoCloseable {
         Operator.soon().untilAsserted(() -> assertThat(text(selector)).contains(texts));
     }
 
-    /** Clicks the first link or button whose text begins so. */
+    /** Clicks the first link or button with this text; one that ends in a slash is only its beginning. */
     void click(String text) {
         clicks++;
         Operator.soon()
                 .ignoreExceptionsInstanceOf(WebDriverException.class)
                 .untilAsserted(() -> driver.findElement(
-                                By.xpath("//*[self::a or self::button][starts-with(., '" + text + "')]"))
+                                By.xpath("//*[self::a or self::button][" + (text.endsWith("/") ? "starts-with(., '" + text + "')]" : ". = '" + text + "']")))
                         .click());
     }
 

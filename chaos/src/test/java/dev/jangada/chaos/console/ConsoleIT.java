@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
-import dev.jangada.chaos.check.Expectation;
 import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.client.JobHandle;
 import java.io.IOException;
@@ -66,7 +65,7 @@ class ConsoleIT {
     @Test
     void pageOfTheKilledLeaderWatchesItsJobToTheEndAndKeepsTheSelection() throws IOException {
         Browser browser = browser();
-        JobHandle job = cluster.submit(NightJobs.holding(cluster, "watched", 6));
+        JobHandle job = cluster.client().submit(NightJobs.holding(cluster, "watched", 6));
         String leader = cluster.leader();
         browser.open(OPERATOR.link(leader));
         browser.click(job.id());
@@ -95,7 +94,7 @@ class ConsoleIT {
     @Test
     void buttonsCancelAJobAndHandLeadershipOver() {
         Browser browser = browser();
-        JobHandle job = cluster.submit(NightJobs.holding(cluster, "unwanted", 1), Expectation.cancelled());
+        JobHandle job = cluster.client().submit(NightJobs.holding(cluster, "unwanted", 1));
         String next = cluster.followers().get(0);
         browser.open(OPERATOR.link(next));
         browser.go("jobs/" + job.id());
@@ -110,7 +109,7 @@ class ConsoleIT {
     @Test
     void hundredThousandAttemptsScrollWithFewRowsInThePage() throws IOException {
         Browser browser = browser();
-        String job = cluster.run(NightJobs.pause(cluster, "many", 100_000, 0).reducers(1))
+        String job = cluster.client().run(NightJobs.pause(cluster, "many", 100_000, 0).reducers(1))
                 .id();
         browser.open(OPERATOR.link(cluster.leader()));
         browser.script(
@@ -142,7 +141,7 @@ class ConsoleIT {
 
     @Test
     void streamLogsAndTraceGoOnOverAFailover() throws Exception {
-        String job = cluster.submit(NightJobs.holding(cluster, "followed", 1)).id();
+        String job = cluster.client().submit(NightJobs.holding(cluster, "followed", 1)).id();
         Path printed = cluster.data().resolve("printed");
         Process logs = OPERATOR.command("logs", job, "-f")
                 .redirectOutput(printed.toFile())
@@ -203,7 +202,7 @@ class ConsoleIT {
 
     @Test
     void lastMasterAnswersAndSaysHowOldThatIs() throws IOException {
-        String job = cluster.run(NightJobs.pause(cluster, "before", 1, 0)).id();
+        String job = cluster.client().run(NightJobs.pause(cluster, "before", 1, 0)).id();
         String last = cluster.leader();
         cluster.followers().forEach(cluster::kill);
         Operator.soon().untilAsserted(() -> assertThat(OPERATOR.probes(last)).startsWith("200 503 [-]leader"));
@@ -225,7 +224,7 @@ class ConsoleIT {
     /** {@code -Dgolden.update=true} writes docs/openapi.json anew. */
     @Test
     void everyRouteAnswersAsItsDescriptionSays() throws IOException {
-        String job = cluster.submit(NightJobs.holding(cluster, "described", 1).label("a", "b"), Expectation.cancelled())
+        String job = cluster.client().submit(NightJobs.holding(cluster, "described", 1).label("a", "b"))
                 .id();
         String base = OPERATOR.url(cluster.followers().get(0));
         Operator.soon()
@@ -290,7 +289,7 @@ class ConsoleIT {
         String promtool = Program.require("promtool").toString();
         String url = OPERATOR.url(cluster.leader());
         OPERATOR.send("GET", url + "/v1/usage?by=mood");
-        cluster.submit(NightJobs.prices(cluster, "measured"), Expectation.failure());
+        cluster.client().submit(NightJobs.prices(cluster, "measured"));
         String rules = Files.readString(Operator.MONITORING.resolve("alerts.yml"));
         List<String> named = Pattern.compile("jangada_\\w+")
                 .matcher(rules + Files.readString(Operator.MONITORING.resolve("dashboard.json")))
@@ -327,9 +326,9 @@ class ConsoleIT {
 
     @Test
     void supportArchiveHasNeitherArgumentsNorRecords() throws IOException {
-        JobHandle failed = cluster.submit(NightJobs.prices(cluster, "reported"), Expectation.failure());
+        JobHandle failed = cluster.client().submit(NightJobs.prices(cluster, "reported"));
         NightJobs.release(cluster, "hunter2");
-        cluster.run(NightJobs.holding(cluster, "hunter2", 1)
+        cluster.client().run(NightJobs.holding(cluster, "hunter2", 1)
                 .named("open")
                 .output(cluster.data().resolve("open")));
         Operator.soon().until(() -> failed.status().isTerminal());

@@ -3,7 +3,6 @@ package dev.jangada.chaos.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.jangada.chaos.check.Expectation;
 import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
@@ -123,9 +122,9 @@ class NightsIT {
     @Test
     @Order(3)
     void jobWaitsForSlots() throws IOException {
-        JobHandle hog = cluster.submit(NightJobs.holding(cluster, "backfill", 4));
+        JobHandle hog = cluster.client().submit(NightJobs.holding(cluster, "backfill", 4));
         Operator.soon().until(() -> hog.status().attempts().live() == 4);
-        JobHandle late = cluster.submit(NightJobs.pause(cluster, "report", 1, 0));
+        JobHandle late = cluster.client().submit(NightJobs.pause(cluster, "report", 1, 0));
         String why = "waits for a slot: all slots are busy: 4 of 4. Of the slots, " + hog.id() + " (backfill";
         wakeUp(why, "jangada jobs cancel " + hog.id());
         allAgree("job-waits", 0, why, "JangadaJobWaiting", Map.of());
@@ -138,12 +137,12 @@ class NightsIT {
     @Test
     @Order(4)
     void oneKeyIsHot() throws IOException {
-        JobStatus job = cluster.run(Job.of(NightJobs.Visits.class)
+        JobStatus job = cluster.client().run(Job.of(NightJobs.Visits.class)
                 .named("visits")
                 .reducers(4)
                 .withoutSpeculation()
                 .output(cluster.data().resolve("visits")));
-        String key = "the key \"anonymous\" alone has 18,000 values";
+        String key = "the key 'anonymous' alone has 18,000 values";
         wakeUp("had a hot key", key, "Add a combiner");
         browser.click(job.id());
         browser.sees("li", "of the records of 4 finished reduce tasks", key);
@@ -153,7 +152,7 @@ class NightsIT {
     @Test
     @Order(5)
     void userCodeFailsOnOneRecord() throws IOException {
-        JobHandle job = cluster.submit(NightJobs.prices(cluster, "sum"), Expectation.failure());
+        JobHandle job = cluster.client().submit(NightJobs.prices(cluster, "sum"));
         wakeUp("prices.csv, byte offset 5", "NumberFormatException", "--skip-records");
         browser.click(job.id() + "/map/0/");
         browser.sees("pre", "reading n/a", "NightJobs.java");
@@ -183,9 +182,9 @@ class NightsIT {
     @Test
     @Order(7)
     void everyPageCanBeReadInTheMorning() throws IOException {
-        String done = cluster.run(NightJobs.pause(cluster, "index", 40, 60).label("team", "search"))
+        String done = cluster.client().run(NightJobs.pause(cluster, "index", 40, 60).label("team", "search"))
                 .id();
-        String live = cluster.submit(NightJobs.holding(cluster, "crawl", 3).label("team", "ads"))
+        String live = cluster.client().submit(NightJobs.holding(cluster, "crawl", 3).label("team", "ads"))
                 .id();
         browser.open(OPERATOR.link(cluster.followers().get(0)));
         browser.sees("h2", "3 of 4 busy");

@@ -33,7 +33,7 @@ record Operator(JangadaCluster cluster) {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     static ConditionFactory soon() {
-        return await().atMost(Duration.ofSeconds(90))
+        return await().atMost(Duration.ofSeconds(Long.getLong("patience", 90)))
                 .pollInterval(Duration.ofMillis(250))
                 .pollDelay(Duration.ZERO)
                 .pollInSameThread();

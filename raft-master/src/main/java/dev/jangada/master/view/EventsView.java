@@ -73,7 +73,7 @@ public final class EventsView {
                 .setSequence(entry.sequence())
                 .setAtMillis(entry.timeMillis())
                 .setKind(event.kind().name())
-                .setSubject(event.subject())
+                .setSubject(event.subject()).setOver(event.isOver())
                 .setSeverity(event.isOver() || isFounding(entry) ? Severity.WELL : Problems.severity(event.kind()))
                 .setText(event.text()
                         + (event.kind() == EventKind.ELECTION && !isFounding(entry) ? cause(entry, journal) : ""))

@@ -40,7 +40,7 @@ final class WorkerProblems {
                         subject,
                         "Worker " + worker.id() + " flaps: it was lost " + lost
                                 + " times in 15 minutes, each time with what it held.",
-                        "Look at its machine's memory and network, and at its log. Until then stop it, or keep tasks from it:",
+                        "Look at its machine's memory and network, and at its log. Until then drain it, and stop it once it is drained:",
                         drain));
             } else {
                 lost(worker, nowMillis).ifPresent(problems::add);
