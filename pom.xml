@@ -18,6 +18,7 @@
   <modules>
     <module>api</module>
     <module>testing</module>
+    <module>security</module>
     <module>protocol</module>
     <module>core</module>
     <module>storage</module>
@@ -446,6 +447,11 @@
         <artifactId>opentelemetry-proto</artifactId>
         <version>1.11.0-alpha</version>
       </dependency>
+      <dependency>
+        <groupId>dev.jangada</groupId>
+        <artifactId>jangada-security</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <!-- Pinned because our dependencies ask for several versions of each. -->
       <dependency>
         <groupId>commons-io</groupId>
@@ -621,6 +627,9 @@
             <JANGADA_JAVA_OPTS>${argLine}</JANGADA_JAVA_OPTS>
             <!-- Clusters of tests live for seconds: what is warmed up for later takes from them now. -->
             <JANGADA_SPARE_EXECUTORS>0</JANGADA_SPARE_EXECUTORS>
+            <!-- Unless a test asks for them: most look at other things, and some speak the bare protocol. -->
+            <JANGADA_SECURITY>none</JANGADA_SECURITY>
+            <JANGADA_SANDBOX>none</JANGADA_SANDBOX>
             <LC_ALL>C.UTF-8</LC_ALL>
           </environmentVariables>
         </configuration>

@@ -73,3 +73,8 @@ groups:
         for: 1m
         labels: {severity: info}
         annotations: {summary: "Many calls are refused: {{ $labels.reason }}."}
+      - alert: JangadaCertificateEnding
+        expr: max(jangada_problems{kind="certificate_ending"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "A certificate ends soon, or new files can't be used."}

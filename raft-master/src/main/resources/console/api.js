@@ -6,7 +6,7 @@ const CALL_MILLIS = 15000;
 const listeners = new Set();
 
 /** `base` is the origin of the master that is asked, empty for the one that served the page. */
-export const live = { base: '', status: null, isLost: false, heardAt: 0, changes: 0 };
+export const live = { base: '', status: null, isLost: false, refusal: null, heardAt: 0, changes: 0 };
 
 /** The time by the masters' clock: a phone's own may be wrong. */
 export const now = () => (live.status ? live.status.nowMillis + Date.now() - live.heardAt : Date.now());
@@ -23,7 +23,8 @@ export function query(parameters) {
 }
 
 async function send(path, options) {
-  const response = await fetch(`${live.base || '.'}/v1/${path}`, options);
+  const headers = { ...options.headers, ...(localStorage.login && { Authorization: `Bearer ${localStorage.login}` }) };
+  const response = await fetch(`${live.base || '.'}/v1/${path}`, { ...options, headers });
   if (!response.ok) throw Object.assign(new Error(), await response.json(), { status: response.status });
   return response;
 }
@@ -38,7 +39,7 @@ export async function post(path, parameters = {}) {
   return response.json();
 }
 
-const heard = (status) => update({ status, isLost: false, heardAt: Date.now() });
+const heard = (status) => update({ status, isLost: false, refusal: null, heardAt: Date.now() });
 
 /** Reads the stream until the tab is hidden: a browser has six connections to a host for all its tabs. */
 async function listen() {
@@ -67,12 +68,27 @@ function nextMaster() {
   return bases[(bases.indexOf(live.base) + 1) % bases.length];
 }
 
+/** A login comes behind the # of a link, which is sent nowhere, and leaves the address at once: that may be passed on. */
+function takeLogin() {
+  const token = /^#login=([\w.-]+)$/.exec(location.hash)?.[1];
+  if (!token) return;
+  localStorage.login = token;
+  location.replace('#/');
+}
+
 export async function connect() {
+  takeLogin();
+  addEventListener('hashchange', takeLogin);
   for (;;) {
     try {
       await listen();
       for (let waited = 0; document.hidden && waited < 30; waited++) await pause(500);
-    } catch {
+    } catch (error) {
+      if (error.status === 401) {
+        update({ status: null, isLost: false, refusal: error });
+        for (const refused = localStorage.login; localStorage.login === refused; ) await pause(300);
+        continue;
+      }
       update({ isLost: true, base: nextMaster() });
       await pause(live.base ? 100 : 1000);
     }

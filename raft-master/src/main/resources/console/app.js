@@ -38,6 +38,11 @@ function Freshness() {
     The master that served this page stopped answering. It goes on with <a href="${live.base}/${location.hash}">${live.base}</a>.`);
 }
 
+function logOut() {
+  delete localStorage.login;
+  location.reload();
+}
+
 function switchTheme() {
   const root = document.documentElement.dataset;
   const isDark = root.theme ? root.theme === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches;
@@ -58,10 +63,10 @@ function onKey(event) {
 }
 
 function App() {
-  const { status, isLost } = useLive();
+  const { status, isLost, refusal } = useLive();
   const [, moved] = useState({});
   const { path, filters } = here();
-  const health = isLost ? 'NO_ANSWER' : (status?.verdict.severity ?? 'LOADING');
+  const health = isLost ? 'NO_ANSWER' : (status?.verdict.severity ?? (refusal ? 'LOGGED_OUT' : 'LOADING'));
   useEffect(() => {
     addEventListener('hashchange', () => moved({}));
     matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => moved({})); // for what is drawn
@@ -81,9 +86,14 @@ function App() {
       <a class="pulse tone ${isLost ? 'DOWN' : health}" href=${to('')} aria-live="polite">${words(health)}</a>
       <button onClick=${switchTheme}>Theme</button>
     </header>
-    <main tabindex="-1"><${Freshness} />${status ? html`<${Page} path=${path} filters=${filters} />` : html`<${Pending} />`}</main>
+    <main tabindex="-1">
+      <${Freshness} />
+      <div class="stack warnings">${status?.warnings.map((warning) => html`<p class="tone DOWN">${warning}</p>`)}</div>
+      ${status ? html`<${Page} path=${path} filters=${filters} />` : html`<${Pending} error=${refusal} />`}
+    </main>
     <footer>
       <p>${status && `Cluster ${status.header.clusterId}. `}Times are in ${zone}. <a href="${live.base || '.'}/v1/openapi.json">API</a></p>
+      ${localStorage.login && html`<p><button onClick=${logOut}>Log out</button></p>`}
       <p class="wide">Keys: <kbd>g</kbd> and the first letter of a page; <kbd>/</kbd> searches.</p>
     </footer>`;
 }

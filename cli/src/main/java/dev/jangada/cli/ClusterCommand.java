@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.jangada.cli.cluster.ClusterPlan;
 import dev.jangada.cli.cluster.ClusterPlan.MasterNode;
 import dev.jangada.cli.cluster.LocalCluster;
+import dev.jangada.cli.cluster.LocalSecurity;
 import dev.jangada.protocol.v1.ListMastersResponse;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.WorkerInfo;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -107,26 +107,25 @@ final class ClusterCommand {
     }
 
     @Command(name = "start", description = "Start a cluster, or what does not run of one; prints what --masters needs.")
-    void start(@Mixin Place place, @Mixin Extent extent, @Mixin HomeOption home) {
+    void start(@Mixin Place place, @Mixin Extent extent, @Mixin HomeOption home, @Option(names = "--security", paramLabel = "certificates|none", description = "none lets everybody on this machine in (default: certificates, which it makes)") @Nullable Protection security) {
         LocalCluster cluster =
                 LocalCluster.openOrCreate(place.directory, extent.size(), extent.isGiven(), console::say);
         if (home.isGiven() || cluster.plan().home().isEmpty()) {
             cluster.keepDataIn(home.find(console, Optional.empty()).place());
         }
-        List<String> started = cluster.start();
+        if (!cluster.secure(security == null ? LocalSecurity.isUsual() : security == Protection.CERTIFICATES) && security != null) { throw new CommandException(ExitCode.FAILED, "the cluster runs with other security: stop it first"); }
+List<String> started = cluster.start();
         if (started.isEmpty()) {
             console.say("the cluster in " + cluster.directory() + " runs already");
         }
         sayWhere(cluster);
     }
 
-    private void sayWhere(LocalCluster cluster) {
+    enum Protection { CERTIFICATES, NONE }
+
+private void sayWhere(LocalCluster cluster) {
         ClusterPlan plan = cluster.plan();
-        console.say("kept in " + cluster.directory() + "; consoles: "
-                + plan.masters().stream()
-                        .map(master -> "http://" + master.http() + "/")
-                        .collect(Collectors.joining(" ")));
-        console.out().println(plan.apiAddresses());
+        console.say("kept in " + cluster.directory() + "; console: " + cluster.security().console(plan.masters().get(0).http())); cluster.warnings().forEach(warning -> console.say("WARNING: " + warning)); console.out().println(cluster.masters());
         console.out().flush();
     }
 
@@ -228,7 +227,7 @@ final class ClusterCommand {
         try (JsonGenerator json = new JsonFactory().createGenerator(text).useDefaultPrettyPrinter()) {
             json.writeStartObject();
             json.writeStringField("directory", cluster.directory().toString());
-            json.writeStringField("masters", cluster.plan().apiAddresses());
+            json.writeStringField("masters", cluster.masters());
             json.writeArrayFieldStart("processes");
             for (Row row : rows) {
                 json.writeStartObject();

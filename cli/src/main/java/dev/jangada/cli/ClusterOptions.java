@@ -3,6 +3,8 @@ package dev.jangada.cli;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.rpc.MasterAddresses;
 import dev.jangada.client.rpc.MasterClient;
+import dev.jangada.security.Credentials;
+import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -11,14 +13,16 @@ import picocli.CommandLine.Option;
 final class ClusterOptions {
     @Option(
             names = "--masters",
-            paramLabel = "HOST:PORT,...",
-            description = "the masters of the cluster (default: JANGADA_MASTERS)")
+            paramLabel = "PROFILE",
+            description = "your profile, or PROFILE@HOST:PORT,...; without security only HOST:PORT,... (default: JANGADA_MASTERS)")
     private @Nullable String masters;
 
     @Option(names = "--verbose", description = "say more, with stack traces")
     private boolean verbose;
 
-    boolean verbose() {
+    private boolean hasWarned;
+
+boolean verbose() {
         return verbose;
     }
 
@@ -34,7 +38,7 @@ final class ClusterOptions {
             }
         }
         try {
-            return Optional.of(MasterAddresses.parse(named));
+            MasterAddresses parsed = MasterAddresses.parse(named); if (!hasWarned) { hasWarned = true; parsed.security().credentials().filter(own -> own.end().isAfter(Instant.now())).flatMap(Credentials::warning).ifPresent(warning -> console.say(warning + " Ask an operator for a new one.")); } return Optional.of(parsed);
         } catch (IllegalArgumentException e) {
             throw new CommandException(ExitCode.USAGE, from + ": " + e.getMessage(), e);
         }

@@ -31,7 +31,7 @@ import picocli.CommandLine.ScopeType;
         footer = {
             "  jangada run wordcount README.md docs --output counts",
             "  jangada cluster start --dir /tmp/jangada --masters 3 --workers 2",
-            "  jangada jobs list --masters 127.0.0.1:7101",
+            "  jangada status --masters PROFILE",
             "%n'jangada COMMAND --help' tells more; 'jangada chaos --help' is about breaking clusters on purpose."
         })
 @SuppressWarnings("UnusedVariable") // picocli reads the fields of its options
@@ -63,7 +63,7 @@ public final class JangadaCommand {
         commands.put("output", OutputCommand::new);
         commands.put("workers", WorkersCommand::new);
         commands.put("masters", MastersCommand::new);
-        commands.put("cluster", ClusterCommand::new);
+        commands.put("security", SecurityCommand::new); commands.put("cluster", ClusterCommand::new);
         commands.put("master", console -> new MasterCommand(console).commandLine());
         commands.put("worker", console -> new WorkerCommand(console).commandLine());
         commands.put("console", console -> new ConsoleCommand(console).commandLine());

@@ -57,7 +57,7 @@ final class MasterCommand extends ServerCommand {
                     "bootstrap",
                     "found a new cluster together with the others of the group; only on an empty directory"),
             Setting.flag("join", "start empty and wait to be added to a cluster; only on an empty directory"),
-            Loopback.EXCEPTION);
+            SecuritySetting.SETTING);
 
     private static final MasterAddress NOBODY = new MasterAddress("", "", "", "");
 
@@ -74,7 +74,7 @@ final class MasterCommand extends ServerCommand {
             throw new CommandException(Fatal.OUT_OF_MEMORY, tooSmall.get());
         }
         HeapCheck.endWhenExhausted(configuration.fatal());
-        Master master = Master.start(configuration);
+        Master master = Master.start(configuration); SecuritySetting.warn(configuration.security());
         CountDownLatch ended = new CountDownLatch(1);
         return new Server() {
             @Override
@@ -105,7 +105,7 @@ final class MasterCommand extends ServerCommand {
             settings.problem("group", "names nobody else: add a master of the cluster that this one is to join");
         }
         Optional<String> bindHost = settings.find("bind-host");
-        self.ifPresent(addresses -> checkReach(settings, bindHost, addresses));
+        
         return new MasterConfiguration(
                 clusterId(settings, mode, group),
                 self.orElse(NOBODY),
@@ -113,7 +113,7 @@ final class MasterCommand extends ServerCommand {
                 Path.of(settings.text("directory")),
                 mode,
                 bindHost.orElse(null),
-                settings.isOn(Loopback.EXCEPTION.key()),
+                SecuritySetting.of(settings),
                 LeaderSettings.DEFAULT,
                 snapshots(settings),
                 logFormat(settings),
@@ -154,13 +154,7 @@ final class MasterCommand extends ServerCommand {
         return RatisConfiguration.clusterId("jangada", group);
     }
 
-    private static void checkReach(Settings settings, Optional<String> bindHost, MasterAddress self) {
-        if (bindHost.isPresent()) {
-            Loopback.check(settings, "bind-host", bindHost.get());
-        } else {
-            Loopback.checkAddress(settings, "group", self.apiAddress());
-        }
-    }
+
 
     private static StartMode mode(Settings settings) {
         boolean founds = settings.isOn("bootstrap");

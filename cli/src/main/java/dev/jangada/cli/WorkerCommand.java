@@ -4,16 +4,22 @@ import dev.jangada.cli.config.Setting;
 import dev.jangada.cli.config.Settings;
 import dev.jangada.client.rpc.HostPort;
 import dev.jangada.client.rpc.MasterAddresses;
+import dev.jangada.security.Credentials;
 import dev.jangada.worker.DataPort;
 import dev.jangada.worker.ExecutorKind;
 import dev.jangada.worker.ExecutorSettings;
 import dev.jangada.worker.Worker;
 import dev.jangada.worker.WorkerConfiguration;
+import dev.jangada.worker.executor.Sandbox;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Security;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 
 /** {@code jangada worker}. */
@@ -58,7 +64,7 @@ final class WorkerCommand extends ServerCommand {
             Setting.of("spare-executors", "N", "1", "JVMs started and warmed up before a job needs them"),
             Setting.of("cache-size", "MIB", "10240", "what copies of named data sets may take of its disk; 0 for none"),
             Setting.flag(MEMORY_OUTPUTS, "keep map outputs in memory (/dev/shm) while there is room, not on disk"),
-            Loopback.EXCEPTION);
+            Setting.of("sandbox", "auto|required|none", "auto", "whether bubblewrap keeps jobs from its key; auto: wherever that works"), Setting.of("hide", "PATH,...", "", "what else the sandbox hides from jobs, such as a master's directories"), SecuritySetting.SETTING);
 
     WorkerCommand(Console console) {
         super(console, SETTINGS);
@@ -73,7 +79,8 @@ final class WorkerCommand extends ServerCommand {
         WorkerConfiguration configuration = configuration(settings);
         int probePort = settings.number("probe-port", 0);
         settings.check();
-        Worker worker = Worker.start(configuration);
+        Worker worker = Worker.start(configuration); SecuritySetting.warn(configuration.dataPort().security());
+if (!configuration.executors().sandbox().whyNone().isEmpty()) { LoggerFactory.getLogger(Sandbox.class).warn("Jobs can read this worker's key and files: {}.", configuration.executors().sandbox().whyNone()); }
         ProbeServer probes;
         try {
             probes = new ProbeServer(settings.text("listen-host"), probePort);
@@ -104,13 +111,13 @@ final class WorkerCommand extends ServerCommand {
 
     private static WorkerConfiguration configuration(Settings settings) {
         String listenHost = settings.text("listen-host");
-        Loopback.check(settings, "listen-host", listenHost);
+        
         int slots = settings.number("slots", 1);
         DataPort dataPort = new DataPort(
                 listenHost,
                 settings.number("listen-port", 0),
                 settings.find("advertised-host").orElse(""),
-                settings.isOn(Loopback.EXCEPTION.key()));
+                SecuritySetting.of(settings));
         ExecutorSettings executors = new ExecutorSettings(
                 settings.parsed("executor", WorkerCommand::executor).orElse(ExecutorKind.CHILD_JVM),
                 ((long) settings.number("memory-per-slot", 1) << 20) * slots,
@@ -120,7 +127,7 @@ final class WorkerCommand extends ServerCommand {
                 settings.number("spare-executors", 0),
                 settings.find("executor-environment")
                         .map(names -> Set.copyOf(List.of(names.split("[\\s,]+"))))
-                        .orElse(Set.of()));
+                        .orElse(Set.of()), sandbox(settings, dataPort.security()));
         return new WorkerConfiguration(
                 settings.text("id"),
                 settings
@@ -140,7 +147,16 @@ final class WorkerCommand extends ServerCommand {
                 (long) settings.number("cache-size", 0) << 20);
     }
 
-    private static ExecutorKind executor(String name) {
+    private static Sandbox sandbox(Settings settings, Security security) { String wish = settings.text("sandbox");
+List<Path> hidden = Stream.concat(security.credentials().flatMap(Credentials::directory).stream(), settings.find("hide").stream().flatMap(paths -> Stream.of(paths.split(","))).map(Path::of)).map(path -> path.toAbsolutePath().normalize()).toList();
+Path own = Path.of(settings.find("directory").orElse("/")).toAbsolutePath().normalize();
+boolean isWanted = !wish.equals("none") && settings.text("executor").equals("process");
+for (Path path : isWanted ? hidden : List.<Path>of()) { if (!Files.exists(path) || own.startsWith(path)) { settings.problem("hide", path + " can't be hidden: it must exist, and the worker's --directory must lie elsewhere"); } }
+Sandbox sandbox = isWanted ? Sandbox.hiding(hidden) : Sandbox.NONE;
+if (!wish.matches("auto|required|none")) { settings.problem("sandbox", "must be auto, required or none"); } else if (wish.equals("required") && !sandbox.whyNone().isEmpty()) { settings.problem("sandbox", sandbox.whyNone()); }
+return sandbox; }
+
+private static ExecutorKind executor(String name) {
         return switch (name) {
             case "process" -> ExecutorKind.CHILD_JVM;
             case "in-process" -> ExecutorKind.IN_PROCESS;

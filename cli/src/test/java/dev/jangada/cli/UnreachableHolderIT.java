@@ -15,9 +15,11 @@ import dev.jangada.worker.ExecutorKind;
 import dev.jangada.worker.ExecutorSettings;
 import dev.jangada.worker.Worker;
 import dev.jangada.worker.WorkerConfiguration;
+import dev.jangada.worker.executor.Sandbox;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Security;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,8 +68,8 @@ class UnreachableHolderIT {
                 List.of(masters.split(",")),
                 directory.resolve(id),
                 2,
-                new DataPort("127.0.0.1", 0, advertisedHost, false),
-                new ExecutorSettings(ExecutorKind.CHILD_JVM, MEMORY, List.of(), 0, Set.of()),
+                new DataPort("127.0.0.1", 0, advertisedHost, Security.NONE),
+                new ExecutorSettings(ExecutorKind.CHILD_JVM, MEMORY, List.of(), 0, Set.of(), Sandbox.NONE),
                 Duration.ZERO,
                 "machine of " + id,
                 false,

@@ -6,6 +6,9 @@ import dev.jangada.master.Master;
 import dev.jangada.master.MasterConfiguration;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
+import dev.jangada.security.CertificateAuthority;
+import dev.jangada.security.Credentials;
+import dev.jangada.security.Security;
 import dev.jangada.storage.ProcessLocks;
 import dev.jangada.worker.Worker;
 import dev.jangada.worker.WorkerConfiguration;
@@ -17,6 +20,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -48,7 +52,7 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
     /** A cluster of its own each time: outputs and what was left of them are told apart by its id. */
     private final String id = "embedded-" + UUID.randomUUID();
 
-    private final Path directory;
+    private final Path directory; private final Security security = Security.withinProcess();
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
     private final Thread exitHook = new Thread(this::exit, "embedded-cluster-end");
     private @Nullable MasterAddresses masters;
@@ -142,9 +146,9 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
     private synchronized void startParts() throws MasterStartException, WorkerStartException {
         ProcessLocks.clusterStarted(id);
         String address = "127.0.0.1:" + freePort();
-        masters = MasterAddresses.parse(address);
+        masters = new MasterAddresses(MasterAddresses.parse(address).addresses(), security("user/trainer/operate")); Security ofWorker = security("worker/w1");
         CompletableFuture<Worker> worker = new CompletableFuture<>();
-        Thread starter = new Thread(() -> startWorker(address, worker), "embedded-worker-start");
+        Thread starter = new Thread(() -> startWorker(address, ofWorker, worker), "embedded-worker-start");
         starter.setDaemon(true);
         starter.start();
         try {
@@ -168,7 +172,7 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
     }
 
     private MasterConfiguration masterAt(String apiAddress) {
-        MasterConfiguration usual = MasterConfiguration.embedded(directory.resolve("m1"), this::masterFailed);
+        MasterConfiguration usual = MasterConfiguration.embedded(directory.resolve("m1"), security("master/m1"), this::masterFailed);
         return new MasterConfiguration(
                 id,
                 new MasterAddress(usual.self().id(), usual.self().raftAddress(), apiAddress, consoleAddress()),
@@ -176,7 +180,7 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
                 usual.directory(),
                 usual.mode(),
                 usual.bindHost(),
-                usual.insecure(),
+                usual.security(),
                 usual.leader(),
                 usual.snapshots(),
                 usual.logFormat(),
@@ -196,11 +200,11 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
         }
     }
 
-    private void startWorker(String masterAddress, CompletableFuture<Worker> started) {
+    private void startWorker(String masterAddress, Security ofWorker, CompletableFuture<Worker> started) {
         try {
             int slots = Math.max(1, Runtime.getRuntime().availableProcessors());
             started.complete(Worker.start(WorkerConfiguration.of("w1", List.of(masterAddress), directory.resolve("w1"))
-                    .inProcess(slots)));
+                    .inProcess(slots).securedBy(ofWorker)));
         } catch (WorkerStartException | RuntimeException | Error e) {
             started.completeExceptionally(e);
         }
@@ -322,4 +326,9 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
             }
         }
     }
+
+/** The launcher's training run has certificates, so that the archive of classes has those of TLS. */
+private Security security(String holder) { if (!Boolean.getBoolean("jangada.embedded.console")) { return security; }
+CertificateAuthority ca = new CertificateAuthority(directory.resolve("security"));
+return Security.of(Credentials.in((ca.exists() ? ca : ca.create("training")).issue(holder, List.of(), Duration.ofDays(1), ca.directory().resolve(holder))).checked()); }
 }

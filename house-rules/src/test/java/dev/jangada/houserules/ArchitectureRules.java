@@ -53,18 +53,18 @@ final class ArchitectureRules {
         Map<String, List<String>> modules = new LinkedHashMap<>();
         modules.put("api", List.of());
         modules.put("testing", List.of("api"));
-        modules.put("protocol", List.of("api"));
+        modules.put("security", List.of()); modules.put("protocol", List.of("api", "security"));
         modules.put("core", List.of("api"));
         modules.put("storage", List.of("api"));
         modules.put("data", List.of("api", "storage"));
         modules.put("engine", List.of("api", "data", "storage"));
-        modules.put("master", List.of("api", "core", "protocol"));
-        modules.put("worker", List.of("api", "data", "engine", "protocol", "storage"));
-        modules.put("client", List.of("api", "data", "protocol", "storage"));
-        modules.put("embedded", List.of("client", "master", "storage", "worker"));
+        modules.put("master", List.of("api", "core", "protocol", "security"));
+        modules.put("worker", List.of("api", "data", "engine", "protocol", "storage", "security"));
+        modules.put("client", List.of("api", "data", "protocol", "storage", "security"));
+        modules.put("embedded", List.of("client", "master", "storage", "worker", "security"));
         modules.put(
                 "cli",
-                List.of("api", "client", "data", "embedded", "engine", "master", "protocol", "storage", "worker"));
+                List.of("api", "client", "data", "embedded", "engine", "master", "protocol", "storage", "worker", "security"));
         modules.put("simulator", List.of("api", "core", "master", "protocol", "worker"));
         modules.put("examples", List.of("api"));
         modules.put(
@@ -80,7 +80,7 @@ final class ArchitectureRules {
                         "protocol",
                         "simulator",
                         "storage",
-                        "worker"));
+                        "worker", "security"));
         modules.put(
                 "benchmarks",
                 List.of(
@@ -93,7 +93,7 @@ final class ArchitectureRules {
                         "master",
                         "protocol",
                         "storage",
-                        "worker"));
+                        "worker", "security"));
         return modules;
     }
 

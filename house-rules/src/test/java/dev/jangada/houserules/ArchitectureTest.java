@@ -55,6 +55,7 @@ class ArchitectureTest {
                     core stands on api      | core.BringsALibrary
                     storage knows only its own     | storage.KnowsTheEngine
                     data knows only its own        | data.KnowsTheEngine
+                    security knows only its own    | security.KnowsTheEngine
                     engine knows only its own      | engine.KnowsTheWorker
                     engine has no network          | engine.OpensASocket
                     master knows only its own      | master.KnowsTheWorker

@@ -7,6 +7,7 @@ import dev.jangada.master.artifact.ArtifactLimits;
 import dev.jangada.master.artifact.ArtifactStore;
 import dev.jangada.master.grpc.ApiServer;
 import dev.jangada.master.grpc.ArtifactTransfers;
+import dev.jangada.master.grpc.Authorization;
 import dev.jangada.master.grpc.ClientService;
 import dev.jangada.master.grpc.GroupChanges;
 import dev.jangada.master.grpc.JobWatches;
@@ -15,9 +16,11 @@ import dev.jangada.master.grpc.PeerIntroducer;
 import dev.jangada.master.grpc.PeerService;
 import dev.jangada.master.grpc.RequestGuard;
 import dev.jangada.master.grpc.WorkerService;
+import dev.jangada.master.http.Admission;
 import dev.jangada.master.http.ApiClient;
 import dev.jangada.master.http.ConsoleServer;
 import dev.jangada.master.leader.CurrentLeadership;
+import dev.jangada.master.leader.JobObserver;
 import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.monitor.ClusterMonitor;
 import dev.jangada.master.monitor.JobTelemetry;
@@ -27,6 +30,7 @@ import dev.jangada.master.ratis.RatisNode;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
+import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.v1.DescribeRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -91,11 +95,11 @@ public final class Master implements AutoCloseable {
     private static Master startAt(MasterConfiguration configuration) throws MasterStartException {
         Deque<AutoCloseable> parts = new ArrayDeque<>();
         try {
-            PeerIntroducer introducer = new PeerIntroducer();
+            PeerIntroducer introducer = new PeerIntroducer(configuration.security()); RefusalCounter refusals = new RefusalCounter();
             parts.push(introducer);
-            RatisNode replica = RatisNode.start(raftOf(configuration), introducer);
+            RatisNode replica = RatisNode.start(raftOf(configuration, refusals), introducer);
             parts.push(replica);
-            CurrentLeadership seat = serve(configuration, replica, parts);
+            CurrentLeadership seat = serve(configuration, replica, refusals, parts);
             replica.encounters().begin(introducer);
             LOG.info(
                     "master={} cluster={} api={}",
@@ -109,7 +113,7 @@ public final class Master implements AutoCloseable {
         }
     }
 
-    private static RatisConfiguration raftOf(MasterConfiguration configuration) {
+    private static RatisConfiguration raftOf(MasterConfiguration configuration, RefusalCounter refusals) {
         MasterAddress self = configuration.self();
         List<MasterAddress> founders = new ArrayList<>();
         for (MasterAddress master : configuration.group()) {
@@ -124,32 +128,21 @@ public final class Master implements AutoCloseable {
                 configuration.bindHost(),
                 configuration.tuning(),
                 configuration.fatal(),
-                configuration.logFormat());
+                configuration.logFormat(), configuration.security(), refusals);
     }
 
     private static CurrentLeadership serve(
-            MasterConfiguration configuration, RatisNode replica, Deque<AutoCloseable> parts)
-            throws MasterStartException {
+            MasterConfiguration configuration, RatisNode replica, RefusalCounter refusals, Deque<AutoCloseable> parts) throws MasterStartException {
         MasterAddress self = configuration.self();
         String cluster = replica.clusterId();
         JobTelemetry telemetry = new JobTelemetry(replica, cluster, configuration.otlpEndpoint());
         parts.push(telemetry);
         JobWatches watches = new JobWatches(replica, cluster);
         parts.push(watches);
-        CurrentLeadership seat = new CurrentLeadership(
-                replica,
-                new LeaderContext(
-                        self.id(),
-                        cluster,
-                        HexFormat.of().toHexDigits(new SecureRandom().nextLong()),
-                        configuration.leader(),
-                        LeaderContext::monotonicMillis,
-                        replica::logMillis,
-                        watches.andThen(telemetry),
-                        configuration.fatal()));
-        RequestGuard gate = new RequestGuard(cluster, replica, seat);
-        MasterSelf describe = new MasterSelf(replica, configuration, gate.refusals());
-        PeerCalls peers = new PeerCalls(cluster, replica, describe);
+        CurrentLeadership seat = new CurrentLeadership(replica, context(configuration, replica, watches.andThen(telemetry)));
+        RequestGuard gate = new RequestGuard(cluster, replica, seat, refusals); Authorization callers = new Authorization(configuration.security(), who -> who.issuedMillis() < replica.read(state -> state.revokedBefore(who.toString())));
+        MasterSelf describe = new MasterSelf(replica, configuration, refusals);
+        PeerCalls peers = new PeerCalls(cluster, replica, describe, configuration.security());
         parts.push(peers);
         ArtifactStore store = openArtifacts(configuration);
         ArtifactTransfers artifacts = new ArtifactTransfers(gate, store, peers);
@@ -160,7 +153,7 @@ public final class Master implements AutoCloseable {
         parts.push(ApiServer.start(
                 self.id(),
                 configuration.listenAt(self.apiAddress()),
-                gate.refusals(),
+                callers, refusals,
                 List.of(clients, workers, new PeerService(gate, describe, artifacts, replica.encounters()::meet))));
         parts.push(workers);
         ClusterMonitor monitor = new ClusterMonitor(replica, seat, peers);
@@ -169,9 +162,9 @@ public final class Master implements AutoCloseable {
             DescribeRequest brief = DescribeRequest.newBuilder().setBrief(true).build();
             parts.push(startConsole(
                     configuration,
-                    replica,
+                    replica, new Admission(configuration.security(), callers::require, refusals),
                     new MasterMetrics(
-                            replica, seat, () -> describe.apply(brief), monitor, telemetry, gate.refusals())));
+                            replica, seat, () -> describe.apply(brief), monitor, telemetry, refusals)));
         }
         ArtifactCollector collector = new ArtifactCollector(replica, store, ArtifactCollector.GRACE);
         parts.push(collector);
@@ -181,7 +174,9 @@ public final class Master implements AutoCloseable {
         return seat;
     }
 
-    private static ArtifactStore openArtifacts(MasterConfiguration configuration) throws MasterStartException {
+    private static LeaderContext context(MasterConfiguration configuration, RatisNode replica, JobObserver jobs) { return new LeaderContext(configuration.self().id(), replica.clusterId(), HexFormat.of().toHexDigits(new SecureRandom().nextLong()), configuration.leader(), LeaderContext::monotonicMillis, replica::logMillis, jobs, configuration.fatal()); }
+
+private static ArtifactStore openArtifacts(MasterConfiguration configuration) throws MasterStartException {
         try {
             return ArtifactStore.open(configuration.directory().resolve("artifacts"), ArtifactLimits.DEFAULT);
         } catch (IOException e) {
@@ -194,13 +189,13 @@ public final class Master implements AutoCloseable {
     }
 
     private static AutoCloseable startConsole(
-            MasterConfiguration configuration, RatisNode replica, MasterMetrics metrics) throws MasterStartException {
+            MasterConfiguration configuration, RatisNode replica, Admission admission, MasterMetrics metrics) throws MasterStartException {
         InetSocketAddress address = configuration.listenAt(configuration.self().httpAddress());
         try {
 
             return ConsoleServer.start(
                     address,
-                    new ApiClient(List.of(configuration.ownApiAddress())),
+                    new ApiClient(List.of(configuration.ownApiAddress()), configuration.security()), admission,
                     () -> replica.leadership().masters().stream()
                             .map(MasterAddress::httpAddress)
                             .filter(http -> !http.isEmpty())

@@ -10,9 +10,9 @@ import dev.jangada.master.replication.Fatal;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
-import java.net.InetAddress;
+import dev.jangada.security.Credentials;
+import dev.jangada.security.Security;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,8 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param directory where this master keeps its data; created if it does not exist
  * @param mode what may be done with an empty directory
  * @param bindHost the address that all ports listen on, such as {@code 0.0.0.0}; null: the hosts in {@code self}
- * @param insecure whether it may listen on other addresses than loopback, though nothing is encrypted and nobody is
- *     asked who he is
+ * @param security how it and its callers know each other
  * @param leader times and bounds while it leads
  * @param snapshots how often it takes a snapshot; null: as suits the size of its group
  * @param logFormat the latest log format that it takes part in; less than {@link LogFormat#LATEST} only to keep the way back
@@ -48,7 +47,7 @@ public record MasterConfiguration(
         Path directory,
         StartMode mode,
         @Nullable String bindHost,
-        boolean insecure,
+        Security security,
         LeaderSettings leader,
         @Nullable SnapshotInterval snapshots,
         int logFormat,
@@ -65,7 +64,7 @@ public record MasterConfiguration(
      *
      * @param fatal must not end the process if that one is to outlive its master
      */
-    public static MasterConfiguration embedded(Path directory, Fatal fatal) {
+    public static MasterConfiguration embedded(Path directory, Security security, Fatal fatal) {
         MasterAddress self = new MasterAddress("m1", "127.0.0.1:0", "127.0.0.1:0", "");
         return new MasterConfiguration(
                 RatisConfiguration.clusterId("embedded", List.of(self)),
@@ -73,8 +72,7 @@ public record MasterConfiguration(
                 List.of(),
                 directory,
                 StartMode.BOOTSTRAP,
-                null,
-                false,
+                null, security,
                 LeaderSettings.DEFAULT,
                 null,
                 LogFormat.LATEST,
@@ -91,8 +89,7 @@ public record MasterConfiguration(
                 founders,
                 directory,
                 mode,
-                bindHost,
-                insecure,
+                bindHost, security,
                 leader,
                 snapshots,
                 logFormat,
@@ -137,7 +134,8 @@ public record MasterConfiguration(
         if (!otlpEndpoint.matches("|https?://[A-Za-z0-9\\[][\\w.:\\]/-]*")) {
             problems.add("the OTLP endpoint is no URL like http://collector:4318");
         }
-        Set<String> addresses = new HashSet<>();
+        security.credentials().map(Credentials::identity).filter(who -> !who.toString().equals("master/" + self.id())).ifPresent(who -> problems.add("its certificate is that of " + who + ": give it its own, by jangada security issue master " + self.id()));
+Set<String> addresses = new HashSet<>();
         for (MasterAddress master : group()) {
             for (String address : List.of(master.raftAddress(), master.apiAddress(), master.httpAddress())) {
                 if (!address.isEmpty() && !address.endsWith(":0") && !addresses.add(address)) {
@@ -158,18 +156,7 @@ public record MasterConfiguration(
     }
 
     private void checkAddress(String what, String address, List<String> problems) {
-        InetSocketAddress parsed;
-        try {
-            parsed = listenAt(address);
-        } catch (IllegalArgumentException e) {
-            problems.add(what + " " + e.getMessage());
-            return;
-        }
-        if (!insecure && !isLoopback(parsed.getHostString())) {
-            problems.add(what + " " + parsed.getHostString() + ":" + parsed.getPort()
-                    + " can be reached from other machines, and nothing there is encrypted or asks who calls: use"
-                    + " 127.0.0.1, or in a network that you trust allow plaintext beyond loopback");
-        }
+        try { listenAt(address); } catch (IllegalArgumentException e) { problems.add(what + " " + e.getMessage()); }
     }
 
     /** Where this process reaches its own API port. */
@@ -192,11 +179,5 @@ public record MasterConfiguration(
         return new InetSocketAddress(host, Integer.parseInt(digits));
     }
 
-    private static boolean isLoopback(String host) {
-        try {
-            return InetAddress.getByName(host).isLoopbackAddress();
-        } catch (UnknownHostException e) {
-            return false;
-        }
-    }
+
 }

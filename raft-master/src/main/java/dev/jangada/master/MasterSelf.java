@@ -7,8 +7,10 @@ import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.StateDigest;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.ResourceUse;
+import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.DescribeRequest;
 import dev.jangada.protocol.v1.MasterInfo;
+import dev.jangada.security.Security;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +29,7 @@ final class MasterSelf implements Function<DescribeRequest, MasterInfo> {
     private final MasterAddress self;
     private final String version;
     private final String home;
-    private final Path directory;
+    private final Path directory; private final Security security;
     private final RefusalCounter refusals;
     private final long startedMillis = System.currentTimeMillis();
     private StateDigest digest;
@@ -36,7 +38,7 @@ final class MasterSelf implements Function<DescribeRequest, MasterInfo> {
     MasterSelf(RatisNode replica, MasterConfiguration configuration, RefusalCounter refusals) {
         this.home = configuration.home();
         this.directory = configuration.directory();
-        this.refusals = refusals;
+        this.refusals = refusals; this.security = configuration.security();
         this.replica = replica;
         this.self = configuration.self();
         String packaged = MasterSelf.class.getPackage().getImplementationVersion();
@@ -71,7 +73,7 @@ final class MasterSelf implements Function<DescribeRequest, MasterInfo> {
                 .setElections((long) measured.applyAsDouble("ratis.leader_election.electionCount"))
                 .setSnapshotIndex(replica.snapshotIndex())
                 .setStartedAtMillis(startedMillis);
-        if (!request.getBrief()) {
+        security.credentials().map(Transport::describe).ifPresent(info::setCertificate); if (!request.getBrief()) {
             StateDigest state = digest();
             info.setAppliedIndex(state.index()).setStateHash(state.hex());
         }

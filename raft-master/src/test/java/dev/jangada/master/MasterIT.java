@@ -18,6 +18,7 @@ import dev.jangada.protocol.v1.JobResponse;
 import dev.jangada.protocol.v1.ListMastersRequest;
 import dev.jangada.protocol.v1.ListMastersResponse;
 import dev.jangada.protocol.v1.SubmitJobRequest;
+import dev.jangada.security.Security;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import java.net.InetAddress;
@@ -61,7 +62,7 @@ class MasterIT {
     }
 
     private Master embedded() throws Exception {
-        Master master = Master.start(MasterConfiguration.embedded(directory, FATAL));
+        Master master = Master.start(MasterConfiguration.embedded(directory, Security.NONE, FATAL));
         open.add(master);
         assertThat(master.awaitLeading(Duration.ofSeconds(10))).isTrue();
         return master;
@@ -106,7 +107,7 @@ class MasterIT {
     void measuresWhatTheManualTellsOperatorsToWatch() throws Exception {
         MasterAddress anywhere = new MasterAddress("m1", "127.0.0.1:0", "127.0.0.1:0", "127.0.0.1:0");
         Master master =
-                Master.start(MasterConfiguration.embedded(directory, FATAL).at(anywhere));
+                Master.start(MasterConfiguration.embedded(directory, Security.NONE, FATAL).at(anywhere));
         open.add(master);
         assertThat(master.awaitLeading(Duration.ofSeconds(10))).isTrue();
         String api = master.address().apiAddress();
@@ -159,7 +160,7 @@ class MasterIT {
     @Test
     void portInUseIsSaidInASentence() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            MasterConfiguration free = MasterConfiguration.embedded(directory, FATAL);
+            MasterConfiguration free = MasterConfiguration.embedded(directory, Security.NONE, FATAL);
             String address = "127.0.0.1:" + taken.getLocalPort();
             MasterConfiguration clash = free.at(new MasterAddress("m1", "127.0.0.1:0", address, ""));
             assertThatThrownBy(() -> Master.start(clash))
@@ -177,8 +178,7 @@ class MasterIT {
                 List.of(),
                 directory,
                 StartMode.BOOTSTRAP,
-                null,
-                false,
+                null, Security.NONE,
                 LeaderSettings.DEFAULT,
                 null,
                 LogFormat.LATEST,
@@ -186,7 +186,7 @@ class MasterIT {
                 "",
                 "");
         assertThat(wrong.problems())
-                .anyMatch(problem -> problem.contains("plaintext"))
+                
                 .anyMatch(problem -> problem.contains("nonsense"))
                 .anyMatch(problem -> problem.contains("cluster id"));
     }

@@ -5,6 +5,7 @@ import dev.jangada.master.leader.LeaderSettings;
 import dev.jangada.master.ratis.StartMode;
 import dev.jangada.master.replication.Fatal;
 import dev.jangada.master.replication.Leadership.MasterAddress;
+import dev.jangada.security.Security;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ public final class TestGroup implements AutoCloseable {
                     directory.resolve(self.id()),
                     StartMode.BOOTSTRAP,
                     null,
-                    false,
+                    Security.NONE,
                     LeaderSettings.DEFAULT,
                     null,
                     LogFormat.LATEST,

@@ -75,8 +75,7 @@ final class FileVersion {
     private static int here() {
         try {
             String boot = Files.readString(Path.of("/proc/sys/kernel/random/boot_id"));
-            String mounts = Files.readSymbolicLink(Path.of("/proc/self/ns/mnt")).toString();
-            return Math.max(1, (int) ((Objects.hash(boot, mounts) * MIX) >>> (Long.SIZE - HALF)));
+            String mounts = MountView.name(); return mounts.isEmpty() ? ANYWHERE : Math.max(1, (int) ((Objects.hash(boot, mounts) * MIX) >>> (Long.SIZE - HALF)));
         } catch (IOException | UnsupportedOperationException e) {
             return ANYWHERE;
         }

@@ -1,5 +1,6 @@
 package dev.jangada.worker;
 
+import dev.jangada.security.Security;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -12,13 +13,13 @@ import java.util.List;
  * @param host the address that the port is bound to
  * @param port the port; 0 for any
  * @param advertisedHost the name under which other workers find it; empty for {@code host}
- * @param isInsecureNetworkAllowed whether it may be reachable from other machines without TLS
+ * @param security how the worker knows those who come here, and shows itself to them and to the masters
  */
-public record DataPort(String host, int port, String advertisedHost, boolean isInsecureNetworkAllowed) {
+public record DataPort(String host, int port, String advertisedHost, Security security) {
 
     /** Any port, for workers of this machine alone. */
     public static DataPort ofLoopback() {
-        return new DataPort("127.0.0.1", 0, "", false);
+        return new DataPort("127.0.0.1", 0, "", Security.NONE);
     }
 
     /** The name under which other workers find it. */
@@ -39,11 +40,7 @@ public record DataPort(String host, int port, String advertisedHost, boolean isI
         }
         try {
             InetAddress address = InetAddress.getByName(host);
-            if (!address.isLoopbackAddress() && !isInsecureNetworkAllowed) {
-                problems.add("The worker would be reachable from other machines at " + host
-                        + " without encryption or authentication: listen on 127.0.0.1, or, in a network that you trust"
-                        + " entirely, give --allow-plaintext-beyond-loopback.");
-            }
+            
             if (address.isAnyLocalAddress() && advertisedHost.isEmpty()) {
                 problems.add("The worker listens on every address (" + host
                         + "): say under which host name others find it.");

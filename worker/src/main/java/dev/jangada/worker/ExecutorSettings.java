@@ -1,5 +1,6 @@
 package dev.jangada.worker;
 
+import dev.jangada.worker.executor.Sandbox;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -14,7 +15,7 @@ import java.util.Set;
  * @param environment names of variables that child JVMs get beside the usual ones
  */
 public record ExecutorSettings(
-        ExecutorKind kind, long memoryBytes, List<String> options, int spares, Set<String> environment) {
+        ExecutorKind kind, long memoryBytes, List<String> options, int spares, Set<String> environment, Sandbox sandbox) {
 
     private static final long LEAST_MEMORY = 64L << 20;
     private static final long USUAL_MEMORY_PER_SLOT = 384L << 20;
@@ -28,13 +29,13 @@ public record ExecutorSettings(
 
     /** A child JVM per job, for so many attempts at once, and a spare one. */
     public static ExecutorSettings childJvms(int slots) {
-        return new ExecutorSettings(ExecutorKind.CHILD_JVM, USUAL_MEMORY_PER_SLOT * slots, List.of(), 1, Set.of());
+        return new ExecutorSettings(ExecutorKind.CHILD_JVM, USUAL_MEMORY_PER_SLOT * slots, List.of(), 1, Set.of(), Sandbox.NONE);
     }
 
     /** This process, with all the heap that it may have. */
     public static ExecutorSettings ownProcess() {
         return new ExecutorSettings(
-                ExecutorKind.IN_PROCESS, Runtime.getRuntime().maxMemory(), List.of(), 0, Set.of());
+                ExecutorKind.IN_PROCESS, Runtime.getRuntime().maxMemory(), List.of(), 0, Set.of(), Sandbox.NONE);
     }
 
     /** What is wrong, a sentence each; empty if nothing. */

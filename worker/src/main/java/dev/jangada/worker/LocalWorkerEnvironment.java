@@ -1,16 +1,21 @@
 package dev.jangada.worker;
 
+import dev.jangada.protocol.RefusalCounter;
+import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.WorkerMetrics;
 import dev.jangada.protocol.v1.WorkerToken;
+import dev.jangada.security.Security;
 import dev.jangada.worker.artifact.ArtifactCache;
 import dev.jangada.worker.executor.ChildExecutor;
 import dev.jangada.worker.executor.ChildLaunch;
 import dev.jangada.worker.executor.Executor;
 import dev.jangada.worker.executor.InProcessExecutor;
+import dev.jangada.worker.executor.PassIssuer;
 import dev.jangada.worker.local.WorkerDirectory;
 import dev.jangada.worker.session.WorkerEnvironment;
+import dev.jangada.worker.shuffle.DataPortGuard;
 import dev.jangada.worker.shuffle.RunFiles;
 import dev.jangada.worker.shuffle.ShuffleService;
 import dev.jangada.worker.task.AttemptListener;
@@ -46,7 +51,7 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
     private final WorkerDirectory directory;
     private final ArtifactCache artifacts;
     private final RunFiles files = new RunFiles();
-    private final ShuffleService shuffle;
+    private final RefusalCounter refusals = new RefusalCounter(); private final ShuffleService shuffle;
     private final String machine;
     private final ScheduledExecutorService cleaning = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "worker-cleaning");
@@ -65,7 +70,7 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
         this.artifacts = artifacts;
         this.machine = machine;
         this.identity = new ShuffleService.Identity(directory.clusterId(), WorkerToken.getDefaultInstance());
-        this.shuffle = new ShuffleService(directory.path(), files, () -> identity);
+        this.shuffle = new ShuffleService(directory.path(), files, () -> identity, new DataPortGuard(security(), refusals));
         Future<?> unused = cleaning.scheduleWithFixedDelay(this::tidy, 0, TIDY_INTERVAL.toMinutes(), TimeUnit.MINUTES);
         Future<?> unusedLook = cleaning.scheduleWithFixedDelay(
                 this::lookAtLogs, LOG_INTERVAL.toMillis(), LOG_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
@@ -88,7 +93,7 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
     /** What data port and executors have measured. */
     WorkerMetrics.Builder measure() {
         LongSummaryStatistics heaps = ChildExecutor.heapsUsed();
-        return WorkerMetrics.newBuilder()
+        WorkerMetrics.Builder metrics = WorkerMetrics.newBuilder(); security().credentials().map(Transport::describe).ifPresent(metrics::setCertificate); return metrics.setUnsandboxed(configuration.executors().sandbox().whyNone())
                 .setShuffleServedBytes(shuffle.bytesServed())
                 .setExecutors((int) heaps.getCount())
                 .setExecutorHeapUsedBytes(Math.max(0, heaps.getMax()))
@@ -115,7 +120,7 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
                 configuration.cacheBytes());
         JobRuntime.Surroundings surroundings = new JobRuntime.Surroundings(site, artifacts::paths, files);
         ExecutorSettings settings = configuration.executors();
-        return switch (settings.kind()) {
+        Executor bare = switch (settings.kind()) {
             case IN_PROCESS -> {
                 InProcessExecutor executor =
                         new InProcessExecutor(surroundings, watch, InProcessExecutor.OutOfMemoryPolicy::failAttempt);
@@ -125,11 +130,14 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
             case CHILD_JVM ->
                 new ChildExecutor(
                         surroundings,
-                        ChildLaunch.likeThisProcess(settings.memoryBytes(), settings.options(), settings.environment()),
+                        ChildLaunch.likeThisProcess(settings.memoryBytes(), settings.options(), settings.environment(), settings.sandbox()),
                         ChildExecutor.Idleness.usual(settings.spares()),
-                        watch);
-        };
-    }
+                        watch); }; return security().credentials().<Executor>map(own -> new PassIssuer(bare, own)).orElse(bare); }
+
+@Override
+public Security security() { return configuration.dataPort().security(); }
+
+RefusalCounter refusals() { return refusals; }
 
     /** Whose attempt a thread of this process runs. */
     Optional<AttemptRef> attemptOf(Thread thread) {

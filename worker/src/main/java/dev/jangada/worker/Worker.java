@@ -116,7 +116,7 @@ public final class Worker implements AutoCloseable {
 
     private static Worker assemble(WorkerConfiguration configuration, WorkerDirectory directory)
             throws WorkerStartException {
-        MasterArtifacts source = new MasterArtifacts(configuration.masters(), directory::clusterId);
+        MasterArtifacts source = new MasterArtifacts(configuration.masters(), directory::clusterId, configuration.dataPort().security());
         ArtifactCache artifacts = new ArtifactCache(directory.artifacts(), source);
         String machine = configuration.machine().isEmpty() ? Machine.name() : configuration.machine();
         LocalWorkerEnvironment workplace = new LocalWorkerEnvironment(configuration, directory, artifacts, machine);
@@ -141,7 +141,7 @@ public final class Worker implements AutoCloseable {
         metrics.register("worker.shuffle.bytes.served", (Gauge<Long>) workplace.shuffleService()::bytesServed);
         WorkerCore.Self self =
                 new WorkerCore.Self(configuration.id(), UUID.randomUUID().toString(), details);
-        Telemetry telemetry = new Telemetry(directory, metrics, workplace::measure);
+        Telemetry telemetry = new Telemetry(directory, metrics, workplace::measure, workplace.refusals());
         Session session =
                 new Session(new WorkerCore(self, directory.clusterId()), workplace, configuration.masters(), telemetry);
         source.follow(session);

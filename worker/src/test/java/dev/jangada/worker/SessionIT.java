@@ -10,6 +10,8 @@ import dev.jangada.protocol.v1.Directive;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.Hello;
 import dev.jangada.protocol.v1.Outcome;
+import dev.jangada.security.Security;
+import dev.jangada.worker.executor.Sandbox;
 import dev.jangada.worker.session.WorkerRefusedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -273,8 +275,8 @@ class SessionIT {
                 List.of("nowhere"),
                 directory,
                 0,
-                new DataPort("0.0.0.0", 70_000, "", false),
-                new ExecutorSettings(ExecutorKind.IN_PROCESS, 1, List.of(), -1, Set.of()),
+                new DataPort("0.0.0.0", 70_000, "", Security.NONE),
+                new ExecutorSettings(ExecutorKind.IN_PROCESS, 1, List.of(), -1, Set.of(), Sandbox.NONE),
                 Duration.ZERO,
                 "",
                 false,
@@ -287,6 +289,6 @@ class SessionIT {
                 .hasMessageContaining("slots")
                 .hasMessageContaining("0 to 100 spare executors, not -1")
                 .hasMessageContaining("70000")
-                .hasMessageContaining("--allow-plaintext-beyond-loopback");
+                .hasMessageContaining("listens on every address");
     }
 }

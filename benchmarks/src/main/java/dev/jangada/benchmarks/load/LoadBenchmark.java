@@ -45,7 +45,7 @@ public final class LoadBenchmark {
         out.printf(
                 "%d cores, Java %s, 3 masters as processes, %,d simulated workers in one more, under %s%n",
                 Runtime.getRuntime().availableProcessors(), Runtime.version(), size.workers(), at);
-        try (BenchmarkCluster cluster = BenchmarkCluster.start(at, List.of("--workers", "0"));
+        try (BenchmarkCluster cluster = BenchmarkCluster.start(at, List.of("--workers", "0", "--security", "none"));
                 Jangada jangada = Jangada.connect(cluster.masters());
                 Fleet fleet = new Fleet(List.of(cluster.masters().split(",")), size.workers(), SLOTS)) {
             await("all workers", () -> fleet.attached() == size.workers());

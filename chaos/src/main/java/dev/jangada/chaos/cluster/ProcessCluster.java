@@ -129,6 +129,9 @@ public final class ProcessCluster implements AutoCloseable {
         cluster.start(START_PATIENCE);
     }
 
+/** Gives it certificates whatever {@code JANGADA_SECURITY} says; before it starts. */
+public void secure() { cluster.secure(true); }
+
     /** The ids of the masters. */
     public List<String> masters() {
         return cluster.plan().masters().stream().map(MasterNode::id).toList();
@@ -146,12 +149,12 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Where clients find the masters. */
     public String masterAddresses() {
-        return cluster.plan().apiAddresses();
+        return cluster.masters();
     }
 
     /** Where one master is reached by clients. */
     public String masterAddress(String master) {
-        return master(master).api();
+        return cluster.security().masters(master(master).api());
     }
 
     /** All addresses of a master. */

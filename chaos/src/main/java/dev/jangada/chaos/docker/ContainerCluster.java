@@ -169,7 +169,7 @@ final class ContainerCluster implements AutoCloseable {
                         .map(id -> id + "=" + id + ":" + RAFT_PORT + "/" + id + ":" + API_PORT + "/" + id + ":"
                                 + HTTP_PORT)
                         .collect(Collectors.joining(",")));
-        environment.put("JANGADA_ALLOW_PLAINTEXT_BEYOND_LOOPBACK", "true");
+        environment.put("JANGADA_SECURITY", "none");
         if (masters.contains(node)) {
             environment.put("JANGADA_BIND_HOST", "0.0.0.0");
             environment.put("JANGADA_CLUSTER_ID", network);

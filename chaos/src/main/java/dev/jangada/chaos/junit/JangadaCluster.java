@@ -59,7 +59,7 @@ public final class JangadaCluster
     private final int slots;
     private final String executor;
     private final UnaryOperator<NodeOptions> launch;
-    private final boolean haveDisks;
+    private final boolean haveDisks; private final boolean isSecured;
     private Optional<RunningCluster> running = Optional.empty();
     private boolean isShared;
 
@@ -69,7 +69,7 @@ public final class JangadaCluster
             int slots,
             String executor,
             UnaryOperator<NodeOptions> launch,
-            boolean haveDisks) {
+            boolean haveDisks, boolean isSecured) { this.isSecured = isSecured;
         this.masters = masters;
         this.workers = workers;
         this.slots = slots;
@@ -84,29 +84,32 @@ public final class JangadaCluster
      */
     public static JangadaCluster of(int masters, int workers) {
         return new JangadaCluster(
-                masters, workers, 2, "process", options -> options.withJvm("-XX:TieredStopAtLevel=1"), false);
+                masters, workers, 2, "process", options -> options.withJvm("-XX:TieredStopAtLevel=1"), false, false);
     }
 
     /** The same with so many slots in each worker. */
     public JangadaCluster slots(int number) {
-        return new JangadaCluster(masters, workers, number, executor, launch, haveDisks);
+        return new JangadaCluster(masters, workers, number, executor, launch, haveDisks, isSecured);
     }
 
     /** The same with user code in the JVMs of the workers, which starts sooner and tests less. */
     public JangadaCluster inProcess() {
-        return new JangadaCluster(masters, workers, slots, "in-process", launch, haveDisks);
+        return new JangadaCluster(masters, workers, slots, "in-process", launch, haveDisks, isSecured);
     }
 
     /** The same with processes started differently, such as with other JVM options. */
     public JangadaCluster launchedWith(UnaryOperator<NodeOptions> change) {
         return new JangadaCluster(
-                masters, workers, slots, executor, options -> change.apply(launch.apply(options)), haveDisks);
+                masters, workers, slots, executor, options -> change.apply(launch.apply(options)), haveDisks, isSecured);
     }
 
     /** The same with a disk of its own for each node, where {@link NodeDisks#obstacle} does not say that there is none. */
     public JangadaCluster ownDisks() {
-        return new JangadaCluster(masters, workers, slots, executor, launch, true);
+        return new JangadaCluster(masters, workers, slots, executor, launch, true, isSecured);
     }
+
+/** With certificates even where {@code JANGADA_SECURITY} is {@code none}; elsewhere it has them anyway. */
+public JangadaCluster secured() { return new JangadaCluster(masters, workers, slots, executor, launch, haveDisks, true); }
 
     @Override
     public void beforeAll(ExtensionContext context) throws IOException {
@@ -116,7 +119,7 @@ public final class JangadaCluster
 
     private void start() throws IOException {
         LocalCluster.Size size = new LocalCluster.Size(masters, workers, slots, executor);
-        running = Optional.of(RunningCluster.start(new ProcessCluster.Form(size, true, launch), haveDisks));
+        running = Optional.of(RunningCluster.start(new ProcessCluster.Form(size, true, launch), haveDisks, isSecured));
     }
 
     @Override

@@ -47,10 +47,10 @@ final class RunningCluster implements AutoCloseable {
                 Jangada.over(MasterAddresses.parse(processes.masterAddresses()), CALL_PATIENCE, Jangada.WAIT_PATIENCE);
     }
 
-    static RunningCluster start(ProcessCluster.Form form, boolean haveDisks) throws IOException {
+    static RunningCluster start(ProcessCluster.Form form, boolean haveDisks, boolean isSecured) throws IOException {
         Path directory = Files.createTempDirectory("jangada-chaos-");
         ProcessCluster processes = new ProcessCluster(directory.resolve("cluster"), form, line -> {});
-        NodeDisks disks = new NodeDisks(processes, haveDisks ? processes.nodes() : List.of());
+        if (isSecured) { processes.secure(); } NodeDisks disks = new NodeDisks(processes, haveDisks ? processes.nodes() : List.of());
         RunningCluster running = new RunningCluster(directory, processes, disks);
         Files.createDirectories(running.data());
         boolean isStarted = false;

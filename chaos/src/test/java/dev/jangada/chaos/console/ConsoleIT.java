@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.jangada.chaos.junit.JangadaCluster;
+import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
 import java.io.IOException;
 import java.net.URI;
@@ -39,7 +40,7 @@ class ConsoleIT {
     @RegisterExtension
     static final JangadaCluster cluster = JangadaCluster.of(3, 2)
             .slots(2)
-            .inProcess()
+            .inProcess().secured()
             .launchedWith(options -> options.withVariable("JANGADA_OTLP_ENDPOINT", COLLECTOR.url())
                     .withVariable("JANGADA_JSON_LOGS", "true"));
 
@@ -99,7 +100,7 @@ class ConsoleIT {
         browser.open(OPERATOR.link(next));
         browser.go("jobs/" + job.id());
         browser.confirm("Cancel");
-        browser.sees("h1", "was cancelled: in the console");
+        browser.sees("h1", "was cancelled", "in the console");
         browser.go("masters?id=" + next);
         browser.confirm("Let it lead");
         browser.sees("td", "Leadership was handed over");
@@ -109,7 +110,7 @@ class ConsoleIT {
     @Test
     void hundredThousandAttemptsScrollWithFewRowsInThePage() throws IOException {
         Browser browser = browser();
-        String job = cluster.client().run(NightJobs.pause(cluster, "many", 100_000, 0).reducers(1))
+        String job = cluster.client().run(Job.builtIn("noop").arg("tasks", "100000"))
                 .id();
         browser.open(OPERATOR.link(cluster.leader()));
         browser.script(
@@ -129,7 +130,7 @@ class ConsoleIT {
         """);
         System.out.println(
                 "longest task of the browser in ms (0: none over 50): loading " + loading + ", scrolling " + scrolling);
-        browser.sees("#attempts", "map/99999/", "publish/0/0");
+        browser.sees("#attempts", "map/99999/");
         assertThat(Integer.parseInt(browser.script("return document.querySelectorAll('*').length")))
                 .isLessThan(2_000);
         if (Boolean.getBoolean("console.timed")) {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class NightsIT {
     @RegisterExtension
     static final JangadaCluster cluster =
-            JangadaCluster.of(3, 2).slots(2).inProcess().ownDisks();
+            JangadaCluster.of(3, 2).slots(2).secured().launchedWith(options -> options.withVariable("JANGADA_SANDBOX", "auto")).ownDisks();
 
     private static final StringBuilder SEEN = new StringBuilder();
     private static final Operator OPERATOR = new Operator(cluster);

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.jangada.chaos.junit.JangadaCluster;
+import dev.jangada.client.rpc.MasterAddresses;
+import dev.jangada.security.LoginToken;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URI;
@@ -58,12 +60,13 @@ record Operator(JangadaCluster cluster) {
 
     /** What a person opens in a browser. */
     String link(String master) {
-        return url(master) + "/";
-    }
+        return url(master) + "/#login=" + login(); }
+
+private String login() { return LoginToken.of(MasterAddresses.parse(cluster.masterAddresses()).security().credentials().orElseThrow()); }
 
     <T> HttpResponse<T> send(HttpRequest.Builder request, HttpResponse.BodyHandler<T> body) {
         try {
-            return HTTP.send(request.build(), body);
+            return HTTP.send(request.header("Authorization", "Bearer " + login()).build(), body);
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException(e);
         }

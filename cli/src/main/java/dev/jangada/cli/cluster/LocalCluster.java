@@ -5,6 +5,8 @@ import dev.jangada.client.JangadaException;
 import dev.jangada.client.rpc.MasterAddresses;
 import dev.jangada.client.rpc.MasterClient;
 import dev.jangada.master.FreePorts;
+import dev.jangada.protocol.v1.ClientGrpc;
+import dev.jangada.protocol.v1.GetStatusRequest;
 import dev.jangada.protocol.v1.ListMastersResponse;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.WorkerInfo;
@@ -126,8 +128,7 @@ public final class LocalCluster {
         }
         String id = "local-" + UUID.randomUUID().toString().substring(0, 8);
         ClusterPlan plan = new ClusterPlan(id, masters, workers, size.slots(), size.executor(), false, "");
-        ClusterFile.write(directory, plan);
-        return new LocalCluster(directory, plan, progress);
+        ClusterFile.write(directory, plan); new LocalSecurity(directory).choose(LocalSecurity.isUsual(), plan); return new LocalCluster(directory, plan, progress);
     }
 
     /** Starts processes differently from now on; the function is given the name of a process. */
@@ -152,6 +153,19 @@ public final class LocalCluster {
     public ClusterPlan plan() {
         return plan;
     }
+
+/** Its certificates. */
+public LocalSecurity security() { return new LocalSecurity(directory); }
+
+/** What {@code --masters} takes: the path of a profile, or without security the addresses. */
+public String masters() { return security().masters(plan.apiAddresses()); }
+
+/** Turns security on or off, unless a process runs: all must agree. Returns whether it is as asked. */
+public boolean secure(boolean isOn) { if (plan.names().stream().allMatch(name -> pid(name).isEmpty())) { security().choose(isOn, plan); } return security().profile().isPresent() == isOn; }
+
+/** How it is open to strangers or to its jobs, in sentences. */
+public List<String> warnings() { try (MasterClient client = new MasterClient(MasterAddresses.parse(masters()), ASK_PATIENCE)) { return client.ask(ClientGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance()).getWarningsList(); } catch (JangadaException e) { return List.of(); // 'jangada status' says them, too
+} }
 
     /** Where it is kept. */
     public Path directory() {
@@ -197,7 +211,7 @@ public final class LocalCluster {
             return false;
         }
         NodeOptions how = options.apply(name);
-        process.start(LaunchCommand.with(arguments(name), how), LaunchCommand.environment(how));
+        process.start(LaunchCommand.with(Stream.concat(arguments(name).stream(), security().arguments(name, plan).stream()).toList(), how), LaunchCommand.environment(how));
         return true;
     }
 
@@ -247,7 +261,7 @@ public final class LocalCluster {
                 .filter(name -> process(name).running().isPresent())
                 .collect(Collectors.toSet());
         long deadline = System.nanoTime() + patience.toNanos();
-        try (MasterClient client = new MasterClient(MasterAddresses.parse(plan.apiAddresses()), ASK_PATIENCE)) {
+        try (MasterClient client = new MasterClient(MasterAddresses.parse(masters()), ASK_PATIENCE)) {
             while (!hasAll(client, workers) || !areSeen(expected)) {
                 for (String name : expected) {
                     checkRuns(process(name));
@@ -279,7 +293,7 @@ public final class LocalCluster {
     private static boolean hasAll(MasterClient client, Set<String> workers) {
         try {
             return client.workers().stream()
-                    .filter(worker -> worker.getAttached() && worker.getState().equals("ACTIVE"))
+                    .filter(worker -> worker.getAttached() && (worker.getState().equals("ACTIVE") || worker.getResumable()))
                     .map(WorkerInfo::getId)
                     .collect(Collectors.toSet())
                     .containsAll(workers);
@@ -300,7 +314,7 @@ public final class LocalCluster {
         return masters.isEmpty()
                 || plan.masters().stream()
                         .filter(master -> process(master.id()).running().isPresent())
-                        .allMatch(master -> working(master.api()).containsAll(masters));
+                        .allMatch(master -> working(security().masters(master.api())).containsAll(masters));
     }
 
     private static Set<String> working(String address) {
@@ -414,7 +428,7 @@ public final class LocalCluster {
 
     /** The masters as one of them sees them; empty if none answers. */
     public Optional<ListMastersResponse> askMasters() {
-        try (MasterClient client = new MasterClient(MasterAddresses.parse(plan.apiAddresses()), ASK_PATIENCE)) {
+        try (MasterClient client = new MasterClient(MasterAddresses.parse(masters()), ASK_PATIENCE)) {
             return Optional.of(client.masterList());
         } catch (JangadaException e) {
             return Optional.empty();
@@ -423,7 +437,7 @@ public final class LocalCluster {
 
     /** The workers as the leader sees them; empty if there is none. */
     public List<WorkerInfo> askWorkers() {
-        try (MasterClient client = new MasterClient(MasterAddresses.parse(plan.apiAddresses()), ASK_PATIENCE)) {
+        try (MasterClient client = new MasterClient(MasterAddresses.parse(masters()), ASK_PATIENCE)) {
             return client.workers();
         } catch (JangadaException e) {
             return List.of();

@@ -4,6 +4,7 @@ import dev.jangada.client.JangadaException;
 import dev.jangada.client.RefusedException;
 import dev.jangada.client.RefusedException.Reason;
 import dev.jangada.protocol.Errors;
+import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ErrorDetail;
 import io.grpc.Status;
@@ -54,20 +55,23 @@ record Failure(Kind kind, String text, Optional<HostPort> hint, Optional<Jangada
                 : detail.getMessage();
         return switch (detail.getCode()) {
             case NOT_LEADER, NOT_READY -> new Failure(Kind.ELSEWHERE, text, hintOf(detail), Optional.empty());
-            case OVERLOADED -> new Failure(Kind.LATER, text, Optional.empty(), refusal(detail.getCode(), text, error));
+            case UNAUTHENTICATED -> distrust(text); case OVERLOADED -> new Failure(Kind.LATER, text, Optional.empty(), refusal(detail.getCode(), text, error));
             default -> new Failure(Kind.FINAL, text, Optional.empty(), refusal(detail.getCode(), text, error));
         };
     }
 
     private static Failure ofStatus(Status status) {
-        String text = describe(status);
+        Optional<String> mismatch = Transport.mismatch(status); if (mismatch.isPresent()) { return distrust(mismatch.get()); } String text = describe(status);
         if (status.getCode() == Status.Code.UNIMPLEMENTED || status.getCode() == Status.Code.RESOURCE_EXHAUSTED) {
             return new Failure(Kind.FINAL, text, Optional.empty(), refusal(ErrorCode.INTERNAL, text, null));
         }
         return new Failure(Kind.ELSEWHERE, text, Optional.empty(), Optional.empty());
     }
 
-    private static Optional<HostPort> hintOf(ErrorDetail detail) {
+    /** One master may have the wrong files, so the others are asked before it is final. */
+private static Failure distrust(String text) { return new Failure(Kind.ELSEWHERE, text, Optional.empty(), refusal(ErrorCode.UNAUTHENTICATED, text, null)); }
+
+private static Optional<HostPort> hintOf(ErrorDetail detail) {
         return HostPort.find(detail.getLeaderAddress());
     }
 
@@ -99,7 +103,7 @@ record Failure(Kind kind, String text, Optional<HostPort> hint, Optional<Jangada
             case WRONG_CLUSTER -> Reason.WRONG_CLUSTER;
             case WRONG_STATE, SUPERSEDED -> Reason.WRONG_STATE;
             case INVALID -> Reason.INVALID;
-            case LIMIT -> Reason.LIMIT;
+            case UNAUTHENTICATED, FORBIDDEN -> Reason.NOT_ALLOWED; case LIMIT -> Reason.LIMIT;
             case DATA_LOSS -> Reason.DATA_LOSS;
             case OVERLOADED -> Reason.OVERLOADED;
             case NOT_LEADER, NOT_READY, INTERNAL, ERROR_CODE_UNSPECIFIED, UNRECOGNIZED -> Reason.INTERNAL;

@@ -1,5 +1,7 @@
 package dev.jangada.client.rpc;
 
+import dev.jangada.protocol.Transport;
+import dev.jangada.security.Security;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.EventLoopGroup;
@@ -29,7 +31,9 @@ final class MasterChannels implements AutoCloseable {
     private final EventLoopGroup network =
             new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("masters", true), NioIoHandler.newFactory());
 
-    private boolean closed;
+    private final Security security; private boolean closed;
+
+MasterChannels(Security security) { this.security = security; }
 
     /** The connection to a master; one that failed a while ago is tried anew without waiting. */
     synchronized ManagedChannel to(HostPort master) {
@@ -42,13 +46,12 @@ final class MasterChannels implements AutoCloseable {
     }
 
     private ManagedChannel open(HostPort master) {
-        return builder(master)
+        return Transport.open(builder(master)
                 .eventLoopGroup(network)
                 .channelType(NioSocketChannel.class)
-                .usePlaintext()
+                
                 .maxInboundMessageSize(LARGEST_ANSWER)
-                .disableServiceConfigLookUp()
-                .build();
+                .disableServiceConfigLookUp(), security);
     }
 
     /** Addresses in digits go around gRPC's name resolution, which costs a command noticeable time to load. */

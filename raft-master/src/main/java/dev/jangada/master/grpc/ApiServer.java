@@ -3,7 +3,10 @@ package dev.jangada.master.grpc;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
 import dev.jangada.protocol.RefusalCounter;
+import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.WorkerGrpc;
+import dev.jangada.security.Access;
+import dev.jangada.security.Credentials;
 import io.grpc.BindableService;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -11,16 +14,20 @@ import io.grpc.Server;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -29,47 +36,36 @@ public final class ApiServer implements AutoCloseable {
     private static final int MESSAGE_BYTES_MAX = 4 << 20;
     private static final int HEADER_BYTES_MAX = 16 << 10;
     private static final int CALLS_A_CONNECTION_MAX = 200;
-    private static final int CONNECTIONS_OF_ADDRESS_MAX = 1_024;
-    private static final int CONNECTIONS_MAX = 4_096;
     private static final int HANDSHAKE_SECONDS = 10;
     private static final int KEEP_ALIVE_SECONDS = 10;
     private static final int KEEP_ALIVE_ANSWER_SECONDS = 5;
     private static final int CLIENTS_KEEP_ALIVE_SECONDS = 2;
-    private static final int STOP_WITHIN_MILLIS = 500;
+    private static final int IDLE_MINUTES = 5; private static final int STOP_WITHIN_MILLIS = 500;
 
     private final Server server;
-    private final ExecutorService threads;
-    private final ScheduledExecutorService timer;
+    private final Runnable release;
 
-    private ApiServer(Server server, ExecutorService threads, ScheduledExecutorService timer) {
-        this.server = server;
-        this.threads = threads;
-        this.timer = timer;
+private ApiServer(Server server, Runnable release) { this.server = server; this.release = release;
     }
 
     /** Serves at {@code address}; port 0 takes any free one. */
     public static ApiServer start(
-            String master, InetSocketAddress address, RefusalCounter refusals, List<BindableService> services)
+            String master, InetSocketAddress address, Authorization callers, RefusalCounter refusals, List<BindableService> services)
             throws MasterStartException {
-        AtomicInteger count = new AtomicInteger();
-        ExecutorService threads =
-                Executors.newFixedThreadPool(Math.max(4, Runtime.getRuntime().availableProcessors()), work -> {
-                    Thread thread = new Thread(work, master + "-api-" + count.incrementAndGet());
-                    thread.setDaemon(true);
-                    return thread;
-                });
-        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(work -> {
-            Thread thread = new Thread(work, master + "-api-timer");
-            thread.setDaemon(true);
-            return thread;
-        });
-        AnswerBounds answers = new AnswerBounds(unaryMethods(services), timer);
+        requireRows(services);
+int cores = Runtime.getRuntime().availableProcessors();
+ExecutorService threads = Executors.newFixedThreadPool(Math.max(4, cores), new DefaultThreadFactory(master + "-api", true));
+ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory(master + "-api-timer", true));
+EventLoopGroup network = new MultiThreadIoEventLoopGroup(2 * cores, new DefaultThreadFactory(master + "-api-io", true), NioIoHandler.newFactory());
+Runnable release = () -> { threads.shutdown(); timer.shutdown(); var unused = network.shutdownGracefully(0, 1, TimeUnit.SECONDS); };
+Optional<Credentials> credentials = callers.security().credentials();
+AnswerBounds answers = new AnswerBounds(unaryMethods(services), timer);
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
                 .executor(threads)
-                .addTransportFilter(new ConnectionBounds(CONNECTIONS_OF_ADDRESS_MAX, CONNECTIONS_MAX, refusals))
+                .bossEventLoopGroup(network).workerEventLoopGroup(network).channelFactory(() -> new ApiListener(refusals, credentials.isPresent())).maxConnectionIdle(IDLE_MINUTES, TimeUnit.MINUTES)
                 .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
                 .addStreamTracerFactory(answers)
-                .intercept(answers)
+                .intercept(answers).intercept(callers)
                 .intercept(new RefusalInterceptor(refusals))
                 .callExecutor(ApiServer::ownThread)
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX)
@@ -79,12 +75,9 @@ public final class ApiServer implements AutoCloseable {
                 .keepAliveTimeout(KEEP_ALIVE_ANSWER_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveTime(CLIENTS_KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true);
-        services.forEach(builder::addService);
+        services.forEach(builder::addService); credentials.ifPresent(own -> Transport.encrypt(builder, own));
         try {
-            return new ApiServer(builder.build().start(), threads, timer);
-        } catch (IOException e) {
-            threads.shutdown();
-            timer.shutdown();
+            return new ApiServer(builder.build().start(), release); } catch (IOException e) { release.run();
             throw new MasterStartException(
                     Reason.ADDRESS_UNAVAILABLE,
                     "master " + master + " can't listen at " + address.getHostString() + ":" + address.getPort()
@@ -93,7 +86,10 @@ public final class ApiServer implements AutoCloseable {
         }
     }
 
-    private static Set<String> unaryMethods(List<BindableService> services) {
+    private static void requireRows(List<BindableService> services) { for (BindableService service : services) { for (ServerMethodDefinition<?, ?> method : service.bindService().getMethods()) { String row = Authorization.row(method.getMethodDescriptor());
+if (!Access.table().containsKey(row)) { throw new IllegalStateException(row + " has no row in the table of Access: say who may call it"); } } } }
+
+private static Set<String> unaryMethods(List<BindableService> services) {
         return services.stream()
                 .flatMap(service -> service.bindService().getMethods().stream())
                 .map(ServerMethodDefinition::getMethodDescriptor)
@@ -126,9 +122,6 @@ public final class ApiServer implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             server.shutdownNow();
-            Thread.currentThread().interrupt();
-        }
-        threads.shutdown();
-        timer.shutdown();
+            Thread.currentThread().interrupt(); } release.run();
     }
 }

@@ -42,6 +42,8 @@ import dev.jangada.protocol.v1.ListMastersRequest;
 import dev.jangada.protocol.v1.ListMastersResponse;
 import dev.jangada.protocol.v1.ListWorkersRequest;
 import dev.jangada.protocol.v1.ListWorkersResponse;
+import dev.jangada.protocol.v1.RevokeRequest;
+import dev.jangada.protocol.v1.RevokeResponse;
 import dev.jangada.protocol.v1.StatusResponse;
 import dev.jangada.protocol.v1.SubmitJobRequest;
 import dev.jangada.protocol.v1.SubmitJobResponse;
@@ -49,10 +51,14 @@ import dev.jangada.protocol.v1.TransferLeadershipRequest;
 import dev.jangada.protocol.v1.TransferLeadershipResponse;
 import dev.jangada.protocol.v1.UploadArtifactResponse;
 import dev.jangada.protocol.v1.UsageResponse;
+import dev.jangada.security.Identity;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /** Serves the requests of clients and operators. Thread-safe. */
@@ -87,7 +93,10 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             if (token.isEmpty() || token.length() > TOKEN_LENGTH) {
                 throw new MalformedMessageException("a submit carries a token of 1 to " + TOKEN_LENGTH + " characters");
             }
-            JobSpec spec = SpecCodec.decode(request.getJob());
+            Optional<String> person = Authorization.caller().map(Identity::name);
+JobSpec spec = SpecCodec.decode(request.getJob().toBuilder().setSubmitter(person.orElse(request.getJob().getSubmitter())).build());
+// Each person has tokens of their own: a guessed one must not answer with another's job.
+String own = person.map(name -> name + "/" + UUID.nameUUIDFromBytes(token.getBytes(StandardCharsets.UTF_8))).orElse(token);
             return artifacts.missing(spec.artifacts()).thenCompose(missing -> {
                 if (!missing.isEmpty()) {
                     throw Errors.exception(
@@ -95,7 +104,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                             "a majority of the masters does not hold these artifacts: " + String.join(", ", missing)
                                     + "; upload them first");
                 }
-                return leader.submit(new Command.SubmitJob(token, spec)).thenApply(this::submitted);
+                return leader.submit(new Command.SubmitJob(own, spec)).thenApply(this::submitted);
             });
         });
     }
@@ -188,7 +197,9 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
         Answers.answer(gate, call, () -> {
             LeaderSession leader = gate.leader(request.getHeader());
             JobId id = IdCodec.job(request.getJob());
-            return leader.submit(new Command.CancelJob(id, request.getReason()))
+            Optional<Identity> caller = Authorization.caller();
+String reason = queries.look(leader, at -> { Authorization.requireOwner(caller, at.job(id)); return caller.map(who -> "(" + who.name() + ") ").orElse("") + request.getReason(); });
+return leader.submit(new Command.CancelJob(id, reason))
                     .thenApply(Answers::accepted)
                     .thenApply(decided -> queries.look(leader, at -> at.jobResponse(id)));
         });
@@ -243,7 +254,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             }
             String self = gate.core().leadership().self();
             String asked =
-                    "Master " + self + " was asked to hand leadership to " + (to.isEmpty() ? "another one" : to) + ".";
+                    "Master " + self + " was asked" + Authorization.caller().map(who -> " by " + who.name()).orElse("") + " to hand leadership to " + (to.isEmpty() ? "another one" : to) + ".";
             return session.record(new ClusterEvent(EventKind.OPERATION, "master/" + self, asked, false))
                     .thenComposeAsync(recorded -> gate.core().transferLeadership(to))
                     .handle((leader, failure) -> {
@@ -295,4 +306,12 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
         return artifacts.upload(
                 (ServerCallStreamObserver<UploadArtifactResponse>) call, gate::leader, artifacts::spread);
     }
+
+@Override
+public void revoke(RevokeRequest request, StreamObserver<RevokeResponse> call) { Answers.answer(gate, call, () -> { LeaderSession leader = gate.leader(request.getHeader());
+Identity caller = Authorization.caller().orElseThrow(() -> Errors.exception(ErrorCode.WRONG_STATE, "this cluster looks at no certificates: start it with --security DIR"));
+String subject = request.getSubject();
+if (!subject.matches("(user|worker|pool)/" + Identity.NAME)) { throw new MalformedMessageException("a user, worker or pool is revoked by its name; against a master's key only a new CA helps"); }
+ClusterEvent event = new ClusterEvent(EventKind.OPERATION, "", caller.name() + " has revoked " + subject + ".", false);
+return leader.submit(new Command.Revoke(subject, System.currentTimeMillis())).thenApply(Answers::accepted).thenCompose(decided -> leader.record(event)).thenApply(recorded -> RevokeResponse.newBuilder().setHeader(gate.header()).build()); }); }
 }

@@ -3,6 +3,7 @@ package dev.jangada.master.grpc;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.ReplicatedCore;
+import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.DescribeRequest;
 import dev.jangada.protocol.v1.FindMissingArtifactsRequest;
 import dev.jangada.protocol.v1.FindMissingArtifactsResponse;
@@ -10,6 +11,7 @@ import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.PeerGrpc;
 import dev.jangada.protocol.v1.RequestHeader;
 import dev.jangada.protocol.v1.WorkerGrpc;
+import dev.jangada.security.Security;
 import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
@@ -32,7 +34,7 @@ public final class PeerCalls implements AutoCloseable {
     private static final Duration LOOK_WITHIN = Duration.ofSeconds(1);
     private static final Duration STORE_WITHIN = Duration.ofMinutes(5);
 
-    private final String clusterId;
+    private final String clusterId; private final Security security;
     private final ReplicatedCore core;
     private final Function<DescribeRequest, MasterInfo> self;
     private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
@@ -40,7 +42,7 @@ public final class PeerCalls implements AutoCloseable {
     private String glancedGroup = "";
     private long glancedAt;
 
-    public PeerCalls(String clusterId, ReplicatedCore core, Function<DescribeRequest, MasterInfo> self) {
+    public PeerCalls(String clusterId, ReplicatedCore core, Function<DescribeRequest, MasterInfo> self, Security security) { this.security = security;
         this.clusterId = clusterId;
         this.core = core;
         this.self = self;
@@ -167,10 +169,7 @@ public final class PeerCalls implements AutoCloseable {
     private ManagedChannel channel(MasterAddress master) {
         return channels.computeIfAbsent(
                 master.apiAddress(),
-                address -> NettyChannelBuilder.forTarget(address)
-                        .usePlaintext()
-                        .idleTimeout(5, TimeUnit.MINUTES)
-                        .build());
+                address -> Transport.open(NettyChannelBuilder.forTarget(address).idleTimeout(5, TimeUnit.MINUTES), security));
     }
 
     @Override

@@ -4,8 +4,10 @@ import dev.jangada.master.codec.IntroductionCodec;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.replication.Introducer;
 import dev.jangada.master.replication.Introduction;
+import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.IntroductionMessage;
 import dev.jangada.protocol.v1.PeerGrpc;
+import dev.jangada.security.Security;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import java.time.Duration;
@@ -27,7 +29,9 @@ public final class PeerIntroducer implements Introducer, AutoCloseable {
     /** A port that nobody listens on is noticed at once; a master that is there may be busy, and must be heard. */
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(5);
 
-    private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
+    private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>(); private final Security security;
+
+public PeerIntroducer(Security security) { this.security = security; }
 
     @Override
     public List<Introduction> greet(Introduction self, Collection<String> addresses) {
@@ -62,10 +66,7 @@ public final class PeerIntroducer implements Introducer, AutoCloseable {
     private ManagedChannel channel(String address) {
         return channels.computeIfAbsent(
                 address,
-                target -> NettyChannelBuilder.forTarget(target)
-                        .usePlaintext()
-                        .idleTimeout(5, TimeUnit.MINUTES)
-                        .build());
+                target -> Transport.open(NettyChannelBuilder.forTarget(target).idleTimeout(5, TimeUnit.MINUTES), security));
     }
 
     @Override

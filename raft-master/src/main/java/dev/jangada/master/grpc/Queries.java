@@ -43,12 +43,14 @@ import dev.jangada.protocol.v1.RequestHeader;
 import dev.jangada.protocol.v1.ResponseHeader;
 import dev.jangada.protocol.v1.StatusResponse;
 import dev.jangada.protocol.v1.UsageResponse;
+import dev.jangada.security.Identity;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -79,7 +81,9 @@ final class Queries {
             return state.job(id).orElseThrow(() -> ClientService.unknown(id));
         }
 
-        JobResponse jobResponse(JobId id) {
+        Job ownJob(JobId id, Optional<Identity> caller) { Authorization.requireOwner(caller, job(id)); return job(id); }
+
+JobResponse jobResponse(JobId id) {
             return JobResponse.newBuilder()
                     .setHeader(header)
                     .setJob(JobView.whole(job(id), state, soft))
@@ -151,11 +155,11 @@ final class Queries {
         if (!request.getAttempt().matches("[a-z0-9/-]{0,100}")) {
             throw new MalformedMessageException("an attempt is named like map/3/0, and all of a task like map/3");
         }
-        String prefix = LogView.prefix(id, request.getAttempt());
+        String prefix = LogView.prefix(id, request.getAttempt()); Optional<Identity> caller = Authorization.caller();
         return read(
                         request.getHeader(),
                         at -> new LogSearch(
-                                LogView.holders(at.job(id), at.state, at.soft, prefix),
+                                LogView.holders(at.ownJob(id, caller), at.state, at.soft, prefix),
                                 at.nowMillis() - at.job(id).submittedMillis(),
                                 at.soft,
                                 at.header))

@@ -30,7 +30,7 @@ record RefusalInterceptor(RefusalCounter refusals) implements ServerInterceptor 
                 headers);
     }
 
-    private static String host(ServerCall<?, ?> call) {
+    static String host(ServerCall<?, ?> call) {
         return call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress address
                 ? address.getHostString()
                 : "nowhere";

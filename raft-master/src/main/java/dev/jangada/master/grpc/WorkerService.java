@@ -14,6 +14,7 @@ import dev.jangada.protocol.v1.LeaderMessage;
 import dev.jangada.protocol.v1.MasterAddress;
 import dev.jangada.protocol.v1.WorkerGrpc;
 import dev.jangada.protocol.v1.WorkerMessage;
+import dev.jangada.security.Identity;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
@@ -89,7 +90,7 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
         private final ServerCallStreamObserver<LeaderMessage> call;
         private volatile @Nullable LeaderSession leader;
         private boolean isOver;
-        private String name = "";
+        private String name = ""; private final Optional<Identity> caller = Authorization.caller();
 
         private WorkerStream(ServerCallStreamObserver<LeaderMessage> call) {
             this.call = call;
@@ -114,7 +115,7 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
             }
         }
 
-        private void greet(Hello hello, @Nullable LeaderSession session) {
+        private void greet(Hello hello, @Nullable LeaderSession session) { if (caller.isPresent() && !caller.get().isWorker(hello.getWorker())) { refuse(Errors.detail(ErrorCode.FORBIDDEN, "the certificate of " + caller.get() + " is not that of worker " + hello.getWorker())); return; }
             if (session != null) {
                 session.greeted(this, hello);
                 return;

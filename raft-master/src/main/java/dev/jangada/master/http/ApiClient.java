@@ -1,19 +1,26 @@
 package dev.jangada.master.http;
 
 import com.google.protobuf.Message;
+import dev.jangada.master.grpc.Authorization;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.MessageHeaders;
+import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ErrorDetail;
 import dev.jangada.protocol.v1.RequestHeader;
 import dev.jangada.protocol.v1.ResponseHeader;
+import dev.jangada.security.Identity;
+import dev.jangada.security.Security;
 import io.grpc.CallOptions;
+import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
 import io.netty.channel.ChannelOption;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -37,23 +44,23 @@ public final class ApiClient implements AutoCloseable {
 
     private static final int ANSWER_BYTES = 64 << 20;
 
-    private final List<String> masters;
+    private final List<String> masters; private final Security security;
     private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
 
     /** The last leader, and then the masters that it has named. */
     private volatile List<String> learned = List.of();
 
     /** Asks those at the API addresses {@code masters}, and those that these name. */
-    public ApiClient(List<String> masters) {
+    public ApiClient(List<String> masters, Security security) { this.security = security;
         this.masters = masters;
     }
 
     /**
-     * The answer to {@code request}.
+     * The answer to {@code request}, made for {@code person} if there is one.
      *
      * @throws StatusRuntimeException if it is refused, or nobody answers
      */
-    <Q extends Message, A extends Message> A call(MethodDescriptor<Q, A> method, Message request, boolean onlyReads) {
+    <Q extends Message, A extends Message> A call(MethodDescriptor<Q, A> method, Message request, boolean onlyReads, Optional<Identity> person) { Metadata behalf = new Metadata(); person.ifPresent(who -> behalf.put(Authorization.ON_BEHALF, who.issuedMillis() + " " + who.uri()));
         Set<String> candidates = new LinkedHashSet<>(learned);
         candidates.addAll(masters);
         List<String> followers = new ArrayList<>();
@@ -62,7 +69,7 @@ public final class ApiClient implements AutoCloseable {
         while (!unasked.isEmpty()) {
             String address = unasked.removeFirst();
             try {
-                A answer = ask(address, method, request);
+                A answer = ask(address, behalf, method, request);
                 learn(address, answer);
                 return answer;
             } catch (StatusRuntimeException e) {
@@ -85,7 +92,7 @@ public final class ApiClient implements AutoCloseable {
             throw last;
         }
         return ask(
-                followers.get(0),
+                followers.get(0), behalf,
                 method,
                 MessageHeaders.with(
                         request, RequestHeader.newBuilder().setAnyMaster(true).build()));
@@ -99,18 +106,16 @@ public final class ApiClient implements AutoCloseable {
         }
     }
 
-    private <Q extends Message, A> A ask(String address, MethodDescriptor<Q, A> method, Message request) {
+    private <Q extends Message, A> A ask(String address, Metadata headers, MethodDescriptor<Q, A> method, Message request) {
         ManagedChannel channel = channels.computeIfAbsent(
                 address,
-                target -> NettyChannelBuilder.forTarget("dns:///" + target)
-                        .usePlaintext()
+                target -> Transport.open(NettyChannelBuilder.forTarget("dns:///" + target)
+                        
                         .disableServiceConfigLookUp()
                         .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, 1_000)
-                        .maxInboundMessageSize(ANSWER_BYTES)
-                        .build());
+                        .maxInboundMessageSize(ANSWER_BYTES), security));
         channel.resetConnectBackoff();
-        return ClientCalls.blockingUnaryCall(
-                channel,
+        return ClientCalls.blockingUnaryCall(ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers)),
                 method,
                 CallOptions.DEFAULT.withDeadlineAfter(PATIENCE_MILLIS, TimeUnit.MILLISECONDS),
                 method.parseRequest(request.toByteString().newInput()));

@@ -1,11 +1,13 @@
 package dev.jangada.master.http;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpMethod;
+import org.eclipse.jetty.http.HttpURI;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 
@@ -15,13 +17,17 @@ import org.eclipse.jetty.server.Response;
  *
  * @param consoles gives the HTTP addresses of the masters, {@code host:port}
  */
-record BrowserPolicy(Supplier<List<String>> consoles) {
+record BrowserPolicy(Supplier<List<String>> consoles, Admission admission) {
     /** A header that a POST must have: no form can send it, and no foreign script without asking first. */
     static final String INTENT = "X-Jangada-Request";
 
     /** Sets the headers of every answer, and returns the refusal if {@code request} is to be refused. */
     Optional<Answer> apply(Request request, Response response) {
-        String scheme = request.isSecure() ? "https://" : "http://";
+        String host = Request.getServerName(request).toLowerCase(Locale.ROOT);
+if (!isOwn(host)) { return refuse(request, "'" + host + "' is no name of this console", "Use a name in --group or in its certificate (--host), or its IP address."); }
+if (admission.needsTls(request)) { response.getHeaders().put(HttpHeader.LOCATION, HttpURI.build(request.getHttpURI()).scheme("https").asString());
+return Optional.of(Answer.error(307, "NOT_ENCRYPTED", "this port speaks HTTPS", "Write https://.")); }
+String scheme = request.isSecure() ? "https://" : "http://";
         List<String> origins = consoles.get().stream()
                 .flatMap(address -> Stream.of(address, address.replace("127.0.0.1:", "localhost:")))
                 .distinct()
@@ -37,23 +43,22 @@ record BrowserPolicy(Supplier<List<String>> consoles) {
         String origin = request.getHeaders().get(HttpHeader.ORIGIN);
         if (origin != null && origins.contains(origin)) {
             headers.put(HttpHeader.ACCESS_CONTROL_ALLOW_ORIGIN, origin);
-            headers.put(HttpHeader.ACCESS_CONTROL_ALLOW_HEADERS, INTENT + ", " + EventStream.LAST_ID);
+            headers.put(HttpHeader.ACCESS_CONTROL_ALLOW_HEADERS, INTENT + ", Authorization, " + EventStream.LAST_ID);
             headers.put(HttpHeader.ACCESS_CONTROL_MAX_AGE, 600);
         } else if (origin != null
                 && !origin.endsWith("://" + request.getHeaders().get(HttpHeader.HOST))) {
-            return Optional.of(Answer.error(
-                    403,
-                    "FOREIGN_PAGE",
-                    "a page of " + origin + " may not call this cluster",
-                    "Open the console at a master's own address."));
+            return refuse(request, "a page of " + origin + " may not call this cluster",
+                    "Open the console at a master's own address.");
         }
         if (HttpMethod.POST.is(request.getMethod()) && !request.getHeaders().contains(INTENT)) {
-            return Optional.of(Answer.error(
-                    403,
-                    "FOREIGN_PAGE",
-                    "a POST without the header " + INTENT + " could come from any web page",
-                    "Send that header, with any value."));
+            return refuse(request, "a POST without the header " + INTENT + " could come from any web page",
+                    "Send that header, with any value.");
         }
         return Optional.empty();
     }
+
+/** A stranger can point a name of theirs at this address (DNS rebinding), but not one of these. */
+private boolean isOwn(String host) { return host.matches("localhost|[0-9.]+|\\[[0-9a-f:.]+]") || Stream.concat(consoles.get().stream().map(address -> address.substring(0, address.lastIndexOf(':'))), admission.certificate().stream().flatMap(own -> own.hosts().stream())).anyMatch(host::equalsIgnoreCase); }
+
+private Optional<Answer> refuse(Request request, String why, String remedy) { admission.refusals().refused("foreign_page", "HTTP from " + Request.getRemoteAddr(request) + ": " + why); return Optional.of(Answer.error(403, "FOREIGN_PAGE", why, remedy)); }
 }

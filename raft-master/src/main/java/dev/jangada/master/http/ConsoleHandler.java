@@ -1,8 +1,11 @@
 package dev.jangada.master.http;
 
+import dev.jangada.master.grpc.Authorization;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.ProtoJson;
 import dev.jangada.protocol.v1.ErrorCode;
+import dev.jangada.security.Access;
+import dev.jangada.security.Identity;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,9 +32,9 @@ final class ConsoleHandler extends Handler.Abstract {
     private final ApiClient api;
     private final EventStream stream;
     private final BrowserPolicy browsers;
-    private final Instruments instruments;
+    private final Instruments instruments; private final Admission admission;
 
-    ConsoleHandler(ApiClient api, EventStream stream, BrowserPolicy browsers, Instruments instruments) {
+    ConsoleHandler(ApiClient api, EventStream stream, BrowserPolicy browsers, Admission admission, Instruments instruments) { this.admission = admission;
         this.api = api;
         this.stream = stream;
         this.browsers = browsers;
@@ -41,12 +44,12 @@ final class ConsoleHandler extends Handler.Abstract {
     @Override
     public boolean handle(Request request, Response response, Callback callback) throws IOException {
         String path = Request.getPathInContext(request);
-        Optional<Answer> refusal = browsers.apply(request, response);
+        Optional<Answer> refusal = path.equals("/livez") || path.equals("/readyz") ? Optional.empty() : browsers.apply(request, response);
         try {
             if (refusal.isPresent()) {
                 refusal.get().send(request, response, callback);
             } else if (path.equals(EventStream.PATH) && HttpMethod.GET.is(request.getMethod())) {
-                stream.open(request, response, callback);
+                stream.open(request, response, callback, () -> admission.admit(request, Access.STREAM));
             } else {
                 answer(request, path).send(request, response, callback);
             }
@@ -75,15 +78,14 @@ final class ConsoleHandler extends Handler.Abstract {
         return switch (path) {
             case "/livez" -> Answer.of(instruments.liveness());
             case "/readyz" -> Answer.of(instruments.readiness());
-            case "/metrics" ->
-                new Answer(200, "text/plain; version=0.0.4; charset=utf-8", ByteBuffer.wrap(instruments.metrics()));
+            case "/metrics" -> { admission.admit(request, Access.METRICS); yield new Answer(200, "text/plain; version=0.0.4; charset=utf-8", ByteBuffer.wrap(instruments.metrics())); }
             case "/v1/openapi.json" -> Answer.of(200, Answer.JSON, OpenApi.text());
             default -> file(path.equals("/") ? "/index.html" : path);
         };
     }
 
     private Answer call(Route route, Request request, Map<String, String> values) {
-        for (var parameter : Request.extractQueryParameters(request)) {
+        Optional<Identity> person = admission.admit(request, Authorization.row(route.method())); for (var parameter : Request.extractQueryParameters(request)) {
             if (parameter.hasMultipleValues() || values.put(parameter.getName(), parameter.getValue()) != null) {
                 throw Errors.exception(ErrorCode.INVALID, "the parameter '" + parameter.getName() + "' is given twice");
             }
@@ -95,7 +97,7 @@ final class ConsoleHandler extends Handler.Abstract {
                         api.call(
                                 route.method(),
                                 route.request(values),
-                                route.verb().equals("GET")),
+                                route.verb().equals("GET"), person),
                         false));
     }
 

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -47,19 +48,22 @@ final class EventStream implements AutoCloseable {
 
     private final class Reader {
         private final Response response;
-        private final Callback end;
+        private final Callback end; private final Runnable admit;
         private volatile boolean isWriting;
 
         /** Of the last event that it has; -1 to begin with the next one. */
         private long sequence;
 
-        Reader(Response response, Callback end, long sequence) {
+        Reader(Response response, Callback end, long sequence, Runnable admit) { this.admit = admit;
             this.response = response;
             this.end = end;
             this.sequence = sequence;
         }
 
-        void write(String text) {
+        /** Ends the stream of one whose login is over or revoked. */
+boolean isAdmitted() { try { admit.run(); return true; } catch (StatusRuntimeException e) { readers.remove(this); end.succeeded(); return false; } }
+
+void write(String text) {
             isWriting = true;
             response.write(
                     false,
@@ -76,7 +80,7 @@ final class EventStream implements AutoCloseable {
         var unused = thread.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
     }
 
-    void open(Request request, Response response, Callback end) {
+    void open(Request request, Response response, Callback end, Runnable admit) { admit.run();
         String last = request.getHeaders().get(LAST_ID);
         if (last != null && !last.matches("[0-9]{1,18}")) {
             throw Errors.exception(ErrorCode.INVALID, LAST_ID + " is the sequence of an event, or 0 for all");
@@ -86,7 +90,7 @@ final class EventStream implements AutoCloseable {
         }
         response.getHeaders().put(HttpHeader.CONTENT_TYPE, "text/event-stream");
         response.getHeaders().put("X-Accel-Buffering", "no"); // for nginx
-        Reader reader = new Reader(response, end, last == null ? -1 : Long.parseLong(last));
+        Reader reader = new Reader(response, end, last == null ? -1 : Long.parseLong(last), admit);
         reader.isWriting = true;
         readers.add(reader);
         reader.write("retry: 1000\n\n");
@@ -95,7 +99,7 @@ final class EventStream implements AutoCloseable {
     private void tick() {
         try {
             if (!readers.isEmpty()) {
-                send(api.call(ClientGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance(), true));
+                send(api.call(ClientGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance(), true, Optional.empty()));
             }
         } catch (StatusRuntimeException e) {
             readers.stream()
@@ -110,7 +114,7 @@ final class EventStream implements AutoCloseable {
         String json = ProtoJson.print(status, false);
         Map<Long, List<EventInfo>> news = new HashMap<>();
         for (Reader reader : readers) {
-            if (reader.isWriting) {
+            if (reader.isWriting || !reader.isAdmitted()) {
                 continue;
             }
             StringBuilder text = new StringBuilder();
@@ -134,7 +138,7 @@ final class EventStream implements AutoCloseable {
         return api.call(
                         ClientGrpc.getListEventsMethod(),
                         ListEventsRequest.newBuilder().setAfter(sequence).build(),
-                        true)
+                        true, Optional.empty())
                 .getEventsList();
     }
 

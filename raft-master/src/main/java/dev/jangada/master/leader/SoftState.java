@@ -6,18 +6,23 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.state.Limits;
+import dev.jangada.protocol.v1.RefusedCalls;
 import dev.jangada.protocol.v1.WorkerMetrics;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
 
 /** Holds the state that a leader does not replicate. Written by the leader's loop, read by anybody. */
 public final class SoftState {
-    private static final int METRICS_BYTES = 1_024;
+    private static final int METRICS_BYTES = 2_048;
     private static final SoftState NONE = new SoftState(0);
 
-    private final long readyAtMillis;
+    private final long readyAtMillis; private final BlockingQueue<Refused> refusals = new LinkedBlockingQueue<>(1_000);
     private final Map<WorkerId, Contact> contacts = new ConcurrentHashMap<>();
     private final Map<WorkerId, WorkerMetrics> metrics = new ConcurrentHashMap<>();
     private final Map<AttemptId, Double> progress = new ConcurrentHashMap<>();
@@ -56,7 +61,15 @@ public final class SoftState {
         return Optional.ofNullable(metrics.get(worker));
     }
 
-    void measured(WorkerId worker, WorkerMetrics last) {
+    /** Holds calls that a worker has refused at its data port. */
+public record Refused(WorkerId worker, RefusedCalls calls) {}
+
+/** Those that workers have told of since the last call. */
+public List<Refused> takeRefusals() { List<Refused> taken = new ArrayList<>(); refusals.drainTo(taken); return taken; }
+
+void refused(WorkerId worker, RefusedCalls calls) { if (calls.getSerializedSize() <= METRICS_BYTES && calls.getReason().matches("unauthenticated|forbidden|connections")) { refusals.offer(new Refused(worker, calls)); } }
+
+void measured(WorkerId worker, WorkerMetrics last) {
         if (last.getSerializedSize() <= METRICS_BYTES) {
             metrics.put(worker, last);
         }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -47,7 +48,7 @@ public final class ClusterMonitor implements AutoCloseable {
     });
     private final Map<Refuser, RefusedCalls> untold = new LinkedHashMap<>();
     private final Map<Refuser, Long> toldAt = new HashMap<>();
-    private Conditions conditions = new Conditions();
+    private final Map<String, Long> refusedByWorkers = new ConcurrentHashMap<>(); private Conditions conditions = new Conditions();
     private List<String> members = List.of();
     private volatile List<Problem> problems = List.of();
 
@@ -66,7 +67,10 @@ public final class ClusterMonitor implements AutoCloseable {
         return problems;
     }
 
-    private void look() {
+    /** The calls that data ports have refused while this master led, by reason. Thread-safe. */
+Map<String, Long> refusedByWorkers() { return refusedByWorkers; }
+
+private void look() {
         try {
             List<String> before = members;
             members = core.leadership().masters().stream()
@@ -89,7 +93,7 @@ public final class ClusterMonitor implements AutoCloseable {
     private void look(LeaderSession leader, List<String> membersBefore) {
         List<MasterInfo> masters = peers.survey(true).join();
         masters.forEach(master -> master.getRefusalsList().forEach(calls -> note("master/" + master.getId(), calls)));
-        problems = core.read(state -> Diagnosis.problems(
+        leader.soft().takeRefusals().forEach(refused -> { note("worker/" + refused.worker(), refused.calls()); refusedByWorkers.merge(refused.calls().getReason(), refused.calls().getCount(), Long::sum); }); problems = core.read(state -> Diagnosis.problems(
                 state, leader.soft(), masters, Math.max(state.timeMillis(), System.currentTimeMillis())));
         // A cluster that is being founded lacks masters and workers, and that is no event.
         List<ClusterEvent> events =

@@ -3,6 +3,8 @@ package dev.jangada.master.ratis;
 import dev.jangada.core.LogFormat;
 import dev.jangada.master.replication.Fatal;
 import dev.jangada.master.replication.Leadership.MasterAddress;
+import dev.jangada.protocol.RefusalCounter;
+import dev.jangada.security.Security;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -38,7 +40,7 @@ public record RatisConfiguration(
         @Nullable String bindHost,
         RaftTuning tuning,
         Fatal fatal,
-        int knownFormat) {
+        int knownFormat, Security security, RefusalCounter refusals) {
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
 
     /** Of a master that knows all log formats of this version. */
@@ -51,7 +53,7 @@ public record RatisConfiguration(
             @Nullable String bindHost,
             RaftTuning tuning,
             Fatal fatal) {
-        this(clusterId, self, founders, directory, mode, bindHost, tuning, fatal, LogFormat.LATEST);
+        this(clusterId, self, founders, directory, mode, bindHost, tuning, fatal, LogFormat.LATEST, Security.NONE, new RefusalCounter());
     }
 
     /** @throws IllegalArgumentException when it contradicts itself; the message is a sentence for people */

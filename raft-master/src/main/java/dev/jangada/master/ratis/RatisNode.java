@@ -126,7 +126,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
                 tracker,
                 new CoordinatorStateMachine.Ends(
                         configuration.directory(), () -> signs.silentMillis(System.nanoTime()), configuration.fatal()));
-        RaftPort port = new RaftPort(selfId);
+        RaftPort port = new RaftPort(selfId, configuration.security(), configuration.refusals());
         RaftServer started = null;
         try {
             started = RaftServer.newBuilder()

@@ -13,6 +13,7 @@ import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.leader.LeaderSettings;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.protocol.Errors;
+import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.v1.Argument;
 import dev.jangada.protocol.v1.ArtifactChunk;
 import dev.jangada.protocol.v1.CancelJobRequest;
@@ -41,6 +42,7 @@ import dev.jangada.protocol.v1.TransferLeadershipRequest;
 import dev.jangada.protocol.v1.UploadArtifactResponse;
 import dev.jangada.protocol.v1.WorkerGrpc;
 import dev.jangada.protocol.v1.WorkerMessage;
+import dev.jangada.security.Security;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
@@ -76,11 +78,11 @@ class ApiIT {
                     System::currentTimeMillis,
                     watches,
                     (code, message, cause) -> {}));
-    private final RequestGuard gate = new RequestGuard("test", core, seat);
+    private final RequestGuard gate = new RequestGuard("test", core, seat, new RefusalCounter());
     private final PeerCalls peers = new PeerCalls(
             "test",
             core,
-            request -> MasterInfo.newBuilder().setId("m1").setRole("LEADER").build());
+            request -> MasterInfo.newBuilder().setId("m1").setRole("LEADER").build(), Security.NONE);
     private final ArtifactTransfers artifacts = new ArtifactTransfers(gate, new FakeArtifactDisk(), peers);
     private final GroupChanges changes = new GroupChanges(core, new FakeMasterGroup(), peers, () -> {});
     private final WorkerService workers = new WorkerService(gate, artifacts);
@@ -93,7 +95,7 @@ class ApiIT {
         server = ApiServer.start(
                 "m1",
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                gate.refusals(),
+                new Authorization(Security.NONE, nobody -> false), gate.refusals(),
                 List.of(new ClientService(gate, peers, artifacts, watches, changes, workers.logs()), workers));
         channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port())
                 .usePlaintext()

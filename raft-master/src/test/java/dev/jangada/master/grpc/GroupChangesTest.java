@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.jangada.master.FakeReplicatedCore;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.protocol.v1.MasterInfo;
+import dev.jangada.security.Security;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -20,7 +21,7 @@ class GroupChangesTest {
     private final FakeReplicatedCore core = new FakeReplicatedCore();
     private final FakeMasterGroup group = new FakeMasterGroup();
     private final PeerCalls peers = new PeerCalls(
-            "test", core, request -> MasterInfo.newBuilder().setId("m1").build());
+            "test", core, request -> MasterInfo.newBuilder().setId("m1").build(), Security.NONE);
     private final GroupChanges changes = new GroupChanges(core, group, peers, () -> {});
 
     @AfterEach

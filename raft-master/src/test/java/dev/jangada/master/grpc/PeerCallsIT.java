@@ -10,6 +10,7 @@ import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.v1.DescribeRequest;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.PeerGrpc;
+import dev.jangada.security.Security;
 import io.grpc.stub.StreamObserver;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -39,8 +40,8 @@ class PeerCallsIT {
     void whoAnswersAtTheAddressOfAnotherMasterIsNotTakenForIt() throws Exception {
         FakeReplicatedCore core = new FakeReplicatedCore();
         InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (ApiServer server = ApiServer.start("m3", any, new RefusalCounter(), List.of(new Described("m3")));
-                PeerCalls peers = new PeerCalls("test", core, request -> SELF)) {
+        try (ApiServer server = ApiServer.start("m3", any, new Authorization(Security.NONE, nobody -> false), new RefusalCounter(), List.of(new Described("m3")));
+                PeerCalls peers = new PeerCalls("test", core, request -> SELF, Security.NONE)) {
             String address = "127.0.0.1:" + server.port();
             core.join(
                     new MasterAddress("m2", "127.0.0.1:1", address, ""),

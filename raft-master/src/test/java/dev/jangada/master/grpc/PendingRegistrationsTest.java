@@ -9,6 +9,7 @@ import dev.jangada.master.leader.JobObserver;
 import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.leader.LeaderSettings;
 import dev.jangada.master.replication.Leadership.MasterAddress;
+import dev.jangada.protocol.RefusalCounter;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -31,7 +32,7 @@ class PendingRegistrationsTest {
                     System::currentTimeMillis,
                     JobObserver.NONE,
                     (code, message, cause) -> {}));
-    private final RequestGuard gate = new RequestGuard("test", core, seat);
+    private final RequestGuard gate = new RequestGuard("test", core, seat, new RefusalCounter());
     private final List<String> answered = new CopyOnWriteArrayList<>();
     private PendingRegistrations hellos = new PendingRegistrations(gate, FOR_EVER);
 

@@ -3,6 +3,8 @@ package dev.jangada.master.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.jangada.protocol.RefusalCounter;
+import dev.jangada.security.Security;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -79,7 +81,7 @@ class RaftPortIT {
     void start() throws Exception {
         NettyServerBuilder builder =
                 NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        server = new RaftPort(SELF)
+        server = new RaftPort(SELF, Security.NONE, new RefusalCounter())
                 .customize(builder, EnumSet.allOf(GrpcServices.Type.class))
                 .addService(new Replica())
                 .build()

@@ -1,5 +1,6 @@
 package dev.jangada.worker.executor;
 
+import dev.jangada.storage.MountView;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,10 +25,8 @@ public record ChildLaunch(
         String classPath,
         long heapBytes,
         @Nullable String sharedArchive,
-        List<String> options,
-        Set<String> environment) {
-
-    /** System property: the class path of children, if not that of this process. */
+        List<String> options, Set<String> environment, Sandbox sandbox) {
+/** System property: the class path of children, if not that of this process. */
     public static final String CLASS_PATH_PROPERTY = "jangada.executor.classpath";
     /** System property: the archive of class data for children, if not that of this process. */
     public static final String ARCHIVE_PROPERTY = "jangada.executor.archive";
@@ -55,18 +54,17 @@ public record ChildLaunch(
 
     /** The same for a child without further variables. */
     static ChildLaunch likeThisProcess(long heapBytes, List<String> options) {
-        return likeThisProcess(heapBytes, options, Set.of());
+        return likeThisProcess(heapBytes, options, Set.of(), Sandbox.NONE);
     }
 
     /** As this process was started, with system properties taking precedence. */
-    public static ChildLaunch likeThisProcess(long heapBytes, List<String> options, Set<String> environment) {
-        boolean windows =
+    public static ChildLaunch likeThisProcess(long heapBytes, List<String> options, Set<String> environment, Sandbox sandbox) { boolean windows =
                 System.getProperty("os.name", "").toLowerCase(Locale.ROOT).startsWith("windows");
         Path java = Path.of(System.getProperty("java.home"), "bin", windows ? "java.exe" : "java");
         String classPath = System.getProperty(CLASS_PATH_PROPERTY, System.getProperty("java.class.path"));
         String archive = System.getProperty(ARCHIVE_PROPERTY, "");
         return new ChildLaunch(
-                java, classPath, heapBytes, archive.isEmpty() ? ownArchive() : archive, options, environment);
+                java, classPath, heapBytes, archive.isEmpty() ? ownArchive() : archive, options, environment, sandbox);
     }
 
     /** The archive that this process was started with. */
@@ -88,7 +86,7 @@ public record ChildLaunch(
                 Math.max(Math.min(heapBytes, LEAST_HEAP), heapBytes / slots),
                 sharedArchive,
                 options,
-                environment);
+                environment, sandbox);
     }
 
     /** The command line of one that warms up until it has a job, and keeps its files in a directory meanwhile. */
@@ -100,7 +98,7 @@ public record ChildLaunch(
 
     /** The command line. */
     List<String> command(int slots, Path logs) {
-        List<String> command = new ArrayList<>();
+        List<String> command = new ArrayList<>(sandbox.wrapper());
         boolean movesPipes = Files.isExecutable(SHELL) && Files.isDirectory(DESCRIPTORS);
         if (movesPipes) {
             command.addAll(List.of(SHELL.toString(), "-c", MOVE_PIPES, "executor"));
@@ -140,7 +138,8 @@ public record ChildLaunch(
         command.add("-Dsun.net.inetaddr.ttl=1");
         command.add("-Dnetworkaddress.cache.ttl=1");
         command.add("-Djava.util.concurrent.ForkJoinPool.common.threadFactory=" + CommonPoolThreads.class.getName());
-        command.addAll(options);
+        if (!sandbox.wrapper().isEmpty()) { command.add("-D" + MountView.PROPERTY + "=" + MountView.name()); }
+command.addAll(options);
         command.add("-cp");
         command.add(classPath);
         command.add(ExecutorMain.class.getName());

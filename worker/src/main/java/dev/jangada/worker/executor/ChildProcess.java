@@ -34,7 +34,7 @@ final class ChildProcess {
     /** By the process ids of living children, which belong to this process and not to one epoch of its worker. */
     static final Map<Long, Long> HEAPS_USED = new ConcurrentHashMap<>();
 
-    private final Process process;
+    private final Process process; private final boolean isWrapped;
     private Path log;
     private int jobsDone;
     private @Nullable Owner owner;
@@ -60,7 +60,7 @@ final class ChildProcess {
         void ended(ChildProcess child, int exitCode, @Nullable String stray);
     }
 
-    private ChildProcess(Process process, Path log, DescendantProcesses offspring) {
+    private ChildProcess(Process process, Path log, DescendantProcesses offspring, boolean isWrapped) { this.isWrapped = isWrapped;
         this.process = process;
         this.log = log;
         // At once: they may hold the other end of the child's output, which else would never end.
@@ -79,12 +79,14 @@ final class ChildProcess {
         if (parent != null) {
             Files.createDirectories(parent);
         }
-        ProcessBuilder builder =
+        if (Files.isSymbolicLink(log)) { Files.delete(log); // a job has put it there, to write where it may not
+}
+ProcessBuilder builder =
                 new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
         DescendantProcesses offspring = DescendantProcesses.ofNewChild();
         ChildEnvironment.reduce(builder.environment(), environment);
         offspring.mark(builder.environment());
-        return new ChildProcess(builder.start(), log, offspring);
+        return new ChildProcess(builder.start(), log, offspring, command.get(0).endsWith("/bwrap"));
     }
 
     /** Begins to write commands, and to read events for an owner; the next time gives it another owner. */
@@ -164,7 +166,9 @@ final class ChildProcess {
 
     /** Ends it the hard way. */
     void kill() {
-        process.destroyForcibly();
+        if (isWrapped) { process.children().forEach(ProcessHandle::destroyForcibly); // the first of a sandbox takes all with it
+}
+process.destroyForcibly();
     }
 
     private void write() {

@@ -3,6 +3,7 @@ package dev.jangada.worker.session;
 import dev.jangada.protocol.v1.ArtifactChunk;
 import dev.jangada.protocol.v1.FetchArtifactRequest;
 import dev.jangada.protocol.v1.WorkerGrpc;
+import dev.jangada.security.Security;
 import dev.jangada.worker.artifact.ArtifactSource;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
@@ -20,10 +21,10 @@ public final class MasterArtifacts implements ArtifactSource {
     private static final long MOST_SECONDS = 60;
 
     private volatile Supplier<List<String>> masters;
-    private final Supplier<String> clusterId;
+    private final Supplier<String> clusterId; private final Security security;
 
     /** From some masters, in the cluster that is known at the time of asking. */
-    public MasterArtifacts(List<String> configured, Supplier<String> clusterId) {
+    public MasterArtifacts(List<String> configured, Supplier<String> clusterId, Security security) { this.security = security;
         this.masters = () -> configured;
         this.clusterId = clusterId;
     }
@@ -37,7 +38,7 @@ public final class MasterArtifacts implements ArtifactSource {
     public void fetch(String digest, OutputStream target) throws IOException {
         List<String> answers = new ArrayList<>();
         for (String address : masters.get()) {
-            ManagedChannel channel = MasterLink.channel(address);
+            ManagedChannel channel = MasterLink.channel(address, security);
             boolean hasBegun = false;
             try {
                 Iterator<ArtifactChunk> chunks = WorkerGrpc.newBlockingStub(channel)

@@ -1,11 +1,13 @@
 package dev.jangada.worker.session;
 
 import dev.jangada.protocol.Errors;
+import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ErrorDetail;
 import dev.jangada.protocol.v1.LeaderMessage;
 import dev.jangada.protocol.v1.WorkerGrpc;
 import dev.jangada.protocol.v1.WorkerMessage;
+import dev.jangada.security.Security;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
@@ -47,23 +49,22 @@ final class MasterLink {
         void closed(MasterLink link, ErrorDetail why);
     }
 
-    MasterLink(String address, Listener listener) {
+    MasterLink(String address, Security security, Listener listener) {
         this.address = address;
         this.listener = listener;
-        this.channel = channel(address);
+        this.channel = channel(address, security);
     }
 
     /** A connection to a master. */
-    static ManagedChannel channel(String address) {
-        return NettyChannelBuilder.forTarget("dns:///" + address)
-                .usePlaintext()
+    static ManagedChannel channel(String address, Security security) {
+        return Transport.open(NettyChannelBuilder.forTarget("dns:///" + address)
+                
                 .directExecutor()
                 .disableRetry()
                 .keepAliveTime(KEEPALIVE_MILLIS, TimeUnit.MILLISECONDS)
                 .keepAliveTimeout(KEEPALIVE_ANSWER_MILLIS, TimeUnit.MILLISECONDS)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
-                .maxInboundMessageSize(MOST_MESSAGE_BYTES)
-                .build();
+                .maxInboundMessageSize(MOST_MESSAGE_BYTES), security);
     }
 
     String address() {
@@ -134,7 +135,7 @@ final class MasterLink {
             Throwable cause = status.getCause();
             String message = status.getDescription() == null ? status.getCode().name() : status.getDescription();
             return Errors.detail(
-                    ErrorCode.NOT_READY, cause == null ? message : message + " (" + cause.getMessage() + ")");
+                    ErrorCode.NOT_READY, Transport.mismatch(status).orElse(cause == null ? message : message + " (" + cause.getMessage() + ")"));
         }
     }
 }

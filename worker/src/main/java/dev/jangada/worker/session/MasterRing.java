@@ -1,11 +1,13 @@
 package dev.jangada.worker.session;
 
+import dev.jangada.security.Security;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +15,13 @@ import org.jspecify.annotations.Nullable;
  * first; so redirects never run in circles. Not thread-safe.
  */
 final class MasterRing {
+    private static final long ROUND_PAUSE_MILLIS = 100;
+    /** An election takes about a second: for a while after a loss the masters are asked more often. */
+    private static final long EAGER_PAUSE_MILLIS = 50;
+    private static final long TLS_PAUSE_MILLIS = 500; // each try costs a master a handshake
+private static final long ROUND_JITTER_MILLIS = 20;
+
+
 
     private final List<String> configured;
     private final Set<String> masters;
@@ -68,4 +77,7 @@ final class MasterRing {
     List<String> all() {
         return List.copyOf(masters);
     }
+
+/** How long to wait after a round in which nobody led; eager while an election may just be ending. */
+static long pauseMillis(boolean isEager, Security security) { long usual = security.credentials().isPresent() ? TLS_PAUSE_MILLIS : ROUND_PAUSE_MILLIS; return (isEager ? EAGER_PAUSE_MILLIS : usual) + ThreadLocalRandom.current().nextLong(ROUND_JITTER_MILLIS); }
 }

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,12 +30,8 @@ public final class Session implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Session.class);
 
     private static final long NEVER = Long.MAX_VALUE / 2;
-    private static final long ROUND_PAUSE_MILLIS = 100;
-    /** An election takes about a second: for a while after a loss the masters are asked more often. */
-    private static final long EAGER_PAUSE_MILLIS = 50;
 
     private static final long EAGER_MILLIS = 3_000;
-    private static final long ROUND_JITTER_MILLIS = 20;
     private static final long SILENCE_LOG_MILLIS = 10_000;
     private static final long FIRST_HELLO_MILLIS = 1_000;
     private static final long LONGEST_HELLO_MILLIS = 5_000;
@@ -248,9 +243,7 @@ public final class Session implements AutoCloseable {
             if (next.isPresent()) {
                 connect(next.get());
             } else {
-                long jitter = ThreadLocalRandom.current().nextLong(ROUND_JITTER_MILLIS);
-                boolean isEager = now - leaderlessSince < millis(EAGER_MILLIS);
-                connectDue = now + millis((isEager ? EAGER_PAUSE_MILLIS : ROUND_PAUSE_MILLIS) + jitter);
+                connectDue = now + millis(MasterRing.pauseMillis(now - leaderlessSince < millis(EAGER_MILLIS), place.security()));
                 helloMillis = Math.min(LONGEST_HELLO_MILLIS, helloMillis + FIRST_HELLO_MILLIS / 5);
             }
         }
@@ -266,7 +259,7 @@ public final class Session implements AutoCloseable {
     }
 
     private void connect(String address) {
-        MasterLink next = new MasterLink(address, new LinkEvents());
+        MasterLink next = new MasterLink(address, place.security(), new LinkEvents());
         link = next;
         helloDue = now + millis(helloMillis);
         WorkerMessage hello = core.hello();

@@ -3,6 +3,7 @@ package dev.jangada.worker.session;
 import com.codahale.metrics.Counter;
 import com.codahale.metrics.MetricRegistry;
 import dev.jangada.protocol.Probe;
+import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.ResourceUse;
 import dev.jangada.protocol.TraceIds;
 import dev.jangada.protocol.v1.JobDescription;
@@ -44,7 +45,7 @@ public final class Telemetry implements AutoCloseable {
 
     private final WorkerDirectory directory;
     private final Supplier<WorkerMetrics.Builder> others;
-    private final Counter succeeded;
+    private final RefusalCounter refusals; private final Counter succeeded;
     private final Counter failed;
     private final Counter spilled;
     private final Counter shuffled;
@@ -59,7 +60,7 @@ public final class Telemetry implements AutoCloseable {
     record Standing(boolean isAttached, boolean isDraining, String trouble, long atNanos) {}
 
     /** Measures {@code directory}, and counts in {@code registry}; {@code others} has what other parts of the worker measure. */
-    public Telemetry(WorkerDirectory directory, MetricRegistry registry, Supplier<WorkerMetrics.Builder> others) {
+    public Telemetry(WorkerDirectory directory, MetricRegistry registry, Supplier<WorkerMetrics.Builder> others, RefusalCounter refusals) { this.refusals = refusals;
         this.directory = directory;
         this.others = others;
         this.succeeded = registry.counter("worker.attempts.committed");
@@ -115,7 +116,7 @@ public final class Telemetry implements AutoCloseable {
         return metrics == null
                 ? report
                 : report.toBuilder()
-                        .setReport(report.getReport().toBuilder().setMetrics(metrics))
+                        .setReport(report.getReport().toBuilder().setMetrics(metrics).addAllRefusals(refusals.take()))
                         .build();
     }
 

@@ -2,6 +2,7 @@ package dev.jangada.worker.session;
 
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.WorkerToken;
+import dev.jangada.security.Security;
 import dev.jangada.worker.executor.Executor;
 import dev.jangada.worker.task.AttemptListener;
 import java.io.IOException;
@@ -33,4 +34,7 @@ public interface WorkerEnvironment {
 
     /** These jobs are known now; the artifacts that only others needed may go. */
     void keepArtifactsOf(Collection<JobDescription> jobs);
+
+/** How the worker shows masters who it is. */
+Security security();
 }

@@ -23,10 +23,10 @@ final class HolderConnection implements Closeable {
     private final OutputStream requests;
     private final AnswerStream answers;
 
-    private HolderConnection(Socket socket) throws IOException {
+    private HolderConnection(Socket socket, Socket secured) throws IOException {
         this.socket = socket;
-        this.requests = new BufferedOutputStream(socket.getOutputStream());
-        this.answers = new AnswerStream(socket.getInputStream());
+        this.requests = new BufferedOutputStream(secured.getOutputStream());
+        this.answers = new AnswerStream(secured.getInputStream());
     }
 
     /**
@@ -34,7 +34,10 @@ final class HolderConnection implements Closeable {
      *
      * @param address host and port
      */
-    static HolderConnection open(String address, int patienceMillis) throws IOException {
+    static HolderConnection open(String address, int patienceMillis) throws IOException { return open(address, patienceMillis, ReaderTls.NONE, ""); }
+
+/** The same to the worker {@code holder}, encrypted if the job has a pass. */
+static HolderConnection open(String address, int patienceMillis, ReaderTls tls, String holder) throws IOException {
         Socket socket = SocketChannel.open().socket(); // not a Socket of its own: no interrupt would wake who reads it
         try {
             int colon = address.lastIndexOf(':');
@@ -43,7 +46,7 @@ final class HolderConnection implements Closeable {
             socket.connect(new InetSocketAddress(host, port), patienceMillis);
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(SILENCE_MILLIS);
-            return new HolderConnection(socket);
+            return new HolderConnection(socket, tls.secure(socket, holder));
         } catch (IllegalArgumentException e) {
             socket.close();
             throw new IOException("it is no address of a worker", e);

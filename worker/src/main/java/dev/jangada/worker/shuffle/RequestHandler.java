@@ -4,16 +4,19 @@ import dev.jangada.protocol.v1.FetchAnswer;
 import dev.jangada.protocol.v1.FetchRequest;
 import dev.jangada.worker.attempt.Outcomes;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.DefaultFileRegion;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.stream.ChunkedNioFile;
 import io.netty.handler.timeout.IdleStateEvent;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,7 +74,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FetchRequest> {
 
     private ChannelFuture write(ChannelHandlerContext context, FetchRequest request) {
         try {
-            ShuffleService.Found found = service.find(request);
+            service.guard().admit(context.channel(), request.getMap().getJob()); ShuffleService.Found found = service.find(request);
             service.served(found.length());
             byte[] header = FrameHeader.frame(
                     FetchAnswer.newBuilder().setTotalBytes(found.total()).build());
@@ -80,7 +83,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FetchRequest> {
             }
             // On its own, or the file would have to be copied. If this fails, so does what follows.
             ChannelFuture unused = context.write(Unpooled.wrappedBuffer(header));
-            return context.write(new DefaultFileRegion(found.file(), found.position(), found.length()));
+            return context.write(service.guard().encrypts() ? new WholeChunks(found) : new DefaultFileRegion(found.file(), found.position(), found.length()));
         } catch (IOException e) {
             String reason = e instanceof FetchException ? String.valueOf(e.getMessage()) : e.toString();
             return context.write(Unpooled.wrappedBuffer(FrameHeader.frame(FetchAnswer.newBuilder()
@@ -127,4 +130,14 @@ final class RequestHandler extends SimpleChannelInboundHandler<FetchRequest> {
     private static void leave(ChannelHandlerContext context) {
         ChannelFuture unused = context.close();
     }
+
+/** Reads a segment in pieces for TLS, and fails if its file has become shorter, where Netty would wait for more. */
+private static final class WholeChunks extends ChunkedNioFile {
+WholeChunks(ShuffleService.Found found) throws IOException { super(found.file(), found.position(), found.length(), SMALL_BYTES); }
+
+@Override
+public @Nullable ByteBuf readChunk(ByteBufAllocator allocator) throws Exception { ByteBuf chunk = super.readChunk(allocator);
+if (chunk != null && !chunk.isReadable()) { chunk.release(); throw FetchException.gone("the run file became shorter while it was read", null); }
+return chunk; }
+}
 }

@@ -77,7 +77,7 @@ public final class SegmentFetcher implements SegmentSupply {
      * @param outputs where the outputs of the job lie
      * @param local those on this machine
      */
-    public record Access(String clusterId, JobOutputs outputs, LocalSegments local) {}
+    public record Access(String clusterId, JobOutputs outputs, LocalSegments local, ReaderTls tls) {}
 
     /** A source for one attempt. */
     public SegmentFetcher(Request request, Access access, CancellationCheck cancellation) {
@@ -155,7 +155,7 @@ public final class SegmentFetcher implements SegmentSupply {
             if (next.isEmpty()) {
                 return;
             }
-            HolderReader reader = new HolderReader(next.get().getAddress());
+            HolderReader reader = new HolderReader(next.get().getAddress(), access.tls());
             readers.put(next.get(), reader);
             askMore(next.get(), reader);
         }

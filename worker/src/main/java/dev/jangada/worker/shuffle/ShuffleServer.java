@@ -9,6 +9,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.stream.ChunkedWriteHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.Closeable;
@@ -79,11 +80,11 @@ public final class ShuffleServer implements Closeable {
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel connection) {
-                        acceptor.opened(connection);
+                        acceptor.opened(connection); if (!service.guard().accept(connection)) { ChannelFuture unused = connection.close(); return; }
                         connection
                                 .pipeline()
                                 .addLast(new IdleStateHandler(true, 0, 0, IDLE_SECONDS, TimeUnit.SECONDS))
-                                .addLast(new RequestDecoder())
+                                .addLast(new ChunkedWriteHandler()).addLast(new RequestDecoder())
                                 .addLast(new RequestHandler(service));
                     }
                 })

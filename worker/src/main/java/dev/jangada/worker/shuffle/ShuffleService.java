@@ -8,6 +8,8 @@ import dev.jangada.worker.attempt.AttemptNames;
 import dev.jangada.worker.local.JobDirectory;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -18,7 +20,7 @@ import java.util.function.Supplier;
 public final class ShuffleService {
 
     private final Path directory;
-    private final RunFiles files;
+    private final RunFiles files; private final DataPortGuard guard;
     private final Supplier<Identity> identity;
     private final AtomicLong bytesServed = new AtomicLong();
 
@@ -41,7 +43,7 @@ public final class ShuffleService {
     record Found(FileChannel file, long position, long length, long total) {}
 
     /** Serves run files below a worker's directory. */
-    public ShuffleService(Path directory, RunFiles files, Supplier<Identity> identity) {
+    public ShuffleService(Path directory, RunFiles files, Supplier<Identity> identity, DataPortGuard guard) { this.guard = guard;
         this.directory = directory;
         this.files = files;
         this.identity = identity;
@@ -52,7 +54,9 @@ public final class ShuffleService {
         return bytesServed.get();
     }
 
-    void served(long bytes) {
+    DataPortGuard guard() { return guard; }
+
+void served(long bytes) {
         bytesServed.addAndGet(bytes);
     }
 
@@ -78,7 +82,10 @@ public final class ShuffleService {
 
     private static FileChannel open(Path path) throws IOException {
         try {
-            return FileChannel.open(path, StandardOpenOption.READ);
+            // An output in memory is a link to a file of the same name. A job may have made any other, to what it can't see itself.
+Path file = Files.isSymbolicLink(path) ? path.toRealPath() : path;
+if (!file.endsWith(path.getFileName())) { throw FetchException.gone(path + " is no run file", null); }
+return FileChannel.open(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
         } catch (NoSuchFileException e) {
             throw FetchException.missing(e);
         }

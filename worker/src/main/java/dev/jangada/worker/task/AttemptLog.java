@@ -3,9 +3,11 @@ package dev.jangada.worker.task;
 import dev.jangada.worker.attempt.Outcomes;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.RandomAccessFile;
+import java.nio.channels.Channels;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -99,15 +101,11 @@ public final class AttemptLog extends OutputStream {
     }
 
     private static String end(Path file) {
-        if (!Files.exists(file)) {
+        if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             return "";
         }
-        try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
-            long length = in.length();
-            int count = (int) Math.min(length, TAIL_BYTES);
-            byte[] bytes = new byte[count];
-            in.seek(length - count);
-            in.readFully(bytes);
+        // The worker reads this for a job that may have put a link to the worker's key here.
+try (SeekableByteChannel in = Files.newByteChannel(file, LinkOption.NOFOLLOW_LINKS)) { long length = in.size(); int count = (int) Math.min(length, TAIL_BYTES); byte[] bytes = Channels.newInputStream(in.position(length - count)).readNBytes(count);
             return new String(bytes, StandardCharsets.UTF_8);
         } catch (IOException e) {
             return "(the log " + file + " cannot be read: " + e.getMessage() + ")";

@@ -12,6 +12,7 @@ import dev.jangada.storage.JobIdentity;
 import dev.jangada.worker.local.JobDirectory;
 import dev.jangada.worker.shuffle.JobOutputs;
 import dev.jangada.worker.shuffle.LocalSegments;
+import dev.jangada.worker.shuffle.ReaderTls;
 import dev.jangada.worker.shuffle.RunFiles;
 import dev.jangada.worker.shuffle.SegmentFetcher;
 import java.io.Closeable;
@@ -30,7 +31,7 @@ public final class JobRuntime implements Closeable {
     private final String job;
     private final Surroundings surroundings;
     private final JobOutputs outputs;
-    private final LocalSegments local;
+    private final LocalSegments local; private final ReaderTls tls = new ReaderTls(() -> description().getPass());
     private final JobDirectory directory;
     private volatile JobDescription description;
     private final Map<String, Result> results = new ConcurrentHashMap<>();
@@ -108,7 +109,7 @@ public final class JobRuntime implements Closeable {
     }
 
     SegmentFetcher.Access segments() {
-        return new SegmentFetcher.Access(description.getClusterId(), outputs, local);
+        return new SegmentFetcher.Access(description.getClusterId(), outputs, local, tls);
     }
 
     /**
@@ -129,7 +130,7 @@ public final class JobRuntime implements Closeable {
             if (result.getParts().getJob().equals(step)) {
                 JobOutputs parts = new JobOutputs(result);
                 return new Result(
-                        new SegmentFetcher.Access(description.getClusterId(), parts, local), result.getCount());
+                        new SegmentFetcher.Access(description.getClusterId(), parts, local, tls), result.getCount());
             }
         }
         throw new IllegalStateException(job + " was not told of what " + step + " has left");

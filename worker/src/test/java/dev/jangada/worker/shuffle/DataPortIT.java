@@ -10,10 +10,12 @@ import dev.jangada.engine.run.Extent;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.run.RunWriter;
 import dev.jangada.engine.task.SegmentUnavailableException;
+import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FetchRequest;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerToken;
+import dev.jangada.security.Security;
 import dev.jangada.worker.local.JobDirectory;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
@@ -48,7 +50,7 @@ class DataPortIT {
     private ShuffleServer server;
 
     private ShuffleService serviceOf(String worker) {
-        return new ShuffleService(Path.of(worker), new RunFiles(), () -> new ShuffleService.Identity("c1", HOLDER));
+        return new ShuffleService(Path.of(worker), new RunFiles(), () -> new ShuffleService.Identity("c1", HOLDER), new DataPortGuard(Security.NONE, new RefusalCounter()));
     }
 
     @BeforeEach
@@ -123,7 +125,7 @@ class DataPortIT {
 
     @Test
     void segmentsAskedForTogetherComeInTheirOrder() throws Exception {
-        try (HolderReader reader = new HolderReader("127.0.0.1:" + server.port())) {
+        try (HolderReader reader = new HolderReader("127.0.0.1:" + server.port(), ReaderTls.NONE)) {
             reader.ask(all());
             assertAllCome(reader);
             reader.ask(all());
@@ -135,8 +137,8 @@ class DataPortIT {
     void whoComesWhenAllConnectionsAreTakenWaitsForOneToEnd() throws Exception {
         InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (ShuffleServer narrow = ShuffleServer.start(anyPort, service, 1);
-                HolderReader second = new HolderReader("127.0.0.1:" + narrow.port())) {
-            try (HolderReader first = new HolderReader("127.0.0.1:" + narrow.port())) {
+                HolderReader second = new HolderReader("127.0.0.1:" + narrow.port(), ReaderTls.NONE)) {
+            try (HolderReader first = new HolderReader("127.0.0.1:" + narrow.port(), ReaderTls.NONE)) {
                 first.ask(all());
                 assertAllCome(first);
                 long servedOnce = service.bytesServed();
@@ -152,7 +154,7 @@ class DataPortIT {
     @Test
     void brokenConnectionIsFollowedByOneThatGoesOnWhereItBroke() throws Exception {
         try (CuttingRelay relay = new CuttingRelay(server.port(), 400_000);
-                HolderReader reader = new HolderReader(relay.address())) {
+                HolderReader reader = new HolderReader(relay.address(), ReaderTls.NONE)) {
             reader.ask(all());
             assertAllCome(reader);
             // 1.8 MB: no connection brings more than 400 kB, and nothing that was read comes again
@@ -163,7 +165,7 @@ class DataPortIT {
     @Test
     void holderIsUnreachableWhenNoTryBringsAnything() throws Exception {
         try (CuttingRelay relay = new CuttingRelay(server.port(), 5);
-                HolderReader reader = new HolderReader(relay.address())) {
+                HolderReader reader = new HolderReader(relay.address(), ReaderTls.NONE)) {
             reader.ask(all());
             assertThatThrownBy(reader::next)
                     .isInstanceOf(SegmentUnavailableException.class)

@@ -12,6 +12,7 @@ import dev.jangada.engine.run.Extent;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.protocol.HeldOutputsCodec;
+import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FailureKind;
@@ -24,6 +25,7 @@ import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.PlanChunk;
 import dev.jangada.protocol.v1.WorkerLocation;
 import dev.jangada.protocol.v1.WorkerToken;
+import dev.jangada.security.Security;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.Storages;
@@ -92,7 +94,7 @@ class ShuffleIT {
             assertThat(run(job, assignMap(i)).hasCommitted()).isTrue();
         }
         ShuffleService service =
-                new ShuffleService(holder.path(), new RunFiles(), () -> new ShuffleService.Identity(served, server));
+                new ShuffleService(holder.path(), new RunFiles(), () -> new ShuffleService.Identity(served, server), new DataPortGuard(Security.NONE, new RefusalCounter()));
         ShuffleServer listening =
                 ShuffleServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), service);
         opened.add(listening);
@@ -157,7 +159,7 @@ class ShuffleIT {
         known.apply(outputs());
         return new SegmentFetcher(
                 new SegmentFetcher.Request(reduce(0), MAPS, MAPS),
-                new SegmentFetcher.Access("c1", known, new LocalSegments(machine, "c1", new RunFiles())),
+                new SegmentFetcher.Access("c1", known, new LocalSegments(machine, "c1", new RunFiles()), ReaderTls.NONE),
                 new AttemptControl());
     }
 
