@@ -54,8 +54,22 @@ final class Narrator {
         if (value instanceof Optional<?> optional) {
             return optional.isEmpty() ? "" : value(optional.get());
         }
+        if (value instanceof AttemptStatistics ran) {
+            return ran.equals(AttemptStatistics.NONE)
+                    ? ""
+                    : "ran " + ran.runMillis() + " ms" + (ran.hotKey().isEmpty() ? "" : ", hot key " + ran.hotKey());
+        }
+        if (value instanceof ClusterEvent event) {
+            return (event.kind() + " " + event.subject()).strip()
+                    + (event.isOver() ? " is over: " : ": ")
+                    + event.text();
+        }
         if (value instanceof JobSpec spec) {
-            return "'" + spec.name() + "' to " + spec.output().orElse("nowhere");
+            return "'" + spec.name() + "' to " + spec.output().orElse("nowhere")
+                    + (spec.origin().equals(JobOrigin.NONE)
+                            ? ""
+                            : " of " + spec.origin().submitter() + " "
+                                    + spec.origin().labels());
         }
         if (value instanceof PoisonRecord record) {
             return record.position() + " '" + record.where() + "'";
@@ -177,5 +191,18 @@ final class Narrator {
             lines.add("  " + entry.timeMillis() + " term " + entry.term() + " " + tell((Record) entry.what()));
         }
         return lines;
+    }
+
+    static List<String> journal(ClusterState state) {
+        return state.journal().entries().values().stream()
+                .map(entry -> "  " + entry.sequence() + " at " + entry.timeMillis() + " " + value(entry.event()))
+                .toList();
+    }
+
+    static List<String> usage(ClusterState state) {
+        return state.usage().rows().stream()
+                .map(row -> "  hour " + row.hour() + " " + tell(row.account()) + ": " + row.slotMillis() + " ms, last "
+                        + row.lastJob())
+                .toList();
     }
 }

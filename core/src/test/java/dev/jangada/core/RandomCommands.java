@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -36,7 +37,10 @@ final class RandomCommands {
     }
 
     Command next() {
-        int dice = random.nextInt(100);
+        int dice = random.nextInt(103);
+        if (dice >= 100) {
+            return ofOperator();
+        }
         if (dice < 4) {
             return submit();
         }
@@ -107,7 +111,7 @@ final class RandomCommands {
                 0,
                 random.nextInt(3) * 100L);
         return new Command.SubmitJob(
-                token, new JobSpec(token, "builtin:drawn", List.of(), List.of(), List.of(), output, options));
+                token, new JobSpec(token, "builtin:drawn", List.of(), List.of(), List.of(), output, options, origin()));
     }
 
     Command register() {
@@ -231,7 +235,12 @@ final class RandomCommands {
             int first = Math.max(0, job.splits().size() - random.nextInt(2));
             return new Command.AddSplits(id, attempt.worker(), first, List.of(splits));
         }
-        return new Command.CommitAttempt(id, attempt.worker(), result(job, id));
+        return new Command.CommitAttempt(
+                id,
+                attempt.worker(),
+                result(job, id),
+                new AttemptStatistics(
+                        random.nextInt(200) - 50, "k".repeat(60 * random.nextInt(3)), random.nextInt(9) - 1));
     }
 
     private AttemptResult result(Job job, AttemptId id) {
@@ -288,5 +297,19 @@ final class RandomCommands {
             values.put("c" + random.nextInt(4), (long) random.nextInt(100));
         }
         return new CounterSet(values);
+    }
+
+    private Command ofOperator() {
+        List<EventKind> kinds = List.of(EventKind.values());
+        return random.nextBoolean()
+                ? new Command.ResumeWorker(anyWorker().worker())
+                : new Command.RecordEvent(new ClusterEvent(
+                        kinds.get(random.nextInt(kinds.size())), "job/" + anyJob(), "drawn", random.nextBoolean()));
+    }
+
+    private JobOrigin origin() {
+        return random.nextInt(4) == 0
+                ? JobOrigin.NONE
+                : new JobOrigin("u" + random.nextInt(3), new TreeMap<>(Map.of("team", "t" + random.nextInt(2))));
     }
 }

@@ -66,6 +66,8 @@ final class Story {
             }
             case "show" -> lines.addAll(Narrator.show(job(rest.get(0))));
             case "workers" -> lines.addAll(Narrator.workers(coordinator.state()));
+            case "journal" -> lines.addAll(Narrator.journal(coordinator.state()));
+            case "usage" -> lines.addAll(Narrator.usage(coordinator.state()));
             case "history" -> lines.addAll(Narrator.history(job(rest.get(0))));
             case "outputs-since" -> {
                 List<MapOutputChange> changes = job(rest.get(0)).mapOutputsSince(Long.parseLong(rest.get(1)));

@@ -26,6 +26,13 @@ final class StoryCommands {
             case "raise-format" -> new Command.RaiseFormat(Integer.parseInt(rest.get(0)));
             case "begin-incarnation" -> new Command.BeginIncarnation(rest.get(0));
             case "drain" -> new Command.DrainWorker(new WorkerId(rest.get(0)));
+            case "resume" -> new Command.ResumeWorker(new WorkerId(rest.get(0)));
+            case "record", "record-end" ->
+                new Command.RecordEvent(new ClusterEvent(
+                        EventKind.valueOf(rest.get(0)),
+                        rest.get(1),
+                        text(rest, 2),
+                        words.get(0).equals("record-end")));
             case "fence-with-log" ->
                 new Command.FenceWorker(
                         worker(rest.get(0)), "silent", List.of(new LogTail(attempt(rest.get(1)), text(rest, 2))));
@@ -52,11 +59,11 @@ final class StoryCommands {
             case "plan" ->
                 new Command.CommitAttempt(
                         attempt, worker, new AttemptResult.Planned(plan(rest), next(rest), counters(rest)));
-            case "map" -> new Command.CommitAttempt(attempt, worker, mapped(attempt, rest));
+            case "map" -> new Command.CommitAttempt(attempt, worker, mapped(attempt, rest), statistics(rest));
             case "copy" ->
                 new Command.CommitAttempt(
                         attempt, worker, new AttemptResult.Mapped(CounterSet.EMPTY, 0, Optional.empty()));
-            case "reduce" -> new Command.CommitAttempt(attempt, worker, reduced(attempt, rest));
+            case "reduce" -> new Command.CommitAttempt(attempt, worker, reduced(attempt, rest), statistics(rest));
             case "keep" ->
                 new Command.CommitAttempt(
                         attempt, worker, new AttemptResult.Kept(counters(rest), 10, number(rest, "version", 0)));
@@ -121,7 +128,16 @@ final class StoryCommands {
                 List.of(new JobSpec.Input("/in", "in")),
                 output.equals("-") ? Optional.empty() : Optional.of(output),
                 options);
-        return new Command.SubmitJob(token, spec);
+        TreeMap<String, String> labels = new TreeMap<>();
+        words.stream()
+                .filter(word -> word.startsWith("label="))
+                .map(word -> word.split("=", 3))
+                .forEach(label -> labels.put(label[1], label[2]));
+        return new Command.SubmitJob(token, spec.with(new JobOrigin(value(words, "by", ""), labels)));
+    }
+
+    private static AttemptStatistics statistics(List<String> words) {
+        return new AttemptStatistics(number(words, "ran", 0), value(words, "hot", ""), 1_000);
     }
 
     private static Command register(List<String> words) {

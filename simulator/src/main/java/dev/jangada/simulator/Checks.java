@@ -30,6 +30,7 @@ final class Checks {
 
     private final Simulation sim;
     private final Ledger ledger;
+    private final OperatorBook operators;
     private final List<RaftEntry> log = new ArrayList<>();
     private final List<Long> hashes = new ArrayList<>();
     private final Map<Long, Integer> leaders = new HashMap<>();
@@ -39,6 +40,7 @@ final class Checks {
     Checks(Simulation sim) {
         this.sim = sim;
         this.ledger = new Ledger(sim);
+        this.operators = new OperatorBook(sim);
     }
 
     Ledger ledger() {
@@ -95,6 +97,10 @@ final class Checks {
         boolean isFirst = isFirst(entry);
         if (isFirst) {
             enter(entry, outcome, master.core().read(ClusterState::timeMillis));
+            master.core().read(state -> {
+                operators.enter(outcome.decisions(), state);
+                return state;
+            });
         }
         if (isFirst || isLookedAt(entry.index())) {
             List<String> broken = master.core().read(Invariants::broken);
@@ -187,7 +193,7 @@ final class Checks {
     void prepared(String job, WorkerToken planner, boolean isCleaned) {
         WorkerRef worker = new WorkerRef(new WorkerId(planner.getWorker()), planner.getEpoch());
         Ledger.require(
-                !isCleaned || !ledger.isTrusted(worker),
+                !isCleaned || !ledger.isTrusted(worker) || ledger.wasDrained(worker),
                 SimCheck.CLEANED_STAYS_CLEAN,
                 worker + " makes the staging directory of " + job + " after that was cleaned up");
     }

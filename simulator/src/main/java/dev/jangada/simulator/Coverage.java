@@ -59,6 +59,12 @@ public enum Coverage {
     WORKER_FENCED,
     /** A drained worker left. */
     WORKER_RETIRED,
+    /** A worker was resumed when it had been drained to the end. */
+    DRAINED_RESUMED,
+    /** The process of a drained worker registered again. */
+    DRAINED_CAME_AGAIN,
+    /** A leader put an event into the journal. */
+    EVENT_RECORDED,
     /** A worker gave an attempt back. */
     ATTEMPT_RELEASED,
     /** A submit was repeated with its token. */

@@ -1,5 +1,8 @@
 package dev.jangada.simulator;
 
+import dev.jangada.core.ClusterEvent;
+import dev.jangada.core.Command;
+import dev.jangada.core.EventKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.state.WorkerState;
 import java.util.ArrayList;
@@ -94,6 +97,7 @@ final class Faults {
                     session.drain();
                 }
             }
+            case REST_WORKER -> rest(new WorkerId(worker(fault).id()), length);
             case CUT -> cut(fault.target(), fault.other(), length);
             case ISOLATE -> {
                 for (int node = 0; node < sim.network().nodes(); node++) {
@@ -151,5 +155,22 @@ final class Faults {
     private SimWorker worker(SimFault fault) {
         List<SimWorker> workers = sim.firstWorkers();
         return workers.get(fault.target() % workers.size());
+    }
+
+    private void rest(WorkerId worker, long length) {
+        operate(new Command.DrainWorker(worker), worker);
+        sim.agenda().in(length, "operator", () -> operate(new Command.ResumeWorker(worker), worker));
+    }
+
+    /** Asks all that think they lead, and does not wait for an answer. */
+    private void operate(Command command, WorkerId worker) {
+        ClusterEvent event = new ClusterEvent(EventKind.OPERATION, "worker/" + worker, "An operator asked.", false);
+        for (SimMaster master : sim.masters()) {
+            if (master.leadingTerm() > 0) {
+                for (Command each : List.of(new Command.RecordEvent(event), command)) {
+                    var unused = master.submit(each);
+                }
+            }
+        }
     }
 }

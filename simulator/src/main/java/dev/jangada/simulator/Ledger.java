@@ -33,6 +33,10 @@ final class Ledger {
     private final Map<WorkerId, WorkerRef> trusted = new LinkedHashMap<>();
     private final Map<JobId, Account> jobs = new LinkedHashMap<>();
     private final Map<String, JobId> tokens = new HashMap<>();
+
+    /** The last epoch of each worker that was retired without a fence, and may go on. */
+    private final Map<WorkerId, WorkerRef> drained = new HashMap<>();
+
     private final Entries entries = new Entries();
     private final StepBook steps;
     private final CheckpointBook checkpoints;
@@ -110,6 +114,10 @@ final class Ledger {
     /** Whether nothing has voided a worker's epoch. */
     boolean isTrusted(WorkerRef worker) {
         return worker.equals(trusted.get(worker.worker()));
+    }
+
+    boolean wasDrained(WorkerRef worker) {
+        return worker.equals(drained.get(worker.worker()));
     }
 
     /** All jobs, by id. */
@@ -261,8 +269,10 @@ final class Ledger {
                 trusted.remove(fenced.worker().worker(), fenced.worker());
                 sim.reach(Coverage.WORKER_FENCED);
             } else if (event instanceof Event.WorkerRetired retired) {
-                trusted.remove(retired.worker());
+                drained.compute(retired.worker(), (id, before) -> trusted.remove(id));
                 sim.reach(Coverage.WORKER_RETIRED);
+            } else if (event instanceof Event.WorkerResumed resumed) {
+                trusted.computeIfAbsent(resumed.worker(), drained::get);
             } else if (event instanceof Event.RecordSkipped skipped) {
                 of(skipped.task().job()).failures.merge(skipped.task(), -skipped.forgiven(), Integer::sum);
                 sim.reach(Coverage.RECORD_SKIPPED);

@@ -46,6 +46,7 @@ public final class ScheduleMaker {
         boolean isCalm = random.nextDouble() < CALM;
         List<SimFault> faults = isCalm ? List.of() : faults(masters, workers);
         Map<Choice, Double> rates = isCalm ? Map.of() : rates();
+        faults = new ScheduleMaker(seed + 0x4E57).withRest(faults, workers);
         faults = withUpgrade(faults, masters, new SplittableRandom(~seed));
         return new Schedule(seed, mode, masters, slots, machines, snapshotEvery, jobs, faults, rates, Map.of(), false);
     }
@@ -103,7 +104,7 @@ public final class ScheduleMaker {
     private List<SimFault> faults(int masters, int workers) {
         List<SimFault.Kind> kinds = new ArrayList<>();
         for (SimFault.Kind kind : SimFault.Kind.values()) {
-            if (kind != SimFault.Kind.UPGRADE_MASTER && random.nextInt(3) == 0) {
+            if (kind != SimFault.Kind.UPGRADE_MASTER && kind != SimFault.Kind.REST_WORKER && random.nextInt(3) == 0) {
                 kinds.add(kind);
             }
         }
@@ -137,6 +138,17 @@ public final class ScheduleMaker {
         return all;
     }
 
+    /** Of a maker of its own, so that the rest of a seed's schedule is what it was before workers could be resumed. */
+    private List<SimFault> withRest(List<SimFault> faults, int workers) {
+        if (faults.isEmpty() || random.nextInt(4) > 0) {
+            return faults;
+        }
+        List<SimFault> all = new ArrayList<>(faults);
+        all.add(fault(SimFault.Kind.REST_WORKER, 1, workers));
+        all.sort(Comparator.comparingLong(SimFault::at));
+        return all;
+    }
+
     private SimFault fault(SimFault.Kind kind, int masters, int workers) {
         long at = random.nextLong(FAULTS_UNTIL);
         long length = any(50, 300, 1_500, 3_000, 7_000) * Agenda.MILLI;
@@ -148,7 +160,7 @@ public final class ScheduleMaker {
             case SPLIT_MASTERS -> new SimFault(at, kind, 1 + random.nextInt(masters), 0, length);
             case JUMP_CLOCK -> new SimFault(at, kind, master, 0, any(-3_600, -5, 5, 3_600) * Agenda.SECOND);
             case CRASH_ALL_MASTERS -> new SimFault(at, kind, 0, 0, length);
-            case CRASH_WORKER, FORGET_WORKER, KILL_WORKER, PAUSE_WORKER, DOUBLE_WORKER, DRAIN_WORKER ->
+            case CRASH_WORKER, FORGET_WORKER, KILL_WORKER, PAUSE_WORKER, DOUBLE_WORKER, DRAIN_WORKER, REST_WORKER ->
                 new SimFault(at, kind, worker, 0, length);
             case ISOLATE -> new SimFault(at, kind, random.nextInt(nodes), 0, length);
             case CUT, FLAP -> {

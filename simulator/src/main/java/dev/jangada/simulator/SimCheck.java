@@ -106,6 +106,12 @@ public enum SimCheck {
     CHECKPOINTS_ARE_PRUNED,
     /** No job fails because a checkpoint could not be written. */
     CHECKPOINTS_FAIL_NO_JOB,
+    /** Each election, fence, end of a job and recorded event is in the journal once, from log format 7 on. */
+    JOURNAL_TELLS_ONCE,
+    /** Each submitter is charged what its attempts took that have ended, from log format 7 on. */
+    SLOT_TIME_ADDS_UP,
+    /** The process of a drained worker gets no new epoch by registering again. */
+    DRAINED_STAYS_DRAINED,
     /** The product does not throw. */
     NO_CRASH,
     /** The model of Raft keeps its own promise: what is committed stays. */

@@ -36,6 +36,8 @@ public record SimFault(long at, Kind kind, int target, int other, long length) {
         DOUBLE_WORKER,
         /** A worker is drained. */
         DRAIN_WORKER,
+        /** An operator drains a worker, whose process goes on, and resumes it later; both are recorded as events. */
+        REST_WORKER,
         /** Nothing that one node sends reaches another. */
         CUT,
         /** Nothing that a node sends reaches anybody, and nothing reaches it. */

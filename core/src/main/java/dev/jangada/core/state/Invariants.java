@@ -45,6 +45,8 @@ public final class Invariants {
                 state.terms().size() <= Limits.TERMS,
                 "too many terms",
                 state.terms().size());
+        invariants.that(state.journal().isSound(), "it is out of order or bounds", "the journal");
+        invariants.that(state.usage().isSound(state.timeMillis()), "it is out of bounds", "slot time");
         return invariants.broken;
     }
 
@@ -130,6 +132,10 @@ public final class Invariants {
         for (int i = 0; i < attempts.size(); i++) {
             Attempt attempt = attempts.get(i);
             that(i == 0 || attempts.get(i - 1).number() < attempt.number(), "numbers don't grow", attempt);
+            that(
+                    attempt.slotSinceMillis() == 0 || attempt.slotSinceMillis() >= attempt.assignedMillis(),
+                    "it ran before it was assigned",
+                    attempt);
             if (attempt.isLive()) {
                 live++;
                 Worker worker = state.workerOrNull(attempt.worker().worker());
@@ -238,6 +244,7 @@ public final class Invariants {
     }
 
     private void checkWorker(Worker worker) {
+        that(!worker.isDrained() || worker.state() == WorkerState.GONE, "it is drained, and not gone", worker);
         that(worker.isTrusted() || worker.live().isEmpty(), "it is not trusted and owns a live attempt", worker);
         that(worker.isTrusted() || worker.neededOutputs() == 0, "it is not trusted, and its outputs are", worker);
         for (Attempt attempt : worker.live()) {

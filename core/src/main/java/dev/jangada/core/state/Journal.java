@@ -45,7 +45,7 @@ public final class Journal {
 
     /** Those of one kind, by sequence. */
     public NavigableMap<Long, Entry> entries(EventKind kind) {
-        return Collections.unmodifiableNavigableMap(ofKind(kind));
+        return Collections.unmodifiableNavigableMap(byKind.getOrDefault(kind, Collections.emptyNavigableMap()));
     }
 
     /** The sequence of the latest entry, which is never dropped; 0 before the first. */
@@ -88,5 +88,25 @@ public final class Journal {
         if (!entries.isEmpty()) {
             hash.add(entries.size()).add(digest);
         }
+    }
+
+    /** Whether times grow with the sequence, the bounds are kept, and the index by kind has as many as there are. */
+    boolean isSound() {
+        long time = Long.MIN_VALUE;
+        for (Entry entry : entries.values()) {
+            if (entry.timeMillis() < time) {
+                return false;
+            }
+            time = entry.timeMillis();
+        }
+        int indexed = 0;
+        for (NavigableMap<Long, Entry> kind : byKind.values()) {
+            if (kind.size() > Limits.EVENTS_PER_KIND) {
+                return false;
+            }
+            indexed += kind.size();
+        }
+        return indexed == entries.size()
+                && (indexed == 0 || time - entries.firstEntry().getValue().timeMillis() <= Limits.ACCOUNTS_MILLIS);
     }
 }

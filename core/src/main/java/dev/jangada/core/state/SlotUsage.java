@@ -106,4 +106,13 @@ public final class SlotUsage {
             hash.add(row.slotMillis()).add(row.lastJob().value());
         }
     }
+
+    /** Whether the bounds are kept, and each row has some time, in an hour that has begun. */
+    boolean isSound(long nowMillis) {
+        List<Row> rows = rows();
+        return rows.size() == size
+                && size <= Limits.USAGE_ROWS
+                && hours.values().stream().allMatch(hour -> hour.size() <= 2 * Limits.USAGE_ROWS_PER_HOUR + 1)
+                && rows.stream().allMatch(row -> row.slotMillis() > 0 && row.hour() <= nowMillis / HOUR_MILLIS);
+    }
 }

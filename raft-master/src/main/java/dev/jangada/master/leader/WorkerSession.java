@@ -12,6 +12,7 @@ import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.Worker;
+import dev.jangada.core.state.WorkerState;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.codec.WorkerCodec;
@@ -214,10 +215,15 @@ final class WorkerSession {
      */
     List<LeaderMessage> tell(ClusterState state, OutputLists outputs, Predicate<AttemptId> isDeciding, Terms terms) {
         Directives out = new Directives(terms.term());
-        Optional<Worker> me = ref.flatMap(state::trusted);
+        // One that is drained stays in its epoch, and still has files to delete when their jobs end.
+        Optional<Worker> me =
+                state.worker(worker).filter(known -> is(known.ref()) && (known.isTrusted() || known.isDrained()));
         isDirty = false;
         if (me.isEmpty()) {
             return out.finish(); // the event that fenced it is about to come
+        }
+        if (me.get().state() == WorkerState.ACTIVE) {
+            hasAskedForDrain = false; // if it was resumed while its process ends, it is drained again
         }
         int liveAndGiven = 0;
         for (Attempt attempt : me.get().live()) {

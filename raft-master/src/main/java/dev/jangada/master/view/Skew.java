@@ -54,7 +54,9 @@ final class Skew {
                 .map(Attempt::statistics)
                 .anyMatch(ran -> !ran.hotKey().isEmpty() && ran.runMillis() >= LEAST_MILLIS);
         Optional<String> finding = wasHeldUp
-                ? of(step, TaskKind.REDUCE).filter(StageSpread::getSkewed).map(StageSpread::getSentence)
+                ? of(step, TaskKind.REDUCE)
+                        .filter(spread -> standsOut(spread.getMostRecords(), spread.getMedianRecords(), LEAST_RECORDS))
+                        .map(StageSpread::getSentence)
                 : Notices.of(reduces, soft).stream()
                         .filter(notice -> notice.contains(Notices.OF_KEY))
                         .findFirst();
@@ -111,6 +113,10 @@ final class Skew {
         return Optional.of(spread.build());
     }
 
+    private static boolean standsOut(long most, long median, long least) {
+        return most - median >= least && most / FACTOR >= median;
+    }
+
     private static String name(Attempt attempt) {
         return "Task " + Sentences.task(attempt.task().id()) + " on "
                 + attempt.worker().worker();
@@ -128,7 +134,7 @@ final class Skew {
         }
 
         boolean standsOut(long least) {
-            return most - median >= least && most / FACTOR >= median;
+            return Skew.standsOut(most, median, least);
         }
     }
 }

@@ -112,14 +112,11 @@ final class Waiting {
         int slots = 0;
         int busy = 0;
         for (Worker worker : state.workers()) {
-            if (!worker.isTrusted()
-                    || !soft.contact(worker.id())
-                            .map(SoftState.Contact::isAttached)
-                            .orElse(false)) {
+            if (!(worker.isTrusted() || worker.isDrained()) || !soft.isAttached(worker.id())) {
                 continue;
             }
             attached++;
-            if (worker.state() == WorkerState.DRAINING) {
+            if (worker.state() != WorkerState.ACTIVE) {
                 draining++;
             } else {
                 slots += worker.profile().slots();
@@ -130,7 +127,9 @@ final class Waiting {
             return "no worker is attached";
         }
         if (draining == attached) {
-            return draining == 1 ? "the only worker is draining" : "all " + draining + " workers are draining";
+            return draining == 1
+                    ? "the only worker is draining or drained"
+                    : "all " + draining + " workers are draining or drained";
         }
         return busy == slots
                 ? "all slots are busy: " + busy + " of " + slots

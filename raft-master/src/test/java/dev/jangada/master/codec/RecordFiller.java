@@ -3,6 +3,7 @@ package dev.jangada.master.codec;
 import dev.jangada.api.JobId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
+import dev.jangada.core.JobOrigin;
 import dev.jangada.core.WorkerId;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -42,6 +43,8 @@ final class RecordFiller {
             return new WorkerId("w" + count);
         } else if (raw == CounterSet.class) {
             return new CounterSet(new TreeMap<>(Map.of("text " + count, (long) count)));
+        } else if (raw == JobOrigin.class) {
+            return new JobOrigin("user " + count, new TreeMap<>(Map.of("key " + count, "value " + count)));
         } else if (raw == Blob.class) {
             return Blob.copyOf(new byte[] {(byte) count, (byte) (count >> 8)});
         } else if (raw.isEnum()) {

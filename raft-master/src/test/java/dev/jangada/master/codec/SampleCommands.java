@@ -3,11 +3,15 @@ package dev.jangada.master.codec;
 import dev.jangada.api.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.AttemptResult;
+import dev.jangada.core.AttemptStatistics;
 import dev.jangada.core.Blob;
+import dev.jangada.core.ClusterEvent;
 import dev.jangada.core.Command;
 import dev.jangada.core.CounterSet;
+import dev.jangada.core.EventKind;
 import dev.jangada.core.Failure;
 import dev.jangada.core.FetchErrorKind;
+import dev.jangada.core.JobOrigin;
 import dev.jangada.core.JobSpec;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.LogTail;
@@ -35,6 +39,8 @@ public final class SampleCommands {
     static final AttemptId REDUCE_ATTEMPT = new TaskId(JOB, TaskKind.REDUCE, 1).attempt(0);
     static final CounterSet COUNTERS = new CounterSet(new TreeMap<>(Map.of("records", 5L, "lines", -1L)));
     static final PartMetadata PART = new PartMetadata("part-r-00001", 10, 200, 0xFEDCBA98);
+    static final JobOrigin ORIGIN = new JobOrigin("ana", new TreeMap<>(Map.of("team", "ads", "run", "7")));
+    static final AttemptStatistics STATISTICS = new AttemptStatistics(70, "the", 5_000);
 
     private SampleCommands() {}
 
@@ -72,10 +78,12 @@ public final class SampleCommands {
 
     static Stream<Command> all() {
         Stream<Command> others = Stream.of(
-                new Command.SubmitJob("token", spec("words")),
+                new Command.SubmitJob("token", spec("words").with(ORIGIN)),
                 new Command.CancelJob(JOB, "by hand"),
                 new Command.RegisterWorker(WORKER, "incarnation", profile()),
                 new Command.DrainWorker(WORKER),
+                new Command.ResumeWorker(WORKER),
+                new Command.RecordEvent(new ClusterEvent(EventKind.DISK_FULL, "worker/w1", "It has room.", true)),
                 new Command.FenceWorker(REF, "silent", List.of(new LogTail(MAP_ATTEMPT, "tail"))),
                 new Command.RetireWorker(WORKER),
                 new Command.TimeOutAttempt(MAP_ATTEMPT, REF, 600_001, "about to wait"),
@@ -93,7 +101,8 @@ public final class SampleCommands {
                 new Command.ForgetJob(JOB));
         Stream<Command> failures = Stream.of(Failure.Kind.values())
                 .map(kind -> new Command.FailAttempt(MAP_ATTEMPT, REF, new Failure(kind, "why", "tail")));
-        Stream<Command> commits = results().map(result -> new Command.CommitAttempt(REDUCE_ATTEMPT, REF, result));
+        Stream<Command> commits =
+                results().map(result -> new Command.CommitAttempt(REDUCE_ATTEMPT, REF, result, STATISTICS));
         return Stream.of(others, failures, commits).flatMap(commands -> commands);
     }
 }

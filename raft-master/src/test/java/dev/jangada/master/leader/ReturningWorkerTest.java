@@ -2,12 +2,17 @@ package dev.jangada.master.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.core.Command;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.state.WorkerState;
 import dev.jangada.master.FakeReplicatedCore;
 import dev.jangada.master.FakeWorker;
+import dev.jangada.protocol.v1.Hello;
+import dev.jangada.protocol.v1.JobVersion;
+import dev.jangada.protocol.v1.Report;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Tests a leader whose worker was away for long and registers anew; without threads, and with a clock of its own. */
@@ -75,5 +80,45 @@ class ReturningWorkerTest {
 
         passALease();
         assertThat(state()).isEqualTo(WorkerState.FENCED);
+    }
+
+    private void ask(Command command) {
+        leader.take(new LeaderEvent.Asked(command, new CompletableFuture<>()));
+        settle();
+    }
+
+    private FakeWorker attach(String... knownJobs) {
+        FakeWorker worker = new FakeWorker("w1", "w1-a", 1);
+        Hello.Builder hello = worker.hello().setEpoch(1);
+        for (String job : knownJobs) {
+            hello.addKnownJobs(JobVersion.newBuilder().setJob(job));
+        }
+        leader.take(new LeaderEvent.Greeted(worker, hello.build()));
+        settle();
+        return worker;
+    }
+
+    @Test
+    void drainedOneStaysSoAndDeletesWhatEndedJobsLeft() {
+        attach();
+        ask(new Command.DrainWorker(ID));
+        ask(new Command.RetireWorker(ID));
+
+        assertThat(attach("job-7").forgotten()).containsExactly("job-7");
+        assertThat(state()).isEqualTo(WorkerState.GONE);
+    }
+
+    @Test
+    void oneThatIsResumedWhileItsProcessEndsIsDrainedAgain() {
+        LeaderEvent ending = new LeaderEvent.Reported(
+                attach(), Report.newBuilder().setDraining(true).build());
+        leader.take(ending);
+        settle();
+        ask(new Command.ResumeWorker(ID));
+        assertThat(state()).isEqualTo(WorkerState.ACTIVE);
+
+        leader.take(ending);
+        settle();
+        assertThat(state()).isEqualTo(WorkerState.DRAINING);
     }
 }

@@ -56,7 +56,8 @@ public final class LogReader {
         List<Found> found = new ArrayList<>();
         long since = System.currentTimeMillis() - query.getJobAgeMillis() - SLACK_MILLIS;
         for (String step : names(logs.path())) {
-            if (!(step + "-").startsWith(query.getJob() + "-")) {
+            if (!(step + "-").startsWith(query.getJob() + "-")
+                    || Files.isSymbolicLink(logs.path().resolve(step))) {
                 continue;
             }
             for (String name : names(logs.path().resolve(step))) {

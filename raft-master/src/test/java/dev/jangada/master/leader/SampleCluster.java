@@ -1,0 +1,127 @@
+package dev.jangada.master.leader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.api.JobId;
+import dev.jangada.core.AttemptId;
+import dev.jangada.core.AttemptResult;
+import dev.jangada.core.AttemptStatistics;
+import dev.jangada.core.Blob;
+import dev.jangada.core.Command;
+import dev.jangada.core.CounterSet;
+import dev.jangada.core.EntryPosition;
+import dev.jangada.core.JobOrigin;
+import dev.jangada.core.JobSpec;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.PartMetadata;
+import dev.jangada.core.PlanSummary;
+import dev.jangada.core.Reply;
+import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.WorkerProfile;
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.decide.Coordinator;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Task;
+import dev.jangada.protocol.v1.Resources;
+import dev.jangada.protocol.v1.WorkerMetrics;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** What a leader knows of two workers with a slot each, for tests of views; every command must be accepted. */
+public final class SampleCluster {
+    public static final WorkerRef W1 = new WorkerRef(new WorkerId("w1"), 1);
+    public static final WorkerRef W2 = new WorkerRef(new WorkerId("w2"), 1);
+
+    private final Coordinator coordinator = new Coordinator(new ClusterState());
+    private final SoftState soft = new SoftState(0);
+    private long term;
+    private long index;
+    private long now = 1_000;
+
+    public SampleCluster() {
+        elect("m1");
+        apply(new Command.RaiseFormat(LogFormat.LATEST));
+        register(W1.worker());
+        register(W2.worker());
+    }
+
+    public ClusterState state() {
+        return coordinator.state();
+    }
+
+    public SoftState soft() {
+        return soft;
+    }
+
+    public long now() {
+        return now;
+    }
+
+    public void pass(long millis) {
+        now += millis;
+    }
+
+    public void apply(Command... commands) {
+        for (Command command : commands) {
+            assertThat(coordinator
+                            .apply(new EntryPosition(term, ++index, now), command)
+                            .reply())
+                    .isNotInstanceOf(Reply.Refused.class);
+        }
+    }
+
+    public void elect(String master) {
+        term++;
+        apply(new Command.BeginTerm(master, 400));
+    }
+
+    public void register(WorkerId worker) {
+        apply(new Command.RegisterWorker(worker, "process" + index, new WorkerProfile("h:1", "h", "/d", 1, "0")));
+        soft.heard(worker, true, 0);
+    }
+
+    public void measure(WorkerId worker, Resources resources) {
+        soft.measured(worker, WorkerMetrics.newBuilder().setResources(resources).build());
+    }
+
+    /** A job of reduces alone, which is planned, and may fail once. */
+    public Job job(String submitter, Map<String, String> labels, int reduces) {
+        JobId id = state().nextJobId();
+        TaskId plan = new TaskId(id, TaskKind.PLAN, 0);
+        JobSpec.Options options = new JobSpec.Options(0, false, 2, 9, true, 0, 0, 0, 0);
+        JobSpec spec = new JobSpec("count", "d", List.of(), List.of(), List.of(), Optional.empty(), options);
+        apply(
+                new Command.SubmitJob(id.value(), spec.with(new JobOrigin(submitter, new TreeMap<>(labels)))),
+                new Command.AssignAttempt(plan, W1, "test"),
+                new Command.CommitAttempt(
+                        plan.attempt(0),
+                        W1,
+                        new AttemptResult.Planned(new PlanSummary(0, reduces, true, false, Blob.EMPTY, 1, 1))));
+        return state().job(id).orElseThrow();
+    }
+
+    public AttemptId start(Job job, int reduce, WorkerRef worker) {
+        TaskId task = new TaskId(job.id(), TaskKind.REDUCE, reduce);
+        AttemptId attempt = task.attempt(job.task(task).map(Task::started).orElse(0));
+        apply(new Command.AssignAttempt(task, worker, "test"), new Command.StartAttempt(attempt, worker));
+        return attempt;
+    }
+
+    /** Runs a reduce to its end; a hot key has half of the records. */
+    public void reduce(Job job, int reduce, long millis, long records, String hotKey) {
+        AttemptId attempt = start(job, reduce, W1);
+        pass(millis);
+        CounterSet counters = new CounterSet(new TreeMap<>(Map.of("reduce.input.records", records)));
+        PartMetadata part = new PartMetadata("part-r-%05d".formatted(reduce), 1, 1, 0);
+        apply(new Command.CommitAttempt(
+                attempt,
+                W1,
+                new AttemptResult.Reduced(counters, part, 0),
+                new AttemptStatistics(millis, hotKey, records / 2)));
+    }
+}
