@@ -57,7 +57,7 @@ class MasterMemoryIT {
             try (Jangada jangada = Jangada.connect(group.api())) {
                 assertThatThrownBy(() -> submitAll(jangada))
                         .isInstanceOf(RefusedException.class)
-                        .hasMessageContaining("taken by other jobs");
+                        .hasMessageContaining("that one person may have");
             }
             group.kill("m1");
             group.startUnder(heapOf(256), "m1");

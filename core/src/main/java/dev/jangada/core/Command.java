@@ -74,6 +74,14 @@ public sealed interface Command {
         }
     }
 
+    /** By an operator: voids the certificates of a subject, such as {@code user/ana}, that were issued before a time. */
+    record Revoke(String subject, long issuedBeforeMillis) implements Command {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.revoke(this);
+        }
+    }
+
     /** By the leader: puts into the journal what it has seen beside the state, such as a full disk. */
     record RecordEvent(ClusterEvent event) implements Command {
         @Override
@@ -245,6 +253,8 @@ public sealed interface Command {
         R resumeWorker(ResumeWorker command);
 
         R recordEvent(RecordEvent command);
+
+        R revoke(Revoke command);
 
         R fenceWorker(FenceWorker command);
 

@@ -43,5 +43,7 @@ public enum EventKind {
     /** A job has tasks to run, and no slot. */
     JOB_WAITING,
     /** One task of a job has far more to do than the others. */
-    JOB_SKEWED
+    JOB_SKEWED,
+    /** A certificate is about to end. */
+    CERTIFICATE_ENDING
 }

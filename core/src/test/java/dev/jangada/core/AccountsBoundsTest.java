@@ -114,4 +114,20 @@ class AccountsBoundsTest {
                     .startsWith("= refused INVALID");
         }
     }
+
+    @Test
+    void liveJobsOfOnePersonHaveHalfOfTheBytes() {
+        for (int i = 0; i < 32; i++) {
+            assertThat(apply("submit t" + i + " by=ana long-arguments=16")).isInstanceOf(Reply.JobAccepted.class);
+        }
+        apply("register w1 a");
+        apply("assign job-1/plan/0 w1@1");
+        String splits = "splits job-1/plan/0/0 w1@1 0 " + "x".repeat(500_000);
+
+        assertThat(Narrator.tell(apply("submit more by=ana long-arguments=16"))).contains("LIMIT", "jobs of ana");
+        assertThat(Narrator.tell(apply(splits))).contains("LIMIT", "jobs of ana");
+        assertThat(apply("submit more by=bob long-arguments=16")).isInstanceOf(Reply.JobAccepted.class);
+        apply("cancel job-2");
+        assertThat(apply(splits)).isInstanceOf(Reply.Accepted.class);
+    }
 }

@@ -18,16 +18,17 @@ import org.junit.jupiter.api.Test;
 class BoundsTest {
     private final Coordinator coordinator = new Coordinator(new ClusterState());
     private long term = 1;
+    private int format = LogFormat.LATEST;
 
     private Reply apply(String words) {
         return coordinator
-                .apply(new EntryPosition(term, 1, 1_000), StoryCommands.parse(List.of(words.split(" "))))
+                .apply(new EntryPosition(term, 1, 1_000, format), StoryCommands.parse(List.of(words.split(" "))))
                 .reply();
     }
 
     private Job setup(String words) {
         StoryCommands.setup(List.of(words.split(" ")))
-                .forEach(command -> coordinator.apply(new EntryPosition(term, 1, 1_000), command));
+                .forEach(command -> coordinator.apply(new EntryPosition(term, 1, 1_000, format), command));
         return coordinator.state().job(new JobId("job-1")).orElseThrow();
     }
 
@@ -92,6 +93,7 @@ class BoundsTest {
 
     @Test
     void theHashOfAKnownStateIsKnown() {
+        format = LogFormat.V6; // later formats keep more; their hashes are in the recorded logs
         setup("maps=2 reduces=1");
         apply("assign job-1/map/0 w1@1");
         apply("map job-1/map/0/0 w1@1");

@@ -300,6 +300,9 @@ final class RandomCommands {
     }
 
     private Command ofOperator() {
+        if (random.nextInt(4) == 0) {
+            return new Command.Revoke("user/u" + random.nextInt(3), random.nextInt(9) - 1);
+        }
         List<EventKind> kinds = List.of(EventKind.values());
         return random.nextBoolean()
                 ? new Command.ResumeWorker(anyWorker().worker())

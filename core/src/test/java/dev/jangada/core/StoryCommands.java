@@ -26,6 +26,7 @@ final class StoryCommands {
             case "raise-format" -> new Command.RaiseFormat(Integer.parseInt(rest.get(0)));
             case "begin-incarnation" -> new Command.BeginIncarnation(rest.get(0));
             case "drain" -> new Command.DrainWorker(new WorkerId(rest.get(0)));
+            case "revoke" -> new Command.Revoke(rest.get(0), Long.parseLong(rest.get(1)));
             case "resume" -> new Command.ResumeWorker(new WorkerId(rest.get(0)));
             case "record", "record-end" ->
                 new Command.RecordEvent(new ClusterEvent(

@@ -1,8 +1,10 @@
 package dev.jangada.simulator;
 
+import dev.jangada.core.JobOrigin;
 import dev.jangada.core.JobSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * A job of a schedule.
@@ -112,7 +114,8 @@ public record SimJobPlan(
                         limits.attemptTimeoutMillis,
                         limits.deadlineMillis,
                         limits.skippableRecords,
-                        checkpointMillis));
+                        checkpointMillis),
+                new JobOrigin("user" + (number + maps) % 3, new TreeMap<>()));
     }
 
     /** Whether its poisoned record may be left out, so that it can succeed. */

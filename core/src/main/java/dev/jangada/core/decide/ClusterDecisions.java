@@ -64,6 +64,29 @@ final class ClusterDecisions {
         return CommandContext.accepted();
     }
 
+    static Reply revoke(CommandContext turn, Command.Revoke command) {
+        if (turn.format() < LogFormat.V7) {
+            return notYet("revoking");
+        }
+        if (command.subject().isEmpty()
+                || command.subject().length() > Limits.SUBJECT_LENGTH
+                || command.issuedBeforeMillis() <= 0) {
+            return CommandContext.refused(
+                    Refusal.INVALID,
+                    "revoking needs a time, and a subject of 1 to " + Limits.SUBJECT_LENGTH + " characters");
+        }
+        long before = turn.state().revokedBefore(command.subject());
+        if (before == 0 && turn.state().revokedSubjects() >= Limits.REVOKED_SUBJECTS) {
+            return CommandContext.refused(
+                    Refusal.LIMIT,
+                    Limits.REVOKED_SUBJECTS + " subjects are revoked already: replace the certificate authority");
+        }
+        if (command.issuedBeforeMillis() > before) {
+            turn.emit(new Event.Revoked(command.subject(), command.issuedBeforeMillis()));
+        }
+        return CommandContext.accepted();
+    }
+
     /** Masters that don't know a command refuse it as invalid; so must all, until none of those is left. */
     static Reply notYet(String what) {
         return CommandContext.refused(Refusal.INVALID, what + " needs a later log format: upgrade all masters first");

@@ -74,7 +74,10 @@ final class CommitDecisions {
         return unfit.isPresent()
                 ? unfit
                 : StateRoom.refusal(
-                        turn, "the plan of " + job, planned.plan().shared().size() + from);
+                        turn,
+                        job.spec(),
+                        "the plan of " + job,
+                        planned.plan().shared().size() + from);
     }
 
     private static void win(CommandContext turn, Attempt attempt, AttemptResult result, AttemptStatistics statistics) {
@@ -183,7 +186,7 @@ final class CommitDecisions {
                     "a job has at most " + Limits.TASKS_PER_JOB + " splits of together " + Limits.SPLIT_BYTES_PER_JOB
                             + " bytes: make splits larger");
         }
-        Optional<Reply> tooLarge = StateRoom.refusal(turn, "the plan of " + job, bytes - job.splitBytes());
+        Optional<Reply> tooLarge = StateRoom.refusal(turn, job.spec(), "the plan of " + job, bytes - job.splitBytes());
         if (tooLarge.isPresent()) {
             return tooLarge.get();
         }

@@ -100,6 +100,11 @@ public final class Coordinator {
         }
 
         @Override
+        public Reply revoke(Command.Revoke command) {
+            return ClusterDecisions.revoke(turn, command);
+        }
+
+        @Override
         public Reply fenceWorker(Command.FenceWorker command) {
             return WorkerDecisions.fence(turn, command);
         }

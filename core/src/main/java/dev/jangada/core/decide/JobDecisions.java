@@ -59,7 +59,8 @@ final class JobDecisions {
             return CommandContext.refused(
                     Refusal.LIMIT, "there are " + Limits.LIVE_JOBS + " live jobs: wait until one of them ends");
         }
-        Optional<Reply> tooLarge = StateRoom.refusal(turn, "this job", StateBytes.of(spec));
+        Optional<Reply> tooLarge = StateRoom.tooManyJobs(turn, spec)
+                .or(() -> StateRoom.refusal(turn, spec, "this job", StateBytes.of(spec)));
         if (tooLarge.isPresent()) {
             return tooLarge.get();
         }

@@ -1,19 +1,32 @@
 package dev.jangada.core.decide;
 
+import dev.jangada.core.JobSpec;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.Refusal;
 import dev.jangada.core.Reply;
+import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Limits;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Refuses what would make the state larger than the masters can hold: then each of them would end, and not start again. */
 final class StateRoom {
     private StateRoom() {}
 
     /** The refusal if {@code bytes} more are too many; {@code who} begins the sentence. */
-    static Optional<Reply> refusal(CommandContext turn, String who, long bytes) {
+    static Optional<Reply> refusal(CommandContext turn, JobSpec spec, String who, long bytes) {
         if (turn.format() < LogFormat.V3) {
             return Optional.empty();
+        }
+        long own = liveOfSubmitter(turn, spec).mapToLong(Job::stateBytes).sum();
+        if (hasShare(turn, spec) && own + bytes > Limits.STATE_BYTES_PER_SUBMITTER) {
+            return Optional.of(
+                    CommandContext.refused(
+                            Refusal.LIMIT,
+                            who + " needs " + kibibytes(bytes) + " in the masters, and the live jobs of "
+                                    + spec.origin().submitter() + " have " + kibibytes(own) + " of the "
+                                    + kibibytes(Limits.STATE_BYTES_PER_SUBMITTER)
+                                    + " that one person may have: wait for some or cancel them, or put what is large into files"));
         }
         long held = turn.state().stateBytes();
         if (held + bytes <= Limits.STATE_BYTES) {
@@ -25,6 +38,30 @@ final class StateRoom {
                         + kibibytes(Limits.STATE_BYTES)
                         + " are taken by other jobs, those that ended last among them: try again when some have ended,"
                         + " or put what is large into files"));
+    }
+
+    /** The refusal if the submitter of {@code spec} may have no other live job. */
+    static Optional<Reply> tooManyJobs(CommandContext turn, JobSpec spec) {
+        long live = liveOfSubmitter(turn, spec)
+                .filter(job -> !job.steps().isLater())
+                .count();
+        return hasShare(turn, spec) && live >= Limits.LIVE_JOBS_PER_SUBMITTER
+                ? Optional.of(
+                        CommandContext.refused(
+                                Refusal.LIMIT,
+                                spec.origin().submitter() + " has " + live
+                                        + " live jobs, as many as one person may have: wait until one of them ends, or cancel one"))
+                : Optional.empty();
+    }
+
+    private static boolean hasShare(CommandContext turn, JobSpec spec) {
+        return turn.format() >= LogFormat.V7 && !spec.origin().submitter().isEmpty();
+    }
+
+    private static Stream<Job> liveOfSubmitter(CommandContext turn, JobSpec spec) {
+        String submitter = spec.origin().submitter();
+        return turn.state().liveJobs().stream()
+                .filter(job -> job.spec().origin().submitter().equals(submitter));
     }
 
     private static String kibibytes(long bytes) {

@@ -27,7 +27,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assigns ready tasks to workers. Fair: the job with the fewest live attempts comes first. Within a job, tasks that
+ * Assigns ready tasks to workers. Fair: the submitter with the fewest live attempts comes first, and of that one's jobs
+ * the one with the fewest. Within a job, tasks that
  * publish or clean up come first, then planning, then reduces, then maps by index, or by their {@link Affinity}. The worker with the most free places
  * comes first, but one on which the task failed comes last, and so does, for kinds of tasks that never get a backup, one
  * that a backup has overtaken in the same job; excluded workers get no task. Cleaning up goes where it must ({@link
@@ -47,8 +48,8 @@ public final class Placement {
     private final Exclusion exclusion;
     private final PriorityQueue<Place> places = new PriorityQueue<>(
             Comparator.comparingInt((Place place) -> -place.free).thenComparing(place -> place.worker));
-    private final PriorityQueue<Queue> jobs = new PriorityQueue<>(
-            Comparator.comparingInt((Queue queue) -> queue.live).thenComparingInt(queue -> queue.order));
+    private final PriorityQueue<Share> shares = new PriorityQueue<>(
+            Comparator.comparingInt((Share share) -> share.live).thenComparingInt(share -> share.jobs.element().order));
     private final Map<WorkerRef, Place> placeOf = new LinkedHashMap<>();
     private final List<Command.AssignAttempt> assigned = new ArrayList<>();
 
@@ -122,31 +123,42 @@ public final class Placement {
         if (places.isEmpty()) {
             return;
         }
+        Map<String, Share> bySubmitter = new LinkedHashMap<>();
         int order = 0;
         for (Job job : state.liveJobs()) {
             Queue queue = new Queue(job, order++, Affinity.of(state, job));
+            Share share = bySubmitter.computeIfAbsent(job.spec().origin().submitter(), first -> new Share());
+            share.live += queue.live;
             if (queue.hasReady()) {
-                jobs.add(queue);
+                share.jobs.add(queue);
+            }
+        }
+        for (TaskId proposed : inFlight) {
+            state.job(proposed.job())
+                    .map(job -> bySubmitter.get(job.spec().origin().submitter()))
+                    .ifPresent(share -> share.live++);
+        }
+        bySubmitter.values().stream().filter(share -> !share.jobs.isEmpty()).forEach(shares::add);
+    }
+
+    private void run(int limit) {
+        while (assigned.size() < limit && !places.isEmpty() && !shares.isEmpty()) {
+            Share share = shares.remove();
+            Queue queue = share.jobs.remove();
+            if (placeNearData(queue) || placeNext(queue)) {
+                share.live++;
+                queue.live++;
+                share.jobs.add(queue);
+            }
+            if (!share.jobs.isEmpty()) {
+                shares.add(share);
             }
         }
     }
 
-    private void run(int limit) {
-        while (assigned.size() < limit && !places.isEmpty() && !jobs.isEmpty()) {
-            Queue queue = jobs.remove();
-            if (placeNearData(queue)) {
-                queue.live++;
-                jobs.add(queue);
-                continue;
-            }
-            TaskId task = next(queue);
-            if (task != null) {
-                if (place(queue.job, task)) {
-                    queue.live++;
-                    jobs.add(queue);
-                }
-            }
-        }
+    private boolean placeNext(Queue queue) {
+        TaskId task = next(queue);
+        return task != null && place(queue.job, task);
     }
 
     /**
@@ -289,6 +301,13 @@ public final class Placement {
             this.worker = worker;
             this.free = free;
         }
+    }
+
+    /** A submitter's jobs that have ready tasks, and the attempts of all its jobs. */
+    private static final class Share {
+        private final PriorityQueue<Queue> jobs = new PriorityQueue<>(
+                Comparator.comparingInt((Queue queue) -> queue.live).thenComparingInt(queue -> queue.order));
+        private int live;
     }
 
     /** A job's ready tasks in their order, and how far we are. */

@@ -28,6 +28,7 @@ import java.util.Optional;
  * @param workers by id
  * @param journal oldest first
  * @param usage by hour
+ * @param revocations by subject
  */
 public record ClusterImage(
         long timeMillis,
@@ -39,7 +40,8 @@ public record ClusterImage(
         List<ForgottenJob> forgotten,
         List<WorkerImage> workers,
         List<Journal.Entry> journal,
-        List<SlotUsage.Row> usage) {
+        List<SlotUsage.Row> usage,
+        List<Revocation> revocations) {
     public ClusterImage {
         terms = List.copyOf(terms);
         jobs = List.copyOf(jobs);
@@ -47,6 +49,7 @@ public record ClusterImage(
         workers = List.copyOf(workers);
         journal = List.copyOf(journal);
         usage = List.copyOf(usage);
+        revocations = List.copyOf(revocations);
     }
 
     /**

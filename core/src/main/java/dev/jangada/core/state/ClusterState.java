@@ -31,6 +31,7 @@ public final class ClusterState {
     private final ArrayDeque<TermRecord> terms = new ArrayDeque<>();
     private final Journal journal = new Journal();
     private final SlotUsage usage = new SlotUsage();
+    private final Map<String, Long> revoked = new TreeMap<>();
     private long timeMillis;
     private long jobsSubmitted;
     private int format = LogFormat.FIRST;
@@ -69,6 +70,7 @@ public final class ClusterState {
         state.terms.addAll(image.terms());
         image.journal().forEach(state.journal::put);
         image.usage().forEach(state.usage::add);
+        image.revocations().forEach(each -> state.revoke(each.subject(), each.issuedBeforeMillis()));
         image.forgotten().forEach(job -> state.forgotten.put(job.token(), job));
         image.workers().forEach(worker -> state.workers.put(worker.ref().worker(), Worker.of(worker)));
         image.jobs().forEach(job -> state.jobs.put(job.id(), Job.of(job)));
@@ -93,7 +95,10 @@ public final class ClusterState {
                 List.copyOf(forgotten.values()),
                 workerImages,
                 List.copyOf(journal.entries().values()),
-                usage.rows());
+                usage.rows(),
+                revoked.entrySet().stream()
+                        .map(each -> new Revocation(each.getKey(), each.getValue()))
+                        .toList());
     }
 
     /** A hash of everything in it; equal on all replicas that applied the same log. */
@@ -117,6 +122,7 @@ public final class ClusterState {
         }
         journal.addTo(hash);
         usage.addTo(hash);
+        revoked.forEach((subject, millis) -> hash.add(subject).add(millis));
         return hash.value();
     }
 
@@ -157,6 +163,20 @@ public final class ClusterState {
     /** Who has used the slots. */
     public SlotUsage usage() {
         return usage;
+    }
+
+    /** Certificates of {@code subject} that were issued before this time are void; 0 if it was never revoked. */
+    public long revokedBefore(String subject) {
+        return revoked.getOrDefault(subject, 0L);
+    }
+
+    /** How many subjects were ever revoked. */
+    public int revokedSubjects() {
+        return revoked.size();
+    }
+
+    void revoke(String subject, long issuedBeforeMillis) {
+        revoked.put(subject, issuedBeforeMillis);
     }
 
     /** How many jobs were ever submitted. */

@@ -348,6 +348,14 @@ public sealed interface Event {
         }
     }
 
+    /** More certificates of a subject are void than before. */
+    record Revoked(String subject, long issuedBeforeMillis) implements Event {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.revoked(this);
+        }
+    }
+
     /** The journal has another entry. */
     record Recorded(ClusterEvent event) implements Event {
         @Override
@@ -449,6 +457,8 @@ public sealed interface Event {
         void workerResumed(WorkerResumed event);
 
         void recorded(Recorded event);
+
+        void revoked(Revoked event);
 
         void workerFenced(WorkerFenced event);
 

@@ -407,6 +407,11 @@ final class EventApplier implements Event.Visitor {
     }
 
     @Override
+    public void revoked(Event.Revoked event) {
+        cluster.revoke(event.subject(), event.issuedBeforeMillis());
+    }
+
+    @Override
     public void workerProfileChanged(Event.WorkerProfileChanged event) {
         worker(event.worker()).changeProfile(event.profile());
     }

@@ -47,6 +47,7 @@ public final class Invariants {
                 state.terms().size());
         invariants.that(state.journal().isSound(), "it is out of order or bounds", "the journal");
         invariants.that(state.usage().isSound(state.timeMillis()), "it is out of bounds", "slot time");
+        invariants.that(state.revokedSubjects() <= Limits.REVOKED_SUBJECTS, "too many", "revoked subjects");
         return invariants.broken;
     }
 

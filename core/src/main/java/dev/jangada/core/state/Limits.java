@@ -83,6 +83,15 @@ public final class Limits {
     /** Rows of one hour that name jobs and labels; as many again name only submitters, and a last one nobody. */
     public static final int USAGE_ROWS_PER_HOUR = 100;
 
+    /** Live jobs of one submitter. Since format 7. */
+    public static final int LIVE_JOBS_PER_SUBMITTER = LIVE_JOBS / 2;
+    /** What those hold of {@link #STATE_BYTES}. Since format 7. */
+    public static final long STATE_BYTES_PER_SUBMITTER = STATE_BYTES / 2;
+    /** Subjects with revoked certificates; none is ever dropped. */
+    public static final int REVOKED_SUBJECTS = 10_000;
+    /** Characters of such a subject. */
+    public static final int SUBJECT_LENGTH = 120;
+
     private Limits() {}
 
     /** The beginning of {@code text}, at most {@code length} characters, never half a code point. */

@@ -168,4 +168,26 @@ class PlacementTest {
         assertThat(assign(List.of(new OpenPlaces(w2, 1)), Set.of(), 5, NOW + 50))
                 .containsExactly("job-1/map/0 w2@1");
     }
+
+    @Test
+    void submittersTakeTurnsHoweverManyJobsTheyHave() {
+        world.submitAs("ana");
+        world.planned(w1, 4, 1);
+        world.planned(w1, 4, 1);
+        world.submitAs("bob");
+        world.planned(w1, 4, 1);
+        assertThat(assign(new OpenPlaces(w1, 4)))
+                .containsExactly("job-1/map/0 w1@1", "job-3/map/0 w1@1", "job-2/map/0 w1@1", "job-3/map/1 w1@1");
+    }
+
+    @Test
+    void allThatRunsOrIsProposedCountsForItsSubmitter() {
+        world.submitAs("ana");
+        world.assign(new TaskId(world.planned(w1, 1, 1), TaskKind.MAP, 0), w1);
+        TaskId proposed = new TaskId(world.planned(w1, 4, 1), TaskKind.MAP, 0);
+        world.submitAs("bob");
+        world.planned(w1, 4, 1);
+        assertThat(assign(List.of(new OpenPlaces(w1, 3)), Set.of(proposed), 9, NOW))
+                .containsExactly("job-3/map/0 w1@1", "job-3/map/1 w1@1", "job-2/map/1 w1@1");
+    }
 }

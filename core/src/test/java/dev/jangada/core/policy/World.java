@@ -8,6 +8,7 @@ import dev.jangada.core.Command;
 import dev.jangada.core.CounterSet;
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.Failure;
+import dev.jangada.core.JobOrigin;
 import dev.jangada.core.JobSpec;
 import dev.jangada.core.PlanSummary;
 import dev.jangada.core.Reply;
@@ -22,10 +23,12 @@ import dev.jangada.core.state.Task;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** A small cluster for tests of policies; every command must be accepted. */
 final class World {
     private final Coordinator coordinator = new Coordinator(new ClusterState());
+    private JobOrigin origin = JobOrigin.NONE;
     private long index;
     private long millis = 1_000;
 
@@ -59,7 +62,7 @@ final class World {
     JobId submit(JobSpec.Options options) {
         JobId job = state().nextJobId();
         Optional<String> output = Optional.of("/out/" + job);
-        JobSpec spec = new JobSpec("count", "builtin:x", List.of(), List.of(), List.of(), output, options);
+        JobSpec spec = new JobSpec("count", "builtin:x", List.of(), List.of(), List.of(), output, options, origin);
         apply(new Command.SubmitJob(job.value(), spec));
         return job;
     }
@@ -106,5 +109,9 @@ final class World {
 
     void fail(AttemptId attempt, WorkerRef worker) {
         apply(new Command.FailAttempt(attempt, worker, new Failure(Failure.Kind.USER_CODE, "broken", "")));
+    }
+
+    void submitAs(String submitter) {
+        origin = new JobOrigin(submitter, new TreeMap<>());
     }
 }

@@ -38,6 +38,9 @@ public final class CommandCodec {
                 new Command.DrainWorker(IdCodec.worker(logged.getDrainWorker().getWorker()));
             case RESUME_WORKER ->
                 new Command.ResumeWorker(IdCodec.worker(logged.getResumeWorker().getWorker()));
+            case REVOKE ->
+                new Command.Revoke(
+                        logged.getRevoke().getSubject(), logged.getRevoke().getIssuedBeforeMillis());
             case RECORD_EVENT -> new Command.RecordEvent(AccountsCodec.decode(logged.getRecordEvent()));
             case FENCE_WORKER ->
                 new Command.FenceWorker(

@@ -21,6 +21,7 @@ import dev.jangada.protocol.v1.ReleaseAttemptCommand;
 import dev.jangada.protocol.v1.ReportOutputLostCommand;
 import dev.jangada.protocol.v1.ResumeWorkerCommand;
 import dev.jangada.protocol.v1.RetireWorkerCommand;
+import dev.jangada.protocol.v1.RevokeCommand;
 import dev.jangada.protocol.v1.StartAttemptCommand;
 import dev.jangada.protocol.v1.SubmitJobCommand;
 import dev.jangada.protocol.v1.TimeOutAttemptCommand;
@@ -222,6 +223,15 @@ final class CommandEncoder implements Command.Visitor<LoggedCommand> {
     public LoggedCommand recordEvent(Command.RecordEvent command) {
         return LoggedCommand.newBuilder()
                 .setRecordEvent(AccountsCodec.encode(command.event()))
+                .build();
+    }
+
+    @Override
+    public LoggedCommand revoke(Command.Revoke command) {
+        return LoggedCommand.newBuilder()
+                .setRevoke(RevokeCommand.newBuilder()
+                        .setSubject(command.subject())
+                        .setIssuedBeforeMillis(command.issuedBeforeMillis()))
                 .build();
     }
 }

@@ -14,12 +14,14 @@ import dev.jangada.core.state.FailureCause;
 import dev.jangada.core.state.FetchFailure;
 import dev.jangada.core.state.ForgottenJob;
 import dev.jangada.core.state.HistoryEntry;
+import dev.jangada.core.state.Revocation;
 import dev.jangada.core.state.TaskState;
 import dev.jangada.core.state.TermRecord;
 import dev.jangada.protocol.v1.SavedAttempt;
 import dev.jangada.protocol.v1.SavedFailedAttempt;
 import dev.jangada.protocol.v1.SavedForgottenJob;
 import dev.jangada.protocol.v1.SavedJob;
+import dev.jangada.protocol.v1.SavedRevocation;
 import dev.jangada.protocol.v1.SavedStage;
 import dev.jangada.protocol.v1.SavedState;
 import dev.jangada.protocol.v1.SavedTask;
@@ -70,6 +72,11 @@ public final class StateCodec {
             state.addWorkers(encode(worker));
         }
         AccountsCodec.encode(image, state);
+        for (Revocation each : image.revocations()) {
+            state.addRevocations(SavedRevocation.newBuilder()
+                    .setSubject(each.subject())
+                    .setIssuedBeforeMillis(each.issuedBeforeMillis()));
+        }
         return state.build();
     }
 

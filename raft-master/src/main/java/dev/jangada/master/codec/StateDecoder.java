@@ -21,6 +21,7 @@ import dev.jangada.core.state.Incarnation;
 import dev.jangada.core.state.JobCounts;
 import dev.jangada.core.state.Journal;
 import dev.jangada.core.state.RetryRestrictions;
+import dev.jangada.core.state.Revocation;
 import dev.jangada.core.state.SlotUsage;
 import dev.jangada.core.state.TaskState;
 import dev.jangada.core.state.TermRecord;
@@ -88,7 +89,10 @@ final class StateDecoder {
                         forgotten,
                         workers,
                         journal,
-                        usage));
+                        usage,
+                        state.getRevocationsList().stream()
+                                .map(each -> new Revocation(each.getSubject(), each.getIssuedBeforeMillis()))
+                                .toList()));
     }
 
     private static WorkerImage decode(SavedWorker worker) throws MalformedMessageException {

@@ -282,4 +282,9 @@ final class AffectedEntities implements Event.Visitor {
     public void recorded(Event.Recorded event) {
         // concerns no worker and no job
     }
+
+    @Override
+    public void revoked(Event.Revoked event) {
+        // whoever admits calls reads it from the state
+    }
 }

@@ -32,6 +32,9 @@ final class CommandSize {
                             .mapToInt(log -> SMALL + of(log.text()))
                             .sum();
         }
+        if (command instanceof Command.Revoke revoke) {
+            return SMALL + of(revoke.subject());
+        }
         if (command instanceof Command.RecordEvent record) {
             return SMALL + of(record.event().subject()) + of(record.event().text());
         }

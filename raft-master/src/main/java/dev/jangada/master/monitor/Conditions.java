@@ -38,7 +38,9 @@ final class Conditions {
             EventKind.JOB_WAITING,
             "%s waits no longer.",
             EventKind.JOB_SKEWED,
-            ""));
+            "",
+            EventKind.CERTIFICATE_ENDING,
+            "The certificate of %s is not reported as ending any more."));
 
     private record Change(EventKind kind, String subject, boolean isOver) {}
 

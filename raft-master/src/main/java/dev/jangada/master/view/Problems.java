@@ -13,8 +13,14 @@ public final class Problems {
     public static Severity severity(EventKind kind) {
         return switch (kind) {
             case NO_WORKERS -> Severity.DOWN;
-            case WORKER_LOST, MASTER_DOWN, MASTER_BEHIND, DISK_SLOW, DISK_FULL, WORKER_FLAPPING, WORKER_EXCLUDED ->
-                Severity.DEGRADED;
+            case WORKER_LOST,
+                    MASTER_DOWN,
+                    MASTER_BEHIND,
+                    DISK_SLOW,
+                    DISK_FULL,
+                    WORKER_FLAPPING,
+                    WORKER_EXCLUDED,
+                    CERTIFICATE_ENDING -> Severity.DEGRADED;
             case ELECTION, JOB_FAILED, CALL_REFUSED, JOB_WAITING, JOB_SKEWED -> Severity.NOTICE;
             case UPGRADE,
                     WORKER_JOINED,

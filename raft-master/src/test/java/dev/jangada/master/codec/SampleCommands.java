@@ -82,6 +82,7 @@ public final class SampleCommands {
                 new Command.CancelJob(JOB, "by hand"),
                 new Command.RegisterWorker(WORKER, "incarnation", profile()),
                 new Command.DrainWorker(WORKER),
+                new Command.Revoke("user/ana", 1_700_000_000_000L),
                 new Command.ResumeWorker(WORKER),
                 new Command.RecordEvent(new ClusterEvent(EventKind.DISK_FULL, "worker/w1", "It has room.", true)),
                 new Command.FenceWorker(REF, "silent", List.of(new LogTail(MAP_ATTEMPT, "tail"))),

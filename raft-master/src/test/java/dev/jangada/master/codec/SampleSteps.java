@@ -55,6 +55,14 @@ public final class SampleSteps {
         story.commands.addAll(inSecondStep(new JobId("job-2")));
         story.commands.add(new Command.CancelJob(new JobId("job-2"), "not wanted"));
         story.withCheckpoint(new JobId("job-3"));
+        story.commands.addAll(List.of(
+                new Command.SubmitJob("of ana", SampleCommands.spec("owned").with(SampleCommands.ORIGIN)),
+                new Command.RegisterWorker(W2.worker(), "b", SampleCommands.profile()),
+                new Command.DrainWorker(W2.worker()),
+                new Command.ResumeWorker(W2.worker()),
+                new Command.DrainWorker(W2.worker()),
+                new Command.RetireWorker(W2.worker()),
+                new Command.Revoke("user/ana", 1_700_000_000_000L)));
         return story.commands;
     }
 
@@ -126,7 +134,7 @@ public final class SampleSteps {
     private void commit(JobId step, TaskKind kind, int index, WorkerRef by, AttemptResult result) {
         TaskId task = new TaskId(step, kind, index);
         commands.add(new Command.AssignAttempt(task, by, "free"));
-        commands.add(new Command.CommitAttempt(task.attempt(0), by, result));
+        commands.add(new Command.CommitAttempt(task.attempt(0), by, result, SampleCommands.STATISTICS));
     }
 
     private static Optional<NextStep> next(int from, JobId... keeps) {
