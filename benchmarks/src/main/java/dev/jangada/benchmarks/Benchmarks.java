@@ -271,4 +271,13 @@ public final class Benchmarks implements Callable<Integer> {
         temporary = Files.createTempDirectory("jangada-benchmark");
         return temporary;
     }
+
+    @Command(name = "console", description = "What 50 open pages and a scrape a second cost the leader at rest.")
+    int console(
+            @Option(names = "--seconds", defaultValue = "30", description = "of each turn (${DEFAULT-VALUE})")
+                    int seconds)
+            throws Exception {
+        new ConsoleBenchmark(out, seconds).run(workDirectory(directory));
+        return 0;
+    }
 }

@@ -107,25 +107,44 @@ final class ClusterCommand {
     }
 
     @Command(name = "start", description = "Start a cluster, or what does not run of one; prints what --masters needs.")
-    void start(@Mixin Place place, @Mixin Extent extent, @Mixin HomeOption home, @Option(names = "--security", paramLabel = "certificates|none", description = "none lets everybody on this machine in (default: certificates, which it makes)") @Nullable Protection security) {
+    void start(
+            @Mixin Place place,
+            @Mixin Extent extent,
+            @Mixin HomeOption home,
+            @Option(
+                            names = "--security",
+                            paramLabel = "certificates|none",
+                            description =
+                                    "none lets everybody on this machine in (default: certificates, which it makes)")
+                    @Nullable
+                    Protection security) {
         LocalCluster cluster =
                 LocalCluster.openOrCreate(place.directory, extent.size(), extent.isGiven(), console::say);
         if (home.isGiven() || cluster.plan().home().isEmpty()) {
             cluster.keepDataIn(home.find(console, Optional.empty()).place());
         }
-        if (!cluster.secure(security == null ? LocalSecurity.isUsual() : security == Protection.CERTIFICATES) && security != null) { throw new CommandException(ExitCode.FAILED, "the cluster runs with other security: stop it first"); }
-List<String> started = cluster.start();
+        if (!cluster.secure(security == null ? LocalSecurity.isUsual() : security == Protection.CERTIFICATES)
+                && security != null) {
+            throw new CommandException(ExitCode.FAILED, "the cluster runs with other security: stop it first");
+        }
+        List<String> started = cluster.start();
         if (started.isEmpty()) {
             console.say("the cluster in " + cluster.directory() + " runs already");
         }
         sayWhere(cluster);
     }
 
-    enum Protection { CERTIFICATES, NONE }
+    enum Protection {
+        CERTIFICATES,
+        NONE
+    }
 
-private void sayWhere(LocalCluster cluster) {
+    private void sayWhere(LocalCluster cluster) {
         ClusterPlan plan = cluster.plan();
-        console.say("kept in " + cluster.directory() + "; console: " + cluster.security().console(plan.masters().get(0).http())); cluster.warnings().forEach(warning -> console.say("WARNING: " + warning)); console.out().println(cluster.masters());
+        console.say("kept in " + cluster.directory() + "; console: "
+                + cluster.security().console(plan.masters().get(0).http()));
+        cluster.warnings().forEach(warning -> console.say("WARNING: " + warning));
+        console.out().println(cluster.masters());
         console.out().flush();
     }
 

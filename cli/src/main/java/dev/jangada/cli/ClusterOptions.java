@@ -14,7 +14,8 @@ final class ClusterOptions {
     @Option(
             names = "--masters",
             paramLabel = "PROFILE",
-            description = "your profile, or PROFILE@HOST:PORT,...; without security only HOST:PORT,... (default: JANGADA_MASTERS)")
+            description =
+                    "your profile, or PROFILE@HOST:PORT,...; without security only HOST:PORT,... (default: JANGADA_MASTERS)")
     private @Nullable String masters;
 
     @Option(names = "--verbose", description = "say more, with stack traces")
@@ -22,7 +23,7 @@ final class ClusterOptions {
 
     private boolean hasWarned;
 
-boolean verbose() {
+    boolean verbose() {
         return verbose;
     }
 
@@ -38,7 +39,16 @@ boolean verbose() {
             }
         }
         try {
-            MasterAddresses parsed = MasterAddresses.parse(named); if (!hasWarned) { hasWarned = true; parsed.security().credentials().filter(own -> own.end().isAfter(Instant.now())).flatMap(Credentials::warning).ifPresent(warning -> console.say(warning + " Ask an operator for a new one.")); } return Optional.of(parsed);
+            MasterAddresses parsed = MasterAddresses.parse(named);
+            if (!hasWarned) {
+                hasWarned = true;
+                parsed.security()
+                        .credentials()
+                        .filter(own -> own.end().isAfter(Instant.now()))
+                        .flatMap(Credentials::warning)
+                        .ifPresent(warning -> console.say(warning + " Ask an operator for a new one."));
+            }
+            return Optional.of(parsed);
         } catch (IllegalArgumentException e) {
             throw new CommandException(ExitCode.USAGE, from + ": " + e.getMessage(), e);
         }

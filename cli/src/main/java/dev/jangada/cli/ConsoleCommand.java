@@ -34,35 +34,54 @@ import picocli.CommandLine.Option;
 final class ConsoleCommand extends ServerCommand {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleCommand.class);
 
-    private static final String BEYOND_LOOPBACK = "allow-plaintext-beyond-loopback"; private static final List<Setting> SETTINGS = List.of(
+    private static final String BEYOND_LOOPBACK = "allow-plaintext-beyond-loopback";
+    private static final List<Setting> SETTINGS = List.of(
             Setting.of("masters", "PROFILE", "", "your profile; without security, the masters' API addresses"),
             Setting.of("http-address", "HOST:PORT", "127.0.0.1:7100", "where it listens"),
-            Setting.flag(BEYOND_LOOPBACK, "listen on another address than loopback, though this console speaks no TLS"));
+            Setting.flag(
+                    BEYOND_LOOPBACK, "listen on another address than loopback, though this console speaks no TLS"));
 
-    @Option(names = "--link", description = "only print links that log you in for 12 hours: at --http-address, and at each master")
-private boolean printsLinks;
+    @Option(
+            names = "--link",
+            description = "only print links that log you in for 12 hours: at --http-address, and at each master")
+    private boolean printsLinks;
 
-private final Console console;
+    private final Console console;
 
-ConsoleCommand(Console console) {
-        super(console, SETTINGS); this.console = console;
+    ConsoleCommand(Console console) {
+        super(console, SETTINGS);
+        this.console = console;
     }
 
     @Override
     Server start(Settings settings) throws Exception {
         Optional<MasterAddresses> masters = settings.parsed("masters", MasterAddresses::parse);
         Optional<HostPort> address = settings.parsed("http-address", HostPort::parse);
-        boolean isLoopback = address.map(given -> given.host().matches("localhost|127\\.[0-9.]+|::1")).orElse(true);
-if (!isLoopback && !settings.isOn(BEYOND_LOOPBACK)) { settings.problem("http-address", "other machines reach it, and nothing is encrypted there: use a master's own console," + " or add --" + BEYOND_LOOPBACK); }
-settings.check();
-String login = masters.orElseThrow().security().credentials().map(own -> "#login=" + LoginToken.of(own)).orElse("");
-String link = "http://" + address.orElseThrow().toString().replace("0.0.0.0", "127.0.0.1") + "/" + login;
-if (printsLinks) { printLinks(masters.orElseThrow(), link, login); return Server.NONE; }
+        boolean isLoopback = address.map(given -> given.host().matches("localhost|127\\.[0-9.]+|::1"))
+                .orElse(true);
+        if (!isLoopback && !settings.isOn(BEYOND_LOOPBACK)) {
+            settings.problem(
+                    "http-address",
+                    "other machines reach it, and nothing is encrypted there: use a master's own console,"
+                            + " or add --" + BEYOND_LOOPBACK);
+        }
+        settings.check();
+        String login = masters.orElseThrow()
+                .security()
+                .credentials()
+                .map(own -> "#login=" + LoginToken.of(own))
+                .orElse("");
+        String link = "http://" + address.orElseThrow().toString().replace("0.0.0.0", "127.0.0.1") + "/" + login;
+        if (printsLinks) {
+            printLinks(masters.orElseThrow(), link, login);
+            return Server.NONE;
+        }
         ConsoleServer gateway = listen(address.orElseThrow(), masters.orElseThrow());
         LOG.info("the console is at http://{}/", address.orElseThrow());
         if (isLoopback && !login.isEmpty()) { // elsewhere it is a service, and what it prints is a log
-console.out().println("Open " + link); }
-CountDownLatch ended = new CountDownLatch(1);
+            console.out().println("Open " + link);
+        }
+        CountDownLatch ended = new CountDownLatch(1);
         return new Server() {
             @Override
             public void awaitEnd() throws InterruptedException {
@@ -78,16 +97,28 @@ CountDownLatch ended = new CountDownLatch(1);
     }
 
     private void printLinks(MasterAddresses masters, String here, String login) {
-try (MasterClient client = new MasterClient(masters, Jangada.CALL_PATIENCE)) { for (MasterInfo master : client.masterList().getMastersList()) { String http = master.getHttpAddress();
-if (!http.isEmpty()) { console.out().println(master.getId() + (login.isEmpty() || http.startsWith("127.") ? " http://" : " https://") + http + "/" + login); } } }
-console.out().println("console " + here); }
+        try (MasterClient client = new MasterClient(masters, Jangada.CALL_PATIENCE)) {
+            for (MasterInfo master : client.masterList().getMastersList()) {
+                String http = master.getHttpAddress();
+                if (!http.isEmpty()) {
+                    console.out()
+                            .println(master.getId()
+                                    + (login.isEmpty() || http.startsWith("127.") ? " http://" : " https://") + http
+                                    + "/" + login);
+                }
+            }
+        }
+        console.out().println("console " + here);
+    }
 
-private static ConsoleServer listen(HostPort address, MasterAddresses masters) throws Exception {
+    private static ConsoleServer listen(HostPort address, MasterAddresses masters) throws Exception {
         try {
             return ConsoleServer.start(
                     new InetSocketAddress(address.host(), address.port()),
                     new ApiClient(
-                            masters.addresses().stream().map(HostPort::toString).toList(), masters.security()), new Admission(masters.security(), (person, call) -> {}, new RefusalCounter()), () -> List.of(address.toString()),
+                            masters.addresses().stream().map(HostPort::toString).toList(), masters.security()),
+                    new Admission(masters.security(), (person, call) -> {}, new RefusalCounter()),
+                    () -> List.of(address.toString()),
                     Instruments.NONE);
         } catch (IOException e) {
             throw new IOException(

@@ -63,7 +63,8 @@ public final class JangadaCommand {
         commands.put("output", OutputCommand::new);
         commands.put("workers", WorkersCommand::new);
         commands.put("masters", MastersCommand::new);
-        commands.put("security", SecurityCommand::new); commands.put("cluster", ClusterCommand::new);
+        commands.put("security", SecurityCommand::new);
+        commands.put("cluster", ClusterCommand::new);
         commands.put("master", console -> new MasterCommand(console).commandLine());
         commands.put("worker", console -> new WorkerCommand(console).commandLine());
         commands.put("console", console -> new ConsoleCommand(console).commandLine());

@@ -74,7 +74,8 @@ final class MasterCommand extends ServerCommand {
             throw new CommandException(Fatal.OUT_OF_MEMORY, tooSmall.get());
         }
         HeapCheck.endWhenExhausted(configuration.fatal());
-        Master master = Master.start(configuration); SecuritySetting.warn(configuration.security());
+        Master master = Master.start(configuration);
+        SecuritySetting.warn(configuration.security());
         CountDownLatch ended = new CountDownLatch(1);
         return new Server() {
             @Override
@@ -105,7 +106,7 @@ final class MasterCommand extends ServerCommand {
             settings.problem("group", "names nobody else: add a master of the cluster that this one is to join");
         }
         Optional<String> bindHost = settings.find("bind-host");
-        
+
         return new MasterConfiguration(
                 clusterId(settings, mode, group),
                 self.orElse(NOBODY),
@@ -153,8 +154,6 @@ final class MasterCommand extends ServerCommand {
         }
         return RatisConfiguration.clusterId("jangada", group);
     }
-
-
 
     private static StartMode mode(Settings settings) {
         boolean founds = settings.isOn("bootstrap");

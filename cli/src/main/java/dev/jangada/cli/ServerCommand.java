@@ -95,15 +95,14 @@ abstract class ServerCommand implements Callable<Integer> {
 
     /** A running server. */
     interface Server {
-/** Of a command that has only printed something. */
-Server NONE = new Server() {
-@Override
-public void awaitEnd() {}
+        /** Of a command that has only printed something. */
+        Server NONE = new Server() {
+            @Override
+            public void awaitEnd() {}
 
-@Override
-public void stop() {}
-};
-
+            @Override
+            public void stop() {}
+        };
 
         /** Waits until it has ended, whether it was told to or not. */
         void awaitEnd() throws Exception;

@@ -30,7 +30,8 @@ final class StatusReport {
         if (others.size() > PROBLEMS_SHOWN) {
             out.println("* and " + (others.size() - PROBLEMS_SHOWN) + " more: jangada status -o json");
         }
-        status.getWarningsList().forEach(warning -> out.println("WARNING: " + warning)); if (status.getMastersCount() > 0) {
+        status.getWarningsList().forEach(warning -> out.println("WARNING: " + warning));
+        if (status.getMastersCount() > 0) {
             out.println();
             out.println("masters  "
                     + status.getMastersList().stream()

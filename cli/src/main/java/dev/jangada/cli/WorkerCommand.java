@@ -5,6 +5,7 @@ import dev.jangada.cli.config.Settings;
 import dev.jangada.client.rpc.HostPort;
 import dev.jangada.client.rpc.MasterAddresses;
 import dev.jangada.security.Credentials;
+import dev.jangada.security.Security;
 import dev.jangada.worker.DataPort;
 import dev.jangada.worker.ExecutorKind;
 import dev.jangada.worker.ExecutorSettings;
@@ -14,7 +15,6 @@ import dev.jangada.worker.executor.Sandbox;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.Security;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -64,7 +64,13 @@ final class WorkerCommand extends ServerCommand {
             Setting.of("spare-executors", "N", "1", "JVMs started and warmed up before a job needs them"),
             Setting.of("cache-size", "MIB", "10240", "what copies of named data sets may take of its disk; 0 for none"),
             Setting.flag(MEMORY_OUTPUTS, "keep map outputs in memory (/dev/shm) while there is room, not on disk"),
-            Setting.of("sandbox", "auto|required|none", "auto", "whether bubblewrap keeps jobs from its key; auto: wherever that works"), Setting.of("hide", "PATH,...", "", "what else the sandbox hides from jobs, such as a master's directories"), SecuritySetting.SETTING);
+            Setting.of(
+                    "sandbox",
+                    "auto|required|none",
+                    "auto",
+                    "whether bubblewrap keeps jobs from its key; auto: wherever that works"),
+            Setting.of("hide", "PATH,...", "", "what else the sandbox hides from jobs, such as a master's directories"),
+            SecuritySetting.SETTING);
 
     WorkerCommand(Console console) {
         super(console, SETTINGS);
@@ -79,8 +85,14 @@ final class WorkerCommand extends ServerCommand {
         WorkerConfiguration configuration = configuration(settings);
         int probePort = settings.number("probe-port", 0);
         settings.check();
-        Worker worker = Worker.start(configuration); SecuritySetting.warn(configuration.dataPort().security());
-if (!configuration.executors().sandbox().whyNone().isEmpty()) { LoggerFactory.getLogger(Sandbox.class).warn("Jobs can read this worker's key and files: {}.", configuration.executors().sandbox().whyNone()); }
+        Worker worker = Worker.start(configuration);
+        SecuritySetting.warn(configuration.dataPort().security());
+        if (!configuration.executors().sandbox().whyNone().isEmpty()) {
+            LoggerFactory.getLogger(Sandbox.class)
+                    .warn(
+                            "Jobs can read this worker's key and files: {}.",
+                            configuration.executors().sandbox().whyNone());
+        }
         ProbeServer probes;
         try {
             probes = new ProbeServer(settings.text("listen-host"), probePort);
@@ -111,7 +123,7 @@ if (!configuration.executors().sandbox().whyNone().isEmpty()) { LoggerFactory.ge
 
     private static WorkerConfiguration configuration(Settings settings) {
         String listenHost = settings.text("listen-host");
-        
+
         int slots = settings.number("slots", 1);
         DataPort dataPort = new DataPort(
                 listenHost,
@@ -127,7 +139,8 @@ if (!configuration.executors().sandbox().whyNone().isEmpty()) { LoggerFactory.ge
                 settings.number("spare-executors", 0),
                 settings.find("executor-environment")
                         .map(names -> Set.copyOf(List.of(names.split("[\\s,]+"))))
-                        .orElse(Set.of()), sandbox(settings, dataPort.security()));
+                        .orElse(Set.of()),
+                sandbox(settings, dataPort.security()));
         return new WorkerConfiguration(
                 settings.text("id"),
                 settings
@@ -147,16 +160,35 @@ if (!configuration.executors().sandbox().whyNone().isEmpty()) { LoggerFactory.ge
                 (long) settings.number("cache-size", 0) << 20);
     }
 
-    private static Sandbox sandbox(Settings settings, Security security) { String wish = settings.text("sandbox");
-List<Path> hidden = Stream.concat(security.credentials().flatMap(Credentials::directory).stream(), settings.find("hide").stream().flatMap(paths -> Stream.of(paths.split(","))).map(Path::of)).map(path -> path.toAbsolutePath().normalize()).toList();
-Path own = Path.of(settings.find("directory").orElse("/")).toAbsolutePath().normalize();
-boolean isWanted = !wish.equals("none") && settings.text("executor").equals("process");
-for (Path path : isWanted ? hidden : List.<Path>of()) { if (!Files.exists(path) || own.startsWith(path)) { settings.problem("hide", path + " can't be hidden: it must exist, and the worker's --directory must lie elsewhere"); } }
-Sandbox sandbox = isWanted ? Sandbox.hiding(hidden) : Sandbox.NONE;
-if (!wish.matches("auto|required|none")) { settings.problem("sandbox", "must be auto, required or none"); } else if (wish.equals("required") && !sandbox.whyNone().isEmpty()) { settings.problem("sandbox", sandbox.whyNone()); }
-return sandbox; }
+    private static Sandbox sandbox(Settings settings, Security security) {
+        String wish = settings.text("sandbox");
+        List<Path> hidden = Stream.concat(
+                        security.credentials().flatMap(Credentials::directory).stream(),
+                        settings.find("hide").stream()
+                                .flatMap(paths -> Stream.of(paths.split(",")))
+                                .map(Path::of))
+                .map(path -> path.toAbsolutePath().normalize())
+                .toList();
+        Path own =
+                Path.of(settings.find("directory").orElse("/")).toAbsolutePath().normalize();
+        boolean isWanted = !wish.equals("none") && settings.text("executor").equals("process");
+        for (Path path : isWanted ? hidden : List.<Path>of()) {
+            if (!Files.exists(path) || own.startsWith(path)) {
+                settings.problem(
+                        "hide",
+                        path + " can't be hidden: it must exist, and the worker's --directory must lie elsewhere");
+            }
+        }
+        Sandbox sandbox = isWanted ? Sandbox.hiding(hidden) : Sandbox.NONE;
+        if (!wish.matches("auto|required|none")) {
+            settings.problem("sandbox", "must be auto, required or none");
+        } else if (wish.equals("required") && !sandbox.whyNone().isEmpty()) {
+            settings.problem("sandbox", sandbox.whyNone());
+        }
+        return sandbox;
+    }
 
-private static ExecutorKind executor(String name) {
+    private static ExecutorKind executor(String name) {
         return switch (name) {
             case "process" -> ExecutorKind.CHILD_JVM;
             case "in-process" -> ExecutorKind.IN_PROCESS;

@@ -31,8 +31,8 @@ public final class RefusedException extends JangadaException {
         DATA_LOSS,
         /** A bound of the master is reached for now. */
         OVERLOADED,
-/** The certificate is missing, foreign, expired or revoked, or its role does not allow this. */
-NOT_ALLOWED,
+        /** The certificate is missing, foreign, expired or revoked, or its role does not allow this. */
+        NOT_ALLOWED,
         /** The master failed to do it. */
         INTERNAL
     }

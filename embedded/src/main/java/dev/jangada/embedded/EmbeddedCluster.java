@@ -52,7 +52,8 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
     /** A cluster of its own each time: outputs and what was left of them are told apart by its id. */
     private final String id = "embedded-" + UUID.randomUUID();
 
-    private final Path directory; private final Security security = Security.withinProcess();
+    private final Path directory;
+    private final Security security = Security.withinProcess();
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
     private final Thread exitHook = new Thread(this::exit, "embedded-cluster-end");
     private @Nullable MasterAddresses masters;
@@ -146,7 +147,8 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
     private synchronized void startParts() throws MasterStartException, WorkerStartException {
         ProcessLocks.clusterStarted(id);
         String address = "127.0.0.1:" + freePort();
-        masters = new MasterAddresses(MasterAddresses.parse(address).addresses(), security("user/trainer/operate")); Security ofWorker = security("worker/w1");
+        masters = new MasterAddresses(MasterAddresses.parse(address).addresses(), security("user/trainer/operate"));
+        Security ofWorker = security("worker/w1");
         CompletableFuture<Worker> worker = new CompletableFuture<>();
         Thread starter = new Thread(() -> startWorker(address, ofWorker, worker), "embedded-worker-start");
         starter.setDaemon(true);
@@ -172,7 +174,8 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
     }
 
     private MasterConfiguration masterAt(String apiAddress) {
-        MasterConfiguration usual = MasterConfiguration.embedded(directory.resolve("m1"), security("master/m1"), this::masterFailed);
+        MasterConfiguration usual =
+                MasterConfiguration.embedded(directory.resolve("m1"), security("master/m1"), this::masterFailed);
         return new MasterConfiguration(
                 id,
                 new MasterAddress(usual.self().id(), usual.self().raftAddress(), apiAddress, consoleAddress()),
@@ -204,7 +207,8 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
         try {
             int slots = Math.max(1, Runtime.getRuntime().availableProcessors());
             started.complete(Worker.start(WorkerConfiguration.of("w1", List.of(masterAddress), directory.resolve("w1"))
-                    .inProcess(slots).securedBy(ofWorker)));
+                    .inProcess(slots)
+                    .securedBy(ofWorker)));
         } catch (WorkerStartException | RuntimeException | Error e) {
             started.completeExceptionally(e);
         }
@@ -327,8 +331,18 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
         }
     }
 
-/** The launcher's training run has certificates, so that the archive of classes has those of TLS. */
-private Security security(String holder) { if (!Boolean.getBoolean("jangada.embedded.console")) { return security; }
-CertificateAuthority ca = new CertificateAuthority(directory.resolve("security"));
-return Security.of(Credentials.in((ca.exists() ? ca : ca.create("training")).issue(holder, List.of(), Duration.ofDays(1), ca.directory().resolve(holder))).checked()); }
+    /** The launcher's training run has certificates, so that the archive of classes has those of TLS. */
+    private Security security(String holder) {
+        if (!Boolean.getBoolean("jangada.embedded.console")) {
+            return security;
+        }
+        CertificateAuthority ca = new CertificateAuthority(directory.resolve("security"));
+        return Security.of(Credentials.in((ca.exists() ? ca : ca.create("training"))
+                        .issue(
+                                holder,
+                                List.of(),
+                                Duration.ofDays(1),
+                                ca.directory().resolve(holder)))
+                .checked());
+    }
 }

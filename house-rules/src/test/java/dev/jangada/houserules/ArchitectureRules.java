@@ -53,7 +53,8 @@ final class ArchitectureRules {
         Map<String, List<String>> modules = new LinkedHashMap<>();
         modules.put("api", List.of());
         modules.put("testing", List.of("api"));
-        modules.put("security", List.of()); modules.put("protocol", List.of("api", "security"));
+        modules.put("security", List.of());
+        modules.put("protocol", List.of("api", "security"));
         modules.put("core", List.of("api"));
         modules.put("storage", List.of("api"));
         modules.put("data", List.of("api", "storage"));
@@ -64,7 +65,17 @@ final class ArchitectureRules {
         modules.put("embedded", List.of("client", "master", "storage", "worker", "security"));
         modules.put(
                 "cli",
-                List.of("api", "client", "data", "embedded", "engine", "master", "protocol", "storage", "worker", "security"));
+                List.of(
+                        "api",
+                        "client",
+                        "data",
+                        "embedded",
+                        "engine",
+                        "master",
+                        "protocol",
+                        "storage",
+                        "worker",
+                        "security"));
         modules.put("simulator", List.of("api", "core", "master", "protocol", "worker"));
         modules.put("examples", List.of("api"));
         modules.put(
@@ -80,7 +91,8 @@ final class ArchitectureRules {
                         "protocol",
                         "simulator",
                         "storage",
-                        "worker", "security"));
+                        "worker",
+                        "security"));
         modules.put(
                 "benchmarks",
                 List.of(
@@ -93,7 +105,8 @@ final class ArchitectureRules {
                         "master",
                         "protocol",
                         "storage",
-                        "worker", "security"));
+                        "worker",
+                        "security"));
         return modules;
     }
 

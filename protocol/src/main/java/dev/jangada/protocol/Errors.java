@@ -60,7 +60,9 @@ public final class Errors {
             case LIMIT, OVERLOADED -> Status.RESOURCE_EXHAUSTED;
             case DATA_LOSS -> Status.DATA_LOSS;
             case SUPERSEDED -> Status.ABORTED;
-            case UNAUTHENTICATED -> Status.UNAUTHENTICATED; case FORBIDDEN -> Status.PERMISSION_DENIED; case INTERNAL -> Status.INTERNAL;
+            case UNAUTHENTICATED -> Status.UNAUTHENTICATED;
+            case FORBIDDEN -> Status.PERMISSION_DENIED;
+            case INTERNAL -> Status.INTERNAL;
             case ERROR_CODE_UNSPECIFIED, UNRECOGNIZED -> Status.UNKNOWN;
         };
     }

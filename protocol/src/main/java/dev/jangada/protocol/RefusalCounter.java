@@ -50,7 +50,9 @@ public final class RefusalCounter {
     /** Counts a refusal of {@code what}, unless it is part of the usual way of things, such as that another master leads. */
     public void refused(String what, ErrorDetail why) {
         boolean isNotable = switch (why.getCode()) {
-            case UNAUTHENTICATED, FORBIDDEN, TOKEN_CONFLICT,
+            case UNAUTHENTICATED,
+                    FORBIDDEN,
+                    TOKEN_CONFLICT,
                     OUTPUT_IN_USE,
                     WRONG_CLUSTER,
                     INVALID,

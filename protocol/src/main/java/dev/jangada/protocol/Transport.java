@@ -31,58 +31,106 @@ import org.jspecify.annotations.Nullable;
 
 /** Secures gRPC channels to the API port of masters, and that port. Thread-safe. */
 public final class Transport {
-/** Carries the secret of an embedded cluster. */
-public static final Metadata.Key<String> SECRET = Metadata.Key.of("jangada-secret", Metadata.ASCII_STRING_MARSHALLER);
+    /** Carries the secret of an embedded cluster. */
+    public static final Metadata.Key<String> SECRET =
+            Metadata.Key.of("jangada-secret", Metadata.ASCII_STRING_MARSHALLER);
 
-/** What a master answers to a client without TLS. */
-public static final String WANTS_TLS = "this cluster wants a certificate: name a profile as --masters, which 'jangada cluster start' prints or" + " 'jangada security issue user NAME' makes; a server needs --security DIR";
+    /** What a master answers to a client without TLS. */
+    public static final String WANTS_TLS =
+            "this cluster wants a certificate: name a profile as --masters, which 'jangada cluster start' prints or"
+                    + " 'jangada security issue user NAME' makes; a server needs --security DIR";
 
-private Transport() {}
+    private Transport() {}
 
-/** The channel of {@code builder}; with certificates it talks only to a master of this cluster. */
-public static ManagedChannel open(NettyChannelBuilder builder, Security security) {
-if (security.credentials().isEmpty()) { Metadata secret = new Metadata(); secret.put(SECRET, security.secret());
-return (security.secret().isEmpty() ? builder : builder.intercept(MetadataUtils.newAttachHeadersInterceptor(secret))).usePlaintext().build(); }
-Credentials own = security.credentials().get();
-Reconnecting renewal = new Reconnecting(own);
-ManagedChannel channel = builder.sslContext(Contexts.of(Tls.client(own, Role.MASTER), true)).intercept(renewal).build();
-renewal.channel = channel;
-return channel; }
+    /** The channel of {@code builder}; with certificates it talks only to a master of this cluster. */
+    public static ManagedChannel open(NettyChannelBuilder builder, Security security) {
+        if (security.credentials().isEmpty()) {
+            Metadata secret = new Metadata();
+            secret.put(SECRET, security.secret());
+            return (security.secret().isEmpty()
+                            ? builder
+                            : builder.intercept(MetadataUtils.newAttachHeadersInterceptor(secret)))
+                    .usePlaintext()
+                    .build();
+        }
+        Credentials own = security.credentials().get();
+        Reconnecting renewal = new Reconnecting(own);
+        ManagedChannel channel = builder.sslContext(Contexts.of(Tls.client(own, Role.MASTER), true))
+                .intercept(renewal)
+                .build();
+        renewal.channel = channel;
+        return channel;
+    }
 
-/** Lets {@code server} speak TLS with anybody: an interceptor must verify each caller. */
-public static void encrypt(NettyServerBuilder server, Credentials own) { server.sslContext(Contexts.of(Tls.server(own, false), false)); }
+    /** Lets {@code server} speak TLS with anybody: an interceptor must verify each caller. */
+    public static void encrypt(NettyServerBuilder server, Credentials own) {
+        server.sslContext(Contexts.of(Tls.server(own, false), false));
+    }
 
-/** What a process tells operators of its certificate. */
-public static CertificateInfo describe(Credentials own) { String warning = own.warning().orElse("");
-return CertificateInfo.newBuilder().setEndsAtMillis(own.end().toEpochMilli()).setWarning(warning.substring(0, Math.min(warning.length(), 400))).build(); }
+    /** What a process tells operators of its certificate. */
+    public static CertificateInfo describe(Credentials own) {
+        String warning = own.warning().orElse("");
+        return CertificateInfo.newBuilder()
+                .setEndsAtMillis(own.end().toEpochMilli())
+                .setWarning(warning.substring(0, Math.min(warning.length(), 400)))
+                .build();
+    }
 
-/** Why a call has failed, if it is because the two sides don't agree on security. */
-public static Optional<String> mismatch(Status status) {
-for (Throwable cause = status.getCause(); cause != null; cause = cause.getCause()) {
-if (cause instanceof CertificateException) { return Optional.ofNullable(cause.getMessage());
-} else if (cause instanceof NotSslRecordException) { return Optional.of("the master answers without TLS: it has too many connections from here, or it runs with --security none" + " and is to be named without a profile"); } }
-return String.valueOf(status.getDescription()).contains(WANTS_TLS) ? Optional.of(WANTS_TLS) : Optional.empty(); }
+    /** Why a call has failed, if it is because the two sides don't agree on security. */
+    public static Optional<String> mismatch(Status status) {
+        for (Throwable cause = status.getCause(); cause != null; cause = cause.getCause()) {
+            if (cause instanceof CertificateException) {
+                return Optional.ofNullable(cause.getMessage());
+            } else if (cause instanceof NotSslRecordException) {
+                return Optional.of(
+                        "the master answers without TLS: it has too many connections from here, or it runs with --security none"
+                                + " and is to be named without a profile");
+            }
+        }
+        return String.valueOf(status.getDescription()).contains(WANTS_TLS) ? Optional.of(WANTS_TLS) : Optional.empty();
+    }
 
-/** Apart, so that who has no certificates loads nothing of TLS. */
-private static final class Contexts {
-private Contexts() {}
+    /** Apart, so that who has no certificates loads nothing of TLS. */
+    private static final class Contexts {
+        private Contexts() {}
 
-static SslContext of(SSLContext context, boolean isClient) {
-ApplicationProtocolConfig http2 = new ApplicationProtocolConfig(ApplicationProtocolConfig.Protocol.ALPN, ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE, ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT, "h2");
-return new JdkSslContext(context, isClient, List.of(Tls.CIPHER), IdentityCipherSuiteFilter.INSTANCE, http2, ClientAuth.OPTIONAL, new String[] {Tls.VERSION}, false); }
-}
+        static SslContext of(SSLContext context, boolean isClient) {
+            ApplicationProtocolConfig http2 = new ApplicationProtocolConfig(
+                    ApplicationProtocolConfig.Protocol.ALPN,
+                    ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+                    ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+                    "h2");
+            return new JdkSslContext(
+                    context,
+                    isClient,
+                    List.of(Tls.CIPHER),
+                    IdentityCipherSuiteFilter.INSTANCE,
+                    http2,
+                    ClientAuth.OPTIONAL,
+                    new String[] {Tls.VERSION},
+                    false);
+        }
+    }
 
-/** Makes the first call after a renewal on a new connection, which shows the new certificate; calls under way go on. */
-private static final class Reconnecting implements ClientInterceptor {
-private final Credentials own;
-private final AtomicReference<String> shown;
-private volatile @Nullable ManagedChannel channel;
+    /** Makes the first call after a renewal on a new connection, which shows the new certificate; calls under way go on. */
+    private static final class Reconnecting implements ClientInterceptor {
+        private final Credentials own;
+        private final AtomicReference<String> shown;
+        private volatile @Nullable ManagedChannel channel;
 
-Reconnecting(Credentials own) { this.own = own; this.shown = new AtomicReference<>(own.version()); }
+        Reconnecting(Credentials own) {
+            this.own = own;
+            this.shown = new AtomicReference<>(own.version());
+        }
 
-@Override
-public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) { String now = own.version(); ManagedChannel open = channel;
-if (!shown.getAndSet(now).equals(now) && open != null) { open.enterIdle(); }
-return next.newCall(method, options); }
-}
+        @Override
+        public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+            String now = own.version();
+            ManagedChannel open = channel;
+            if (!shown.getAndSet(now).equals(now) && open != null) {
+                open.enterIdle();
+            }
+            return next.newCall(method, options);
+        }
+    }
 }

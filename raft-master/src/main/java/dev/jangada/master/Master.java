@@ -95,7 +95,8 @@ public final class Master implements AutoCloseable {
     private static Master startAt(MasterConfiguration configuration) throws MasterStartException {
         Deque<AutoCloseable> parts = new ArrayDeque<>();
         try {
-            PeerIntroducer introducer = new PeerIntroducer(configuration.security()); RefusalCounter refusals = new RefusalCounter();
+            PeerIntroducer introducer = new PeerIntroducer(configuration.security());
+            RefusalCounter refusals = new RefusalCounter();
             parts.push(introducer);
             RatisNode replica = RatisNode.start(raftOf(configuration, refusals), introducer);
             parts.push(replica);
@@ -128,19 +129,26 @@ public final class Master implements AutoCloseable {
                 configuration.bindHost(),
                 configuration.tuning(),
                 configuration.fatal(),
-                configuration.logFormat(), configuration.security(), refusals);
+                configuration.logFormat(),
+                configuration.security(),
+                refusals);
     }
 
     private static CurrentLeadership serve(
-            MasterConfiguration configuration, RatisNode replica, RefusalCounter refusals, Deque<AutoCloseable> parts) throws MasterStartException {
+            MasterConfiguration configuration, RatisNode replica, RefusalCounter refusals, Deque<AutoCloseable> parts)
+            throws MasterStartException {
         MasterAddress self = configuration.self();
         String cluster = replica.clusterId();
         JobTelemetry telemetry = new JobTelemetry(replica, cluster, configuration.otlpEndpoint());
         parts.push(telemetry);
         JobWatches watches = new JobWatches(replica, cluster);
         parts.push(watches);
-        CurrentLeadership seat = new CurrentLeadership(replica, context(configuration, replica, watches.andThen(telemetry)));
-        RequestGuard gate = new RequestGuard(cluster, replica, seat, refusals); Authorization callers = new Authorization(configuration.security(), who -> who.issuedMillis() < replica.read(state -> state.revokedBefore(who.toString())));
+        CurrentLeadership seat =
+                new CurrentLeadership(replica, context(configuration, replica, watches.andThen(telemetry)));
+        RequestGuard gate = new RequestGuard(cluster, replica, seat, refusals);
+        Authorization callers = new Authorization(
+                configuration.security(),
+                who -> who.issuedMillis() < replica.read(state -> state.revokedBefore(who.toString())));
         MasterSelf describe = new MasterSelf(replica, configuration, refusals);
         PeerCalls peers = new PeerCalls(cluster, replica, describe, configuration.security());
         parts.push(peers);
@@ -153,7 +161,8 @@ public final class Master implements AutoCloseable {
         parts.push(ApiServer.start(
                 self.id(),
                 configuration.listenAt(self.apiAddress()),
-                callers, refusals,
+                callers,
+                refusals,
                 List.of(clients, workers, new PeerService(gate, describe, artifacts, replica.encounters()::meet))));
         parts.push(workers);
         ClusterMonitor monitor = new ClusterMonitor(replica, seat, peers);
@@ -162,9 +171,9 @@ public final class Master implements AutoCloseable {
             DescribeRequest brief = DescribeRequest.newBuilder().setBrief(true).build();
             parts.push(startConsole(
                     configuration,
-                    replica, new Admission(configuration.security(), callers::require, refusals),
-                    new MasterMetrics(
-                            replica, seat, () -> describe.apply(brief), monitor, telemetry, refusals)));
+                    replica,
+                    new Admission(configuration.security(), callers::require, refusals),
+                    new MasterMetrics(replica, seat, () -> describe.apply(brief), monitor, telemetry, refusals)));
         }
         ArtifactCollector collector = new ArtifactCollector(replica, store, ArtifactCollector.GRACE);
         parts.push(collector);
@@ -174,9 +183,19 @@ public final class Master implements AutoCloseable {
         return seat;
     }
 
-    private static LeaderContext context(MasterConfiguration configuration, RatisNode replica, JobObserver jobs) { return new LeaderContext(configuration.self().id(), replica.clusterId(), HexFormat.of().toHexDigits(new SecureRandom().nextLong()), configuration.leader(), LeaderContext::monotonicMillis, replica::logMillis, jobs, configuration.fatal()); }
+    private static LeaderContext context(MasterConfiguration configuration, RatisNode replica, JobObserver jobs) {
+        return new LeaderContext(
+                configuration.self().id(),
+                replica.clusterId(),
+                HexFormat.of().toHexDigits(new SecureRandom().nextLong()),
+                configuration.leader(),
+                LeaderContext::monotonicMillis,
+                replica::logMillis,
+                jobs,
+                configuration.fatal());
+    }
 
-private static ArtifactStore openArtifacts(MasterConfiguration configuration) throws MasterStartException {
+    private static ArtifactStore openArtifacts(MasterConfiguration configuration) throws MasterStartException {
         try {
             return ArtifactStore.open(configuration.directory().resolve("artifacts"), ArtifactLimits.DEFAULT);
         } catch (IOException e) {
@@ -189,13 +208,15 @@ private static ArtifactStore openArtifacts(MasterConfiguration configuration) th
     }
 
     private static AutoCloseable startConsole(
-            MasterConfiguration configuration, RatisNode replica, Admission admission, MasterMetrics metrics) throws MasterStartException {
+            MasterConfiguration configuration, RatisNode replica, Admission admission, MasterMetrics metrics)
+            throws MasterStartException {
         InetSocketAddress address = configuration.listenAt(configuration.self().httpAddress());
         try {
 
             return ConsoleServer.start(
                     address,
-                    new ApiClient(List.of(configuration.ownApiAddress()), configuration.security()), admission,
+                    new ApiClient(List.of(configuration.ownApiAddress()), configuration.security()),
+                    admission,
                     () -> replica.leadership().masters().stream()
                             .map(MasterAddress::httpAddress)
                             .filter(http -> !http.isEmpty())

@@ -72,7 +72,8 @@ public record MasterConfiguration(
                 List.of(),
                 directory,
                 StartMode.BOOTSTRAP,
-                null, security,
+                null,
+                security,
                 LeaderSettings.DEFAULT,
                 null,
                 LogFormat.LATEST,
@@ -89,7 +90,8 @@ public record MasterConfiguration(
                 founders,
                 directory,
                 mode,
-                bindHost, security,
+                bindHost,
+                security,
                 leader,
                 snapshots,
                 logFormat,
@@ -134,8 +136,12 @@ public record MasterConfiguration(
         if (!otlpEndpoint.matches("|https?://[A-Za-z0-9\\[][\\w.:\\]/-]*")) {
             problems.add("the OTLP endpoint is no URL like http://collector:4318");
         }
-        security.credentials().map(Credentials::identity).filter(who -> !who.toString().equals("master/" + self.id())).ifPresent(who -> problems.add("its certificate is that of " + who + ": give it its own, by jangada security issue master " + self.id()));
-Set<String> addresses = new HashSet<>();
+        security.credentials()
+                .map(Credentials::identity)
+                .filter(who -> !who.toString().equals("master/" + self.id()))
+                .ifPresent(who -> problems.add("its certificate is that of " + who
+                        + ": give it its own, by jangada security issue master " + self.id()));
+        Set<String> addresses = new HashSet<>();
         for (MasterAddress master : group()) {
             for (String address : List.of(master.raftAddress(), master.apiAddress(), master.httpAddress())) {
                 if (!address.isEmpty() && !address.endsWith(":0") && !addresses.add(address)) {
@@ -156,7 +162,11 @@ Set<String> addresses = new HashSet<>();
     }
 
     private void checkAddress(String what, String address, List<String> problems) {
-        try { listenAt(address); } catch (IllegalArgumentException e) { problems.add(what + " " + e.getMessage()); }
+        try {
+            listenAt(address);
+        } catch (IllegalArgumentException e) {
+            problems.add(what + " " + e.getMessage());
+        }
     }
 
     /** Where this process reaches its own API port. */
@@ -178,6 +188,4 @@ Set<String> addresses = new HashSet<>();
         String host = bindHost != null ? bindHost : address.substring(0, colon).replaceAll("^\\[|\\]$", "");
         return new InetSocketAddress(host, Integer.parseInt(digits));
     }
-
-
 }

@@ -29,7 +29,8 @@ final class MasterSelf implements Function<DescribeRequest, MasterInfo> {
     private final MasterAddress self;
     private final String version;
     private final String home;
-    private final Path directory; private final Security security;
+    private final Path directory;
+    private final Security security;
     private final RefusalCounter refusals;
     private final long startedMillis = System.currentTimeMillis();
     private StateDigest digest;
@@ -38,7 +39,8 @@ final class MasterSelf implements Function<DescribeRequest, MasterInfo> {
     MasterSelf(RatisNode replica, MasterConfiguration configuration, RefusalCounter refusals) {
         this.home = configuration.home();
         this.directory = configuration.directory();
-        this.refusals = refusals; this.security = configuration.security();
+        this.refusals = refusals;
+        this.security = configuration.security();
         this.replica = replica;
         this.self = configuration.self();
         String packaged = MasterSelf.class.getPackage().getImplementationVersion();
@@ -73,7 +75,8 @@ final class MasterSelf implements Function<DescribeRequest, MasterInfo> {
                 .setElections((long) measured.applyAsDouble("ratis.leader_election.electionCount"))
                 .setSnapshotIndex(replica.snapshotIndex())
                 .setStartedAtMillis(startedMillis);
-        security.credentials().map(Transport::describe).ifPresent(info::setCertificate); if (!request.getBrief()) {
+        security.credentials().map(Transport::describe).ifPresent(info::setCertificate);
+        if (!request.getBrief()) {
             StateDigest state = digest();
             info.setAppliedIndex(state.index()).setStateHash(state.hex());
         }

@@ -106,8 +106,8 @@ class MasterIT {
     @Test
     void measuresWhatTheManualTellsOperatorsToWatch() throws Exception {
         MasterAddress anywhere = new MasterAddress("m1", "127.0.0.1:0", "127.0.0.1:0", "127.0.0.1:0");
-        Master master =
-                Master.start(MasterConfiguration.embedded(directory, Security.NONE, FATAL).at(anywhere));
+        Master master = Master.start(
+                MasterConfiguration.embedded(directory, Security.NONE, FATAL).at(anywhere));
         open.add(master);
         assertThat(master.awaitLeading(Duration.ofSeconds(10))).isTrue();
         String api = master.address().apiAddress();
@@ -178,7 +178,8 @@ class MasterIT {
                 List.of(),
                 directory,
                 StartMode.BOOTSTRAP,
-                null, Security.NONE,
+                null,
+                Security.NONE,
                 LeaderSettings.DEFAULT,
                 null,
                 LogFormat.LATEST,
@@ -186,7 +187,6 @@ class MasterIT {
                 "",
                 "");
         assertThat(wrong.problems())
-                
                 .anyMatch(problem -> problem.contains("nonsense"))
                 .anyMatch(problem -> problem.contains("cluster id"));
     }

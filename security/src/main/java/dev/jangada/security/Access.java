@@ -13,38 +13,83 @@ import java.util.stream.Collectors;
  * HTTP API has the row of the method that it calls. docs/security.md shows the table, and a test compares the two.
  */
 public final class Access {
-/** Reading a segment at a worker's data port; only of the caller's own job. */
-public static final String FETCH = "data/Fetch";
+    /** Reading a segment at a worker's data port; only of the caller's own job. */
+    public static final String FETCH = "data/Fetch";
 
-/** What masters say to each other at the raft port; nobody may make any other call there. */
-public static final String RAFT = "raft/RaftServerProtocolService";
+    /** What masters say to each other at the raft port; nobody may make any other call there. */
+    public static final String RAFT = "raft/RaftServerProtocolService";
 
-/** Scraping a master. */
-public static final String METRICS = "http/metrics";
+    /** Scraping a master. */
+    public static final String METRICS = "http/metrics";
 
-/** Reading server-sent events. */
-public static final String STREAM = "http/stream";
+    /** Reading server-sent events. */
+    public static final String STREAM = "http/stream";
 
-private static final Map<String, Set<Role>> TABLE = new LinkedHashMap<>();
+    private static final Map<String, Set<Role>> TABLE = new LinkedHashMap<>();
 
-static {
-allow(EnumSet.of(Role.VIEW, Role.SUBMIT, Role.OPERATE, Role.MASTER), "Client/GetStatus", "Client/ListEvents", "Client/ListMasters", "Client/ListWorkers", METRICS, STREAM);
-allow(EnumSet.of(Role.VIEW, Role.SUBMIT, Role.OPERATE), "Client/ListJobs", "Client/GetJob", "Client/WatchJob", "Client/ExplainJob", "Client/ListAttempts", "Client/GetUsage");
-allow(EnumSet.of(Role.SUBMIT, Role.OPERATE), "Client/SubmitJob", "Client/FindMissingArtifacts", "Client/UploadArtifact", "Client/CancelJob", "Client/GetJobLogs");
-allow(EnumSet.of(Role.OPERATE), "Client/DrainWorker", "Client/ResumeWorker", "Client/TransferLeadership", "Client/ChangeMasters", "Client/Revoke");
-allow(EnumSet.of(Role.WORKER), "Worker/Session");
-allow(EnumSet.of(Role.WORKER, Role.MASTER), "Worker/FetchArtifact");
-allow(EnumSet.of(Role.MASTER), "Peer/Describe", "Peer/Introduce", "Peer/LackedArtifacts", "Peer/StoreArtifact", RAFT);
-allow(EnumSet.of(Role.JOB), FETCH); }
+    static {
+        allow(
+                EnumSet.of(Role.VIEW, Role.SUBMIT, Role.OPERATE, Role.MASTER),
+                "Client/GetStatus",
+                "Client/ListEvents",
+                "Client/ListMasters",
+                "Client/ListWorkers",
+                METRICS,
+                STREAM);
+        allow(
+                EnumSet.of(Role.VIEW, Role.SUBMIT, Role.OPERATE),
+                "Client/ListJobs",
+                "Client/GetJob",
+                "Client/WatchJob",
+                "Client/ExplainJob",
+                "Client/ListAttempts",
+                "Client/GetUsage");
+        allow(
+                EnumSet.of(Role.SUBMIT, Role.OPERATE),
+                "Client/SubmitJob",
+                "Client/FindMissingArtifacts",
+                "Client/UploadArtifact",
+                "Client/CancelJob",
+                "Client/GetJobLogs");
+        allow(
+                EnumSet.of(Role.OPERATE),
+                "Client/DrainWorker",
+                "Client/ResumeWorker",
+                "Client/TransferLeadership",
+                "Client/ChangeMasters",
+                "Client/Revoke");
+        allow(EnumSet.of(Role.WORKER), "Worker/Session");
+        allow(EnumSet.of(Role.WORKER, Role.MASTER), "Worker/FetchArtifact");
+        allow(
+                EnumSet.of(Role.MASTER),
+                "Peer/Describe",
+                "Peer/Introduce",
+                "Peer/LackedArtifacts",
+                "Peer/StoreArtifact",
+                RAFT);
+        allow(EnumSet.of(Role.JOB), FETCH);
+    }
 
-private Access() {}
+    private Access() {}
 
-private static void allow(Set<Role> roles, String... calls) { for (String call : calls) { TABLE.put(call, Collections.unmodifiableSet(roles)); } }
+    private static void allow(Set<Role> roles, String... calls) {
+        for (String call : calls) {
+            TABLE.put(call, Collections.unmodifiableSet(roles));
+        }
+    }
 
-/** The roles by call. */
-public static Map<String, Set<Role>> table() { return Collections.unmodifiableMap(TABLE); }
+    /** The roles by call. */
+    public static Map<String, Set<Role>> table() {
+        return Collections.unmodifiableMap(TABLE);
+    }
 
-/** Why {@code caller} may not make {@code call}; empty if it may. */
-public static Optional<String> refusal(Identity caller, String call) { Set<Role> roles = TABLE.getOrDefault(call, Set.of());
-return roles.contains(caller.role()) ? Optional.empty() : Optional.of(caller + " has the role " + caller.role().word() + " and may not call " + call + ": that takes a certificate with the role " + roles.stream().map(Role::word).collect(Collectors.joining(" or "))); }
+    /** Why {@code caller} may not make {@code call}; empty if it may. */
+    public static Optional<String> refusal(Identity caller, String call) {
+        Set<Role> roles = TABLE.getOrDefault(call, Set.of());
+        return roles.contains(caller.role())
+                ? Optional.empty()
+                : Optional.of(caller + " has the role " + caller.role().word() + " and may not call " + call
+                        + ": that takes a certificate with the role "
+                        + roles.stream().map(Role::word).collect(Collectors.joining(" or ")));
+    }
 }

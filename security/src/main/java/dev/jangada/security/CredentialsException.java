@@ -2,9 +2,13 @@ package dev.jangada.security;
 
 /** Reports certificates or keys that can't be read, written or used, with the remedy. Trying again does not help. */
 public final class CredentialsException extends IllegalArgumentException {
-private static final long serialVersionUID = 1L;
+    private static final long serialVersionUID = 1L;
 
-public CredentialsException(String message) { super(message); }
+    public CredentialsException(String message) {
+        super(message);
+    }
 
-public CredentialsException(String message, Throwable cause) { super(message, cause); }
+    public CredentialsException(String message, Throwable cause) {
+        super(message, cause);
+    }
 }

@@ -12,27 +12,43 @@ import java.util.Locale;
 
 /** Writes the few forms of ASN.1 DER (X.690) that a certificate has; the JDK can read certificates, but not write them. */
 final class Der {
-static final byte[] TRUE = {1, 1, -1};
+    static final byte[] TRUE = {1, 1, -1};
 
-private Der() {}
+    private Der() {}
 
-static byte[] of(int tag, byte[]... parts) { int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
-ByteArrayOutputStream out = new ByteArrayOutputStream(); out.write(tag);
-int lengthBytes = Math.max(1, (Integer.SIZE - Integer.numberOfLeadingZeros(length) + 7) / 8);
-if (length > 0x7f) { out.write(0x80 | lengthBytes); }
-for (int i = lengthBytes - 1; i >= 0; i--) { out.write(length >>> (8 * i)); }
-Arrays.stream(parts).forEach(out::writeBytes);
-return out.toByteArray(); }
+    static byte[] of(int tag, byte[]... parts) {
+        int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.write(tag);
+        int lengthBytes = Math.max(1, (Integer.SIZE - Integer.numberOfLeadingZeros(length) + 7) / 8);
+        if (length > 0x7f) {
+            out.write(0x80 | lengthBytes);
+        }
+        for (int i = lengthBytes - 1; i >= 0; i--) {
+            out.write(length >>> (8 * i));
+        }
+        Arrays.stream(parts).forEach(out::writeBytes);
+        return out.toByteArray();
+    }
 
-static byte[] sequence(byte[]... parts) { return of(0x30, parts); }
+    static byte[] sequence(byte[]... parts) {
+        return of(0x30, parts);
+    }
 
-static byte[] integer(BigInteger value) { return of(0x02, value.toByteArray()); }
+    static byte[] integer(BigInteger value) {
+        return of(0x02, value.toByteArray());
+    }
 
-/** An object identifier, from its encoded bytes in hex. */
-static byte[] oid(String hex) { return of(0x06, HexFormat.of().parseHex(hex)); }
+    /** An object identifier, from its encoded bytes in hex. */
+    static byte[] oid(String hex) {
+        return of(0x06, HexFormat.of().parseHex(hex));
+    }
 
-/** RFC 5280, 4.1.2.5: years have two digits until 2049. */
-static byte[] time(Instant instant) { String text = DateTimeFormatter.ofPattern("yyyyMMddHHmmss'Z'", Locale.ROOT).format(instant.atOffset(ZoneOffset.UTC));
-boolean isEarly = text.compareTo("2050") < 0;
-return of(isEarly ? 0x17 : 0x18, text.substring(isEarly ? 2 : 0).getBytes(StandardCharsets.US_ASCII)); }
+    /** RFC 5280, 4.1.2.5: years have two digits until 2049. */
+    static byte[] time(Instant instant) {
+        String text =
+                DateTimeFormatter.ofPattern("yyyyMMddHHmmss'Z'", Locale.ROOT).format(instant.atOffset(ZoneOffset.UTC));
+        boolean isEarly = text.compareTo("2050") < 0;
+        return of(isEarly ? 0x17 : 0x18, text.substring(isEarly ? 2 : 0).getBytes(StandardCharsets.US_ASCII));
+    }
 }

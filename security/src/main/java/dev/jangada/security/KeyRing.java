@@ -19,50 +19,95 @@ import java.util.stream.Collectors;
 
 /** Holds one version of an identity's files, parsed, and verifies others by its CAs. Thread-safe. */
 final class KeyRing {
-private static final int CHAIN_MAX = 5;
-private static final int REMEMBERED_MAX = 10_000;
+    private static final int CHAIN_MAX = 5;
+    private static final int REMEMBERED_MAX = 10_000;
 
-final PemFiles files;
-final List<X509Certificate> authorities;
-final List<X509Certificate> chain;
-final PrivateKey key;
-final Identity identity;
+    final PemFiles files;
+    final List<X509Certificate> authorities;
+    final List<X509Certificate> chain;
+    final PrivateKey key;
+    final Identity identity;
 
-/** Chains whose signatures were found good, with their CAs; dates are looked at each time. */
-private final Map<List<X509Certificate>, X509Certificate> signed = new ConcurrentHashMap<>();
+    /** Chains whose signatures were found good, with their CAs; dates are looked at each time. */
+    private final Map<List<X509Certificate>, X509Certificate> signed = new ConcurrentHashMap<>();
 
-KeyRing(PemFiles files) throws GeneralSecurityException { this.files = files;
-authorities = Certificates.parse(files.authorities().getBytes(StandardCharsets.ISO_8859_1));
-chain = Certificates.parse(files.chain().getBytes(StandardCharsets.ISO_8859_1));
-key = Certificates.key(files.key(), chain.get(0));
-identity = Identity.claimedBy(chain.get(0)); }
+    KeyRing(PemFiles files) throws GeneralSecurityException {
+        this.files = files;
+        authorities = Certificates.parse(files.authorities().getBytes(StandardCharsets.ISO_8859_1));
+        chain = Certificates.parse(files.chain().getBytes(StandardCharsets.ISO_8859_1));
+        key = Certificates.key(files.key(), chain.get(0));
+        identity = Identity.claimedBy(chain.get(0));
+    }
 
-/** That key, certificate and CA fit together. */
-void check() throws GeneralSecurityException { verify(chain); if (!Certificates.fit(chain.get(0), key)) { throw new KeyException("tls.key is not the key of tls.crt"); } }
+    /** That key, certificate and CA fit together. */
+    void check() throws GeneralSecurityException {
+        verify(chain);
+        if (!Certificates.fit(chain.get(0), key)) {
+            throw new KeyException("tls.key is not the key of tls.crt");
+        }
+    }
 
-Identity verify(List<X509Certificate> shown) throws CertificateException {
-if (shown.isEmpty() || shown.size() > CHAIN_MAX) { throw new CertificateException("no certificate was shown: name a profile as --masters, which an operator makes with" + " 'jangada security issue user NAME'"); }
-Identity claimed = Identity.claimedBy(shown.get(0));
-for (X509Certificate certificate : shown) { checkDates(certificate, claimed.toString()); }
-if (claimed.role() == Role.JOB) {
-// A worker is no CA: what it signs can only be a pass.
-X509Certificate pass = shown.get(0);
-if (verify(shown.subList(1, shown.size())).role() != Role.WORKER || !Certificates.isSigned(shown.get(1), pass.getTBSCertificate(), pass.getSignature())) { throw new CertificateException("the pass of " + claimed + " is not from a worker"); }
-} else { checkDates(authorityOf(shown, claimed), "the CA"); }
-if (!claimed.domain().equals(identity.domain())) { throw new CertificateException(claimed + " belongs to " + claimed.domain() + ", not to " + identity.domain() + ": use the certificates of one cluster"); }
-return claimed; }
+    Identity verify(List<X509Certificate> shown) throws CertificateException {
+        if (shown.isEmpty() || shown.size() > CHAIN_MAX) {
+            throw new CertificateException(
+                    "no certificate was shown: name a profile as --masters, which an operator makes with"
+                            + " 'jangada security issue user NAME'");
+        }
+        Identity claimed = Identity.claimedBy(shown.get(0));
+        for (X509Certificate certificate : shown) {
+            checkDates(certificate, claimed.toString());
+        }
+        if (claimed.role() == Role.JOB) {
+            // A worker is no CA: what it signs can only be a pass.
+            X509Certificate pass = shown.get(0);
+            if (verify(shown.subList(1, shown.size())).role() != Role.WORKER
+                    || !Certificates.isSigned(shown.get(1), pass.getTBSCertificate(), pass.getSignature())) {
+                throw new CertificateException("the pass of " + claimed + " is not from a worker");
+            }
+        } else {
+            checkDates(authorityOf(shown, claimed), "the CA");
+        }
+        if (!claimed.domain().equals(identity.domain())) {
+            throw new CertificateException(claimed + " belongs to " + claimed.domain() + ", not to " + identity.domain()
+                    + ": use the certificates of one cluster");
+        }
+        return claimed;
+    }
 
-X509Certificate authorityOf(List<X509Certificate> shown, Identity claimed) throws CertificateException { X509Certificate known = signed.get(shown);
-if (known != null) { return known; }
-try { PKIXParameters trust = new PKIXParameters(authorities.stream().map(ca -> new TrustAnchor(ca, null)).collect(Collectors.toSet()));
-trust.setRevocationEnabled(false); // the masters' state has the revocations
-var found = (PKIXCertPathValidatorResult) CertPathValidator.getInstance("PKIX").validate(CertificateFactory.getInstance("X.509").generateCertPath(shown), trust);
-if (signed.size() >= REMEMBERED_MAX) { signed.clear(); }
-signed.put(List.copyOf(shown), found.getTrustAnchor().getTrustedCert());
-return found.getTrustAnchor().getTrustedCert();
-} catch (GeneralSecurityException e) { throw new CertificateException("the certificate of " + claimed + " is from a CA that " + identity + " does not trust: both need their files" + " from the same 'jangada security init'", e); } }
+    X509Certificate authorityOf(List<X509Certificate> shown, Identity claimed) throws CertificateException {
+        X509Certificate known = signed.get(shown);
+        if (known != null) {
+            return known;
+        }
+        try {
+            PKIXParameters trust = new PKIXParameters(
+                    authorities.stream().map(ca -> new TrustAnchor(ca, null)).collect(Collectors.toSet()));
+            trust.setRevocationEnabled(false); // the masters' state has the revocations
+            var found = (PKIXCertPathValidatorResult) CertPathValidator.getInstance("PKIX")
+                    .validate(CertificateFactory.getInstance("X.509").generateCertPath(shown), trust);
+            if (signed.size() >= REMEMBERED_MAX) {
+                signed.clear();
+            }
+            signed.put(List.copyOf(shown), found.getTrustAnchor().getTrustedCert());
+            return found.getTrustAnchor().getTrustedCert();
+        } catch (GeneralSecurityException e) {
+            throw new CertificateException(
+                    "the certificate of " + claimed + " is from a CA that " + identity
+                            + " does not trust: both need their files" + " from the same 'jangada security init'",
+                    e);
+        }
+    }
 
-static void checkDates(X509Certificate certificate, String whose) throws CertificateException { Instant now = Instant.now();
-if (now.isAfter(certificate.getNotAfter().toInstant())) { throw new CertificateException("the certificate of " + whose + " expired at " + certificate.getNotAfter().toInstant() + ": an operator makes a new one with 'jangada security renew'"); }
-if (now.isBefore(certificate.getNotBefore().toInstant())) { throw new CertificateException("the certificate of " + whose + " is valid only from " + certificate.getNotBefore().toInstant() + ": set the clocks right"); } }
+    static void checkDates(X509Certificate certificate, String whose) throws CertificateException {
+        Instant now = Instant.now();
+        if (now.isAfter(certificate.getNotAfter().toInstant())) {
+            throw new CertificateException("the certificate of " + whose + " expired at "
+                    + certificate.getNotAfter().toInstant()
+                    + ": an operator makes a new one with 'jangada security renew'");
+        }
+        if (now.isBefore(certificate.getNotBefore().toInstant())) {
+            throw new CertificateException("the certificate of " + whose + " is valid only from "
+                    + certificate.getNotBefore().toInstant() + ": set the clocks right");
+        }
+    }
 }

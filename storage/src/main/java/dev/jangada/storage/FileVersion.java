@@ -75,7 +75,10 @@ final class FileVersion {
     private static int here() {
         try {
             String boot = Files.readString(Path.of("/proc/sys/kernel/random/boot_id"));
-            String mounts = MountView.name(); return mounts.isEmpty() ? ANYWHERE : Math.max(1, (int) ((Objects.hash(boot, mounts) * MIX) >>> (Long.SIZE - HALF)));
+            String mounts = MountView.name();
+            return mounts.isEmpty()
+                    ? ANYWHERE
+                    : Math.max(1, (int) ((Objects.hash(boot, mounts) * MIX) >>> (Long.SIZE - HALF)));
         } catch (IOException | UnsupportedOperationException e) {
             return ANYWHERE;
         }

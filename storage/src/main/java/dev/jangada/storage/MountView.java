@@ -6,11 +6,19 @@ import java.nio.file.Path;
 
 /** Names what is mounted for this process. A sandbox has a namespace of its own with the files of its worker, and is told that one's name. */
 public final class MountView {
-/** The system property by which it is told. */
-public static final String PROPERTY = "jangada.mounts";
+    /** The system property by which it is told. */
+    public static final String PROPERTY = "jangada.mounts";
 
-private MountView() {}
+    private MountView() {}
 
-/** Empty where the system does not say. */
-public static String name() { try { return System.getProperty(PROPERTY, Files.readSymbolicLink(Path.of("/proc/self/ns/mnt")).toString()); } catch (IOException | UnsupportedOperationException e) { return ""; } }
+    /** Empty where the system does not say. */
+    public static String name() {
+        try {
+            return System.getProperty(
+                    PROPERTY,
+                    Files.readSymbolicLink(Path.of("/proc/self/ns/mnt")).toString());
+        } catch (IOException | UnsupportedOperationException e) {
+            return "";
+        }
+    }
 }

@@ -40,7 +40,7 @@ public record DataPort(String host, int port, String advertisedHost, Security se
         }
         try {
             InetAddress address = InetAddress.getByName(host);
-            
+
             if (address.isAnyLocalAddress() && advertisedHost.isEmpty()) {
                 problems.add("The worker listens on every address (" + host
                         + "): say under which host name others find it.");

@@ -15,7 +15,12 @@ import java.util.Set;
  * @param environment names of variables that child JVMs get beside the usual ones
  */
 public record ExecutorSettings(
-        ExecutorKind kind, long memoryBytes, List<String> options, int spares, Set<String> environment, Sandbox sandbox) {
+        ExecutorKind kind,
+        long memoryBytes,
+        List<String> options,
+        int spares,
+        Set<String> environment,
+        Sandbox sandbox) {
 
     private static final long LEAST_MEMORY = 64L << 20;
     private static final long USUAL_MEMORY_PER_SLOT = 384L << 20;
@@ -29,7 +34,8 @@ public record ExecutorSettings(
 
     /** A child JVM per job, for so many attempts at once, and a spare one. */
     public static ExecutorSettings childJvms(int slots) {
-        return new ExecutorSettings(ExecutorKind.CHILD_JVM, USUAL_MEMORY_PER_SLOT * slots, List.of(), 1, Set.of(), Sandbox.NONE);
+        return new ExecutorSettings(
+                ExecutorKind.CHILD_JVM, USUAL_MEMORY_PER_SLOT * slots, List.of(), 1, Set.of(), Sandbox.NONE);
     }
 
     /** This process, with all the heap that it may have. */

@@ -51,7 +51,8 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
     private final WorkerDirectory directory;
     private final ArtifactCache artifacts;
     private final RunFiles files = new RunFiles();
-    private final RefusalCounter refusals = new RefusalCounter(); private final ShuffleService shuffle;
+    private final RefusalCounter refusals = new RefusalCounter();
+    private final ShuffleService shuffle;
     private final String machine;
     private final ScheduledExecutorService cleaning = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "worker-cleaning");
@@ -70,7 +71,8 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
         this.artifacts = artifacts;
         this.machine = machine;
         this.identity = new ShuffleService.Identity(directory.clusterId(), WorkerToken.getDefaultInstance());
-        this.shuffle = new ShuffleService(directory.path(), files, () -> identity, new DataPortGuard(security(), refusals));
+        this.shuffle =
+                new ShuffleService(directory.path(), files, () -> identity, new DataPortGuard(security(), refusals));
         Future<?> unused = cleaning.scheduleWithFixedDelay(this::tidy, 0, TIDY_INTERVAL.toMinutes(), TimeUnit.MINUTES);
         Future<?> unusedLook = cleaning.scheduleWithFixedDelay(
                 this::lookAtLogs, LOG_INTERVAL.toMillis(), LOG_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
@@ -93,7 +95,9 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
     /** What data port and executors have measured. */
     WorkerMetrics.Builder measure() {
         LongSummaryStatistics heaps = ChildExecutor.heapsUsed();
-        WorkerMetrics.Builder metrics = WorkerMetrics.newBuilder(); security().credentials().map(Transport::describe).ifPresent(metrics::setCertificate); return metrics.setUnsandboxed(configuration.executors().sandbox().whyNone())
+        WorkerMetrics.Builder metrics = WorkerMetrics.newBuilder();
+        security().credentials().map(Transport::describe).ifPresent(metrics::setCertificate);
+        return metrics.setUnsandboxed(configuration.executors().sandbox().whyNone())
                 .setShuffleServedBytes(shuffle.bytesServed())
                 .setExecutors((int) heaps.getCount())
                 .setExecutorHeapUsedBytes(Math.max(0, heaps.getMax()))
@@ -130,14 +134,25 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
             case CHILD_JVM ->
                 new ChildExecutor(
                         surroundings,
-                        ChildLaunch.likeThisProcess(settings.memoryBytes(), settings.options(), settings.environment(), settings.sandbox()),
+                        ChildLaunch.likeThisProcess(
+                                settings.memoryBytes(), settings.options(), settings.environment(), settings.sandbox()),
                         ChildExecutor.Idleness.usual(settings.spares()),
-                        watch); }; return security().credentials().<Executor>map(own -> new PassIssuer(bare, own)).orElse(bare); }
+                        watch);
+        };
+        return security()
+                .credentials()
+                .<Executor>map(own -> new PassIssuer(bare, own))
+                .orElse(bare);
+    }
 
-@Override
-public Security security() { return configuration.dataPort().security(); }
+    @Override
+    public Security security() {
+        return configuration.dataPort().security();
+    }
 
-RefusalCounter refusals() { return refusals; }
+    RefusalCounter refusals() {
+        return refusals;
+    }
 
     /** Whose attempt a thread of this process runs. */
     Optional<AttemptRef> attemptOf(Thread thread) {

@@ -116,7 +116,10 @@ public final class Worker implements AutoCloseable {
 
     private static Worker assemble(WorkerConfiguration configuration, WorkerDirectory directory)
             throws WorkerStartException {
-        MasterArtifacts source = new MasterArtifacts(configuration.masters(), directory::clusterId, configuration.dataPort().security());
+        MasterArtifacts source = new MasterArtifacts(
+                configuration.masters(),
+                directory::clusterId,
+                configuration.dataPort().security());
         ArtifactCache artifacts = new ArtifactCache(directory.artifacts(), source);
         String machine = configuration.machine().isEmpty() ? Machine.name() : configuration.machine();
         LocalWorkerEnvironment workplace = new LocalWorkerEnvironment(configuration, directory, artifacts, machine);

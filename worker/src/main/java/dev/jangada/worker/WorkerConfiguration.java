@@ -105,11 +105,21 @@ public record WorkerConfiguration(
         if (slots < 1 || slots > MOST_SLOTS) {
             problems.add("A worker has 1 to " + MOST_SLOTS + " slots, not " + slots + ".");
         }
-        dataPort.security().credentials().map(Credentials::identity).filter(who -> !who.isWorker(id)).ifPresent(who -> problems.add("The certificate of " + who + " is not that of worker " + id + ": make one with jangada security issue worker " + id + ".")); problems.addAll(dataPort.problems());
+        dataPort.security()
+                .credentials()
+                .map(Credentials::identity)
+                .filter(who -> !who.isWorker(id))
+                .ifPresent(who -> problems.add("The certificate of " + who + " is not that of worker " + id
+                        + ": make one with jangada security issue worker " + id + "."));
+        problems.addAll(dataPort.problems());
         problems.addAll(executors.problems());
         return problems;
     }
 
-/** The same with other security. */
-public WorkerConfiguration securedBy(Security security) { DataPort port = new DataPort(dataPort.host(), dataPort.port(), dataPort.advertisedHost(), security); return new WorkerConfiguration(id, masters, directory, slots, port, executors, drainGrace, machine, keepsOutputsInMemory, cacheBytes); }
+    /** The same with other security. */
+    public WorkerConfiguration securedBy(Security security) {
+        DataPort port = new DataPort(dataPort.host(), dataPort.port(), dataPort.advertisedHost(), security);
+        return new WorkerConfiguration(
+                id, masters, directory, slots, port, executors, drainGrace, machine, keepsOutputsInMemory, cacheBytes);
+    }
 }

@@ -129,8 +129,10 @@ public final class ProcessCluster implements AutoCloseable {
         cluster.start(START_PATIENCE);
     }
 
-/** Gives it certificates whatever {@code JANGADA_SECURITY} says; before it starts. */
-public void secure() { cluster.secure(true); }
+    /** Gives it certificates whatever {@code JANGADA_SECURITY} says; before it starts. */
+    public void secure() {
+        cluster.secure(true);
+    }
 
     /** The ids of the masters. */
     public List<String> masters() {

@@ -59,7 +59,8 @@ public final class JangadaCluster
     private final int slots;
     private final String executor;
     private final UnaryOperator<NodeOptions> launch;
-    private final boolean haveDisks; private final boolean isSecured;
+    private final boolean haveDisks;
+    private final boolean isSecured;
     private Optional<RunningCluster> running = Optional.empty();
     private boolean isShared;
 
@@ -69,7 +70,9 @@ public final class JangadaCluster
             int slots,
             String executor,
             UnaryOperator<NodeOptions> launch,
-            boolean haveDisks, boolean isSecured) { this.isSecured = isSecured;
+            boolean haveDisks,
+            boolean isSecured) {
+        this.isSecured = isSecured;
         this.masters = masters;
         this.workers = workers;
         this.slots = slots;
@@ -100,7 +103,13 @@ public final class JangadaCluster
     /** The same with processes started differently, such as with other JVM options. */
     public JangadaCluster launchedWith(UnaryOperator<NodeOptions> change) {
         return new JangadaCluster(
-                masters, workers, slots, executor, options -> change.apply(launch.apply(options)), haveDisks, isSecured);
+                masters,
+                workers,
+                slots,
+                executor,
+                options -> change.apply(launch.apply(options)),
+                haveDisks,
+                isSecured);
     }
 
     /** The same with a disk of its own for each node, where {@link NodeDisks#obstacle} does not say that there is none. */
@@ -108,8 +117,10 @@ public final class JangadaCluster
         return new JangadaCluster(masters, workers, slots, executor, launch, true, isSecured);
     }
 
-/** With certificates even where {@code JANGADA_SECURITY} is {@code none}; elsewhere it has them anyway. */
-public JangadaCluster secured() { return new JangadaCluster(masters, workers, slots, executor, launch, haveDisks, true); }
+    /** With certificates even where {@code JANGADA_SECURITY} is {@code none}; elsewhere it has them anyway. */
+    public JangadaCluster secured() {
+        return new JangadaCluster(masters, workers, slots, executor, launch, haveDisks, true);
+    }
 
     @Override
     public void beforeAll(ExtensionContext context) throws IOException {

@@ -50,7 +50,10 @@ final class RunningCluster implements AutoCloseable {
     static RunningCluster start(ProcessCluster.Form form, boolean haveDisks, boolean isSecured) throws IOException {
         Path directory = Files.createTempDirectory("jangada-chaos-");
         ProcessCluster processes = new ProcessCluster(directory.resolve("cluster"), form, line -> {});
-        if (isSecured) { processes.secure(); } NodeDisks disks = new NodeDisks(processes, haveDisks ? processes.nodes() : List.of());
+        if (isSecured) {
+            processes.secure();
+        }
+        NodeDisks disks = new NodeDisks(processes, haveDisks ? processes.nodes() : List.of());
         RunningCluster running = new RunningCluster(directory, processes, disks);
         Files.createDirectories(running.data());
         boolean isStarted = false;

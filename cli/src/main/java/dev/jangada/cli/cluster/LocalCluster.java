@@ -128,7 +128,9 @@ public final class LocalCluster {
         }
         String id = "local-" + UUID.randomUUID().toString().substring(0, 8);
         ClusterPlan plan = new ClusterPlan(id, masters, workers, size.slots(), size.executor(), false, "");
-        ClusterFile.write(directory, plan); new LocalSecurity(directory).choose(LocalSecurity.isUsual(), plan); return new LocalCluster(directory, plan, progress);
+        ClusterFile.write(directory, plan);
+        new LocalSecurity(directory).choose(LocalSecurity.isUsual(), plan);
+        return new LocalCluster(directory, plan, progress);
     }
 
     /** Starts processes differently from now on; the function is given the name of a process. */
@@ -154,18 +156,33 @@ public final class LocalCluster {
         return plan;
     }
 
-/** Its certificates. */
-public LocalSecurity security() { return new LocalSecurity(directory); }
+    /** Its certificates. */
+    public LocalSecurity security() {
+        return new LocalSecurity(directory);
+    }
 
-/** What {@code --masters} takes: the path of a profile, or without security the addresses. */
-public String masters() { return security().masters(plan.apiAddresses()); }
+    /** What {@code --masters} takes: the path of a profile, or without security the addresses. */
+    public String masters() {
+        return security().masters(plan.apiAddresses());
+    }
 
-/** Turns security on or off, unless a process runs: all must agree. Returns whether it is as asked. */
-public boolean secure(boolean isOn) { if (plan.names().stream().allMatch(name -> pid(name).isEmpty())) { security().choose(isOn, plan); } return security().profile().isPresent() == isOn; }
+    /** Turns security on or off, unless a process runs: all must agree. Returns whether it is as asked. */
+    public boolean secure(boolean isOn) {
+        if (plan.names().stream().allMatch(name -> pid(name).isEmpty())) {
+            security().choose(isOn, plan);
+        }
+        return security().profile().isPresent() == isOn;
+    }
 
-/** How it is open to strangers or to its jobs, in sentences. */
-public List<String> warnings() { try (MasterClient client = new MasterClient(MasterAddresses.parse(masters()), ASK_PATIENCE)) { return client.ask(ClientGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance()).getWarningsList(); } catch (JangadaException e) { return List.of(); // 'jangada status' says them, too
-} }
+    /** How it is open to strangers or to its jobs, in sentences. */
+    public List<String> warnings() {
+        try (MasterClient client = new MasterClient(MasterAddresses.parse(masters()), ASK_PATIENCE)) {
+            return client.ask(ClientGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance())
+                    .getWarningsList();
+        } catch (JangadaException e) {
+            return List.of(); // 'jangada status' says them, too
+        }
+    }
 
     /** Where it is kept. */
     public Path directory() {
@@ -211,7 +228,12 @@ public List<String> warnings() { try (MasterClient client = new MasterClient(Mas
             return false;
         }
         NodeOptions how = options.apply(name);
-        process.start(LaunchCommand.with(Stream.concat(arguments(name).stream(), security().arguments(name, plan).stream()).toList(), how), LaunchCommand.environment(how));
+        process.start(
+                LaunchCommand.with(
+                        Stream.concat(arguments(name).stream(), security().arguments(name, plan).stream())
+                                .toList(),
+                        how),
+                LaunchCommand.environment(how));
         return true;
     }
 
@@ -293,7 +315,8 @@ public List<String> warnings() { try (MasterClient client = new MasterClient(Mas
     private static boolean hasAll(MasterClient client, Set<String> workers) {
         try {
             return client.workers().stream()
-                    .filter(worker -> worker.getAttached() && (worker.getState().equals("ACTIVE") || worker.getResumable()))
+                    .filter(worker ->
+                            worker.getAttached() && (worker.getState().equals("ACTIVE") || worker.getResumable()))
                     .map(WorkerInfo::getId)
                     .collect(Collectors.toSet())
                     .containsAll(workers);
@@ -314,7 +337,8 @@ public List<String> warnings() { try (MasterClient client = new MasterClient(Mas
         return masters.isEmpty()
                 || plan.masters().stream()
                         .filter(master -> process(master.id()).running().isPresent())
-                        .allMatch(master -> working(security().masters(master.api())).containsAll(masters));
+                        .allMatch(master ->
+                                working(security().masters(master.api())).containsAll(masters));
     }
 
     private static Set<String> working(String address) {

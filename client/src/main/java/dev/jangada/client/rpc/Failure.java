@@ -55,13 +55,18 @@ record Failure(Kind kind, String text, Optional<HostPort> hint, Optional<Jangada
                 : detail.getMessage();
         return switch (detail.getCode()) {
             case NOT_LEADER, NOT_READY -> new Failure(Kind.ELSEWHERE, text, hintOf(detail), Optional.empty());
-            case UNAUTHENTICATED -> distrust(text); case OVERLOADED -> new Failure(Kind.LATER, text, Optional.empty(), refusal(detail.getCode(), text, error));
+            case UNAUTHENTICATED -> distrust(text);
+            case OVERLOADED -> new Failure(Kind.LATER, text, Optional.empty(), refusal(detail.getCode(), text, error));
             default -> new Failure(Kind.FINAL, text, Optional.empty(), refusal(detail.getCode(), text, error));
         };
     }
 
     private static Failure ofStatus(Status status) {
-        Optional<String> mismatch = Transport.mismatch(status); if (mismatch.isPresent()) { return distrust(mismatch.get()); } String text = describe(status);
+        Optional<String> mismatch = Transport.mismatch(status);
+        if (mismatch.isPresent()) {
+            return distrust(mismatch.get());
+        }
+        String text = describe(status);
         if (status.getCode() == Status.Code.UNIMPLEMENTED || status.getCode() == Status.Code.RESOURCE_EXHAUSTED) {
             return new Failure(Kind.FINAL, text, Optional.empty(), refusal(ErrorCode.INTERNAL, text, null));
         }
@@ -69,9 +74,11 @@ record Failure(Kind kind, String text, Optional<HostPort> hint, Optional<Jangada
     }
 
     /** One master may have the wrong files, so the others are asked before it is final. */
-private static Failure distrust(String text) { return new Failure(Kind.ELSEWHERE, text, Optional.empty(), refusal(ErrorCode.UNAUTHENTICATED, text, null)); }
+    private static Failure distrust(String text) {
+        return new Failure(Kind.ELSEWHERE, text, Optional.empty(), refusal(ErrorCode.UNAUTHENTICATED, text, null));
+    }
 
-private static Optional<HostPort> hintOf(ErrorDetail detail) {
+    private static Optional<HostPort> hintOf(ErrorDetail detail) {
         return HostPort.find(detail.getLeaderAddress());
     }
 
@@ -103,7 +110,8 @@ private static Optional<HostPort> hintOf(ErrorDetail detail) {
             case WRONG_CLUSTER -> Reason.WRONG_CLUSTER;
             case WRONG_STATE, SUPERSEDED -> Reason.WRONG_STATE;
             case INVALID -> Reason.INVALID;
-            case UNAUTHENTICATED, FORBIDDEN -> Reason.NOT_ALLOWED; case LIMIT -> Reason.LIMIT;
+            case UNAUTHENTICATED, FORBIDDEN -> Reason.NOT_ALLOWED;
+            case LIMIT -> Reason.LIMIT;
             case DATA_LOSS -> Reason.DATA_LOSS;
             case OVERLOADED -> Reason.OVERLOADED;
             case NOT_LEADER, NOT_READY, INTERNAL, ERROR_CODE_UNSPECIFIED, UNRECOGNIZED -> Reason.INTERNAL;

@@ -23,7 +23,8 @@ final class LeaderSearch {
     private final ClusterView view;
     private final Map<HostPort, String> said = new LinkedHashMap<>();
     private final Set<HostPort> askedThisRound = new HashSet<>();
-    private final Set<HostPort> distrustful = new HashSet<>(); private final Duration patience;
+    private final Set<HostPort> distrustful = new HashSet<>();
+    private final Duration patience;
     private long startedNanos;
     private long pauseMillis = FIRST_PAUSE_MILLIS;
     private HostPort target;
@@ -56,7 +57,8 @@ final class LeaderSearch {
         startedNanos = System.nanoTime();
         pauseMillis = FIRST_PAUSE_MILLIS;
         askedThisRound.clear();
-        said.clear(); distrustful.clear();
+        said.clear();
+        distrustful.clear();
     }
 
     /**
@@ -76,8 +78,12 @@ final class LeaderSearch {
             pause();
             return;
         }
-        if (failure.refusal().isPresent() && distrustful.add(target) && 2 * distrustful.size() > view.masters().size()) { throw failure.refusal().get(); }
-view.doubt(target);
+        if (failure.refusal().isPresent()
+                && distrustful.add(target)
+                && 2 * distrustful.size() > view.masters().size()) {
+            throw failure.refusal().get();
+        }
+        view.doubt(target);
         askedThisRound.add(target);
         target = choose(failure.hint());
     }

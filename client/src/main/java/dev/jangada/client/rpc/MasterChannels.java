@@ -31,9 +31,12 @@ final class MasterChannels implements AutoCloseable {
     private final EventLoopGroup network =
             new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("masters", true), NioIoHandler.newFactory());
 
-    private final Security security; private boolean closed;
+    private final Security security;
+    private boolean closed;
 
-MasterChannels(Security security) { this.security = security; }
+    MasterChannels(Security security) {
+        this.security = security;
+    }
 
     /** The connection to a master; one that failed a while ago is tried anew without waiting. */
     synchronized ManagedChannel to(HostPort master) {
@@ -46,12 +49,13 @@ MasterChannels(Security security) { this.security = security; }
     }
 
     private ManagedChannel open(HostPort master) {
-        return Transport.open(builder(master)
-                .eventLoopGroup(network)
-                .channelType(NioSocketChannel.class)
-                
-                .maxInboundMessageSize(LARGEST_ANSWER)
-                .disableServiceConfigLookUp(), security);
+        return Transport.open(
+                builder(master)
+                        .eventLoopGroup(network)
+                        .channelType(NioSocketChannel.class)
+                        .maxInboundMessageSize(LARGEST_ANSWER)
+                        .disableServiceConfigLookUp(),
+                security);
     }
 
     /** Addresses in digits go around gRPC's name resolution, which costs a command noticeable time to load. */

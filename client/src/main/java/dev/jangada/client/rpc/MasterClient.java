@@ -51,7 +51,7 @@ public final class MasterClient implements AutoCloseable {
 
     private static final int UPLOAD_ROUNDS = 3;
 
-    private final MasterChannels channels ;
+    private final MasterChannels channels;
     private final ClusterView view;
     private final MasterAddresses masters;
     private final Duration patience;
@@ -63,7 +63,8 @@ public final class MasterClient implements AutoCloseable {
      * @param patience how long each call looks for a leader
      */
     public MasterClient(MasterAddresses masters, Duration patience) {
-        this.masters = masters; this.channels = new MasterChannels(masters.security());
+        this.masters = masters;
+        this.channels = new MasterChannels(masters.security());
         this.patience = patience;
         this.view = new ClusterView(masters, UUID.randomUUID().toString());
     }

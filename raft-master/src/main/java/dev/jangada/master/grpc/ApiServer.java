@@ -40,32 +40,50 @@ public final class ApiServer implements AutoCloseable {
     private static final int KEEP_ALIVE_SECONDS = 10;
     private static final int KEEP_ALIVE_ANSWER_SECONDS = 5;
     private static final int CLIENTS_KEEP_ALIVE_SECONDS = 2;
-    private static final int IDLE_MINUTES = 5; private static final int STOP_WITHIN_MILLIS = 500;
+    private static final int IDLE_MINUTES = 5;
+    private static final int STOP_WITHIN_MILLIS = 500;
 
     private final Server server;
     private final Runnable release;
 
-private ApiServer(Server server, Runnable release) { this.server = server; this.release = release;
+    private ApiServer(Server server, Runnable release) {
+        this.server = server;
+        this.release = release;
     }
 
     /** Serves at {@code address}; port 0 takes any free one. */
     public static ApiServer start(
-            String master, InetSocketAddress address, Authorization callers, RefusalCounter refusals, List<BindableService> services)
+            String master,
+            InetSocketAddress address,
+            Authorization callers,
+            RefusalCounter refusals,
+            List<BindableService> services)
             throws MasterStartException {
         requireRows(services);
-int cores = Runtime.getRuntime().availableProcessors();
-ExecutorService threads = Executors.newFixedThreadPool(Math.max(4, cores), new DefaultThreadFactory(master + "-api", true));
-ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory(master + "-api-timer", true));
-EventLoopGroup network = new MultiThreadIoEventLoopGroup(2 * cores, new DefaultThreadFactory(master + "-api-io", true), NioIoHandler.newFactory());
-Runnable release = () -> { threads.shutdown(); timer.shutdown(); var unused = network.shutdownGracefully(0, 1, TimeUnit.SECONDS); };
-Optional<Credentials> credentials = callers.security().credentials();
-AnswerBounds answers = new AnswerBounds(unaryMethods(services), timer);
+        int cores = Runtime.getRuntime().availableProcessors();
+        ExecutorService threads =
+                Executors.newFixedThreadPool(Math.max(4, cores), new DefaultThreadFactory(master + "-api", true));
+        ScheduledExecutorService timer =
+                Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory(master + "-api-timer", true));
+        EventLoopGroup network = new MultiThreadIoEventLoopGroup(
+                2 * cores, new DefaultThreadFactory(master + "-api-io", true), NioIoHandler.newFactory());
+        Runnable release = () -> {
+            threads.shutdown();
+            timer.shutdown();
+            var unused = network.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        };
+        Optional<Credentials> credentials = callers.security().credentials();
+        AnswerBounds answers = new AnswerBounds(unaryMethods(services), timer);
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
                 .executor(threads)
-                .bossEventLoopGroup(network).workerEventLoopGroup(network).channelFactory(() -> new ApiListener(refusals, credentials.isPresent())).maxConnectionIdle(IDLE_MINUTES, TimeUnit.MINUTES)
+                .bossEventLoopGroup(network)
+                .workerEventLoopGroup(network)
+                .channelFactory(() -> new ApiListener(refusals, credentials.isPresent()))
+                .maxConnectionIdle(IDLE_MINUTES, TimeUnit.MINUTES)
                 .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
                 .addStreamTracerFactory(answers)
-                .intercept(answers).intercept(callers)
+                .intercept(answers)
+                .intercept(callers)
                 .intercept(new RefusalInterceptor(refusals))
                 .callExecutor(ApiServer::ownThread)
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX)
@@ -75,9 +93,12 @@ AnswerBounds answers = new AnswerBounds(unaryMethods(services), timer);
                 .keepAliveTimeout(KEEP_ALIVE_ANSWER_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveTime(CLIENTS_KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true);
-        services.forEach(builder::addService); credentials.ifPresent(own -> Transport.encrypt(builder, own));
+        services.forEach(builder::addService);
+        credentials.ifPresent(own -> Transport.encrypt(builder, own));
         try {
-            return new ApiServer(builder.build().start(), release); } catch (IOException e) { release.run();
+            return new ApiServer(builder.build().start(), release);
+        } catch (IOException e) {
+            release.run();
             throw new MasterStartException(
                     Reason.ADDRESS_UNAVAILABLE,
                     "master " + master + " can't listen at " + address.getHostString() + ":" + address.getPort()
@@ -86,10 +107,18 @@ AnswerBounds answers = new AnswerBounds(unaryMethods(services), timer);
         }
     }
 
-    private static void requireRows(List<BindableService> services) { for (BindableService service : services) { for (ServerMethodDefinition<?, ?> method : service.bindService().getMethods()) { String row = Authorization.row(method.getMethodDescriptor());
-if (!Access.table().containsKey(row)) { throw new IllegalStateException(row + " has no row in the table of Access: say who may call it"); } } } }
+    private static void requireRows(List<BindableService> services) {
+        for (BindableService service : services) {
+            for (ServerMethodDefinition<?, ?> method : service.bindService().getMethods()) {
+                String row = Authorization.row(method.getMethodDescriptor());
+                if (!Access.table().containsKey(row)) {
+                    throw new IllegalStateException(row + " has no row in the table of Access: say who may call it");
+                }
+            }
+        }
+    }
 
-private static Set<String> unaryMethods(List<BindableService> services) {
+    private static Set<String> unaryMethods(List<BindableService> services) {
         return services.stream()
                 .flatMap(service -> service.bindService().getMethods().stream())
                 .map(ServerMethodDefinition::getMethodDescriptor)
@@ -122,6 +151,8 @@ private static Set<String> unaryMethods(List<BindableService> services) {
             }
         } catch (InterruptedException e) {
             server.shutdownNow();
-            Thread.currentThread().interrupt(); } release.run();
+            Thread.currentThread().interrupt();
+        }
+        release.run();
     }
 }

@@ -44,106 +44,218 @@ import org.slf4j.LoggerFactory;
  * can forget it. Thread-safe.
  */
 public final class Authorization implements ServerInterceptor {
-/** Names the person for whom a master's console calls, as {@code ISSUED URI}; it counts only from a master. */
-public static final Metadata.Key<String> ON_BEHALF = Metadata.Key.of("jangada-on-behalf", Metadata.ASCII_STRING_MARSHALLER);
+    /** Names the person for whom a master's console calls, as {@code ISSUED URI}; it counts only from a master. */
+    public static final Metadata.Key<String> ON_BEHALF =
+            Metadata.Key.of("jangada-on-behalf", Metadata.ASCII_STRING_MARSHALLER);
 
-private static final Logger AUDIT = LoggerFactory.getLogger("dev.jangada.Audit");
-private static final Set<String> AUDITED = Set.of("SubmitJob", "CancelJob", "DrainWorker", "ResumeWorker", "TransferLeadership", "ChangeMasters", "Revoke");
-private static final Context.Key<Identity> CALLER = Context.key("caller");
+    private static final Logger AUDIT = LoggerFactory.getLogger("dev.jangada.Audit");
+    private static final Set<String> AUDITED = Set.of(
+            "SubmitJob", "CancelJob", "DrainWorker", "ResumeWorker", "TransferLeadership", "ChangeMasters", "Revoke");
+    private static final Context.Key<Identity> CALLER = Context.key("caller");
 
-private final Security security;
-private final Predicate<Identity> isRevoked;
-private final CallQuotas quotas = new CallQuotas(System::nanoTime);
+    private final Security security;
+    private final Predicate<Identity> isRevoked;
+    private final CallQuotas quotas = new CallQuotas(System::nanoTime);
 
-public Authorization(Security security, Predicate<Identity> isRevoked) { this.security = security; this.isRevoked = isRevoked; }
+    public Authorization(Security security, Predicate<Identity> isRevoked) {
+        this.security = security;
+        this.isRevoked = isRevoked;
+    }
 
-Security security() { return security; }
+    Security security() {
+        return security;
+    }
 
-/** Who makes the call that this thread serves; empty in a cluster without certificates. */
-static Optional<Identity> caller() { return Optional.ofNullable(CALLER.get()); }
+    /** Who makes the call that this thread serves; empty in a cluster without certificates. */
+    static Optional<Identity> caller() {
+        return Optional.ofNullable(CALLER.get());
+    }
 
-/** Refuses {@code caller} unless the job is theirs, or they operate the cluster. */
-static void requireOwner(Optional<Identity> caller, Job job) { String submitter = job.spec().origin().submitter();
-if (caller.isPresent() && !caller.get().owns(submitter)) { throw Errors.exception(ErrorCode.FORBIDDEN, job + " is not a job of " + caller.get().name() + ": ask " + (submitter.isEmpty() ? "" : submitter + " or ") + "an operator"); } }
+    /** Refuses {@code caller} unless the job is theirs, or they operate the cluster. */
+    static void requireOwner(Optional<Identity> caller, Job job) {
+        String submitter = job.spec().origin().submitter();
+        if (caller.isPresent() && !caller.get().owns(submitter)) {
+            throw Errors.exception(
+                    ErrorCode.FORBIDDEN,
+                    job + " is not a job of " + caller.get().name() + ": ask "
+                            + (submitter.isEmpty() ? "" : submitter + " or ") + "an operator");
+        }
+    }
 
-/** The name of the row of {@code method}. */
-public static String row(MethodDescriptor<?, ?> method) { return method.getFullMethodName().replace("jangada.v1.", ""); }
+    /** The name of the row of {@code method}. */
+    public static String row(MethodDescriptor<?, ?> method) {
+        return method.getFullMethodName().replace("jangada.v1.", "");
+    }
 
-/** Refuses {@code caller} if it is revoked, or may not make {@code call}. */
-public void require(Identity caller, String call) {
-if (isRevoked.test(caller)) { throw Errors.exception(ErrorCode.UNAUTHENTICATED, "the certificate of " + caller + " is revoked: ask an operator for a new one"); }
-Optional<String> refusal = Access.refusal(caller, call);
-if (refusal.isPresent()) { throw Errors.exception(ErrorCode.FORBIDDEN, refusal.get()); } }
+    /** Refuses {@code caller} if it is revoked, or may not make {@code call}. */
+    public void require(Identity caller, String call) {
+        if (isRevoked.test(caller)) {
+            throw Errors.exception(
+                    ErrorCode.UNAUTHENTICATED,
+                    "the certificate of " + caller + " is revoked: ask an operator for a new one");
+        }
+        Optional<String> refusal = Access.refusal(caller, call);
+        if (refusal.isPresent()) {
+            throw Errors.exception(ErrorCode.FORBIDDEN, refusal.get());
+        }
+    }
 
-@Override
-public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) { Optional<Identity> caller;
-try { caller = identify(call, headers);
-caller.ifPresent(known -> require(known, row(call.getMethodDescriptor())));
-caller.filter(Identity::isPerson).ifPresent(person -> { quotas.begin(person.name());
-Context.current().addListener(ended -> quotas.end(person.name()), Runnable::run); });
-} catch (StatusRuntimeException e) { call.close(e.getStatus(), Objects.requireNonNull(e.getTrailers())); return new ServerCall.Listener<>() {}; }
-if (caller.isEmpty()) { return next.startCall(call, headers); }
-Guarded<Q, A> guarded = new Guarded<>(call, caller.get());
-return guarded.listen(Contexts.interceptCall(Context.current().withValue(CALLER, caller.get()), guarded, headers, next)); }
+    @Override
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        Optional<Identity> caller;
+        try {
+            caller = identify(call, headers);
+            caller.ifPresent(known -> require(known, row(call.getMethodDescriptor())));
+            caller.filter(Identity::isPerson).ifPresent(person -> {
+                quotas.begin(person.name());
+                Context.current().addListener(ended -> quotas.end(person.name()), Runnable::run);
+            });
+        } catch (StatusRuntimeException e) {
+            call.close(e.getStatus(), Objects.requireNonNull(e.getTrailers()));
+            return new ServerCall.Listener<>() {};
+        }
+        if (caller.isEmpty()) {
+            return next.startCall(call, headers);
+        }
+        Guarded<Q, A> guarded = new Guarded<>(call, caller.get());
+        return guarded.listen(
+                Contexts.interceptCall(Context.current().withValue(CALLER, caller.get()), guarded, headers, next));
+    }
 
-private Optional<Identity> identify(ServerCall<?, ?> call, Metadata headers) {
-if (security.credentials().isEmpty()) { byte[] shown = Objects.toString(headers.get(Transport.SECRET), "").getBytes(StandardCharsets.UTF_8);
-if (!MessageDigest.isEqual(shown, security.secret().getBytes(StandardCharsets.UTF_8))) { throw Errors.exception(ErrorCode.UNAUTHENTICATED, "an embedded master serves only its own process"); }
-return Optional.empty(); }
-try { Identity peer = security.credentials().get().verify(Objects.requireNonNull(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION)));
-String behalf = headers.get(ON_BEHALF);
-if (behalf == null || peer.role() != Role.MASTER) { return Optional.of(peer); }
-String[] words = behalf.split(" ", 2);
-return Optional.of(Identity.parse(words[1], Long.parseLong(words[0])).orElseThrow());
-} catch (CertificateException e) { throw Errors.exception(ErrorCode.UNAUTHENTICATED, String.valueOf(e.getMessage())); } }
+    private Optional<Identity> identify(ServerCall<?, ?> call, Metadata headers) {
+        if (security.credentials().isEmpty()) {
+            byte[] shown = Objects.toString(headers.get(Transport.SECRET), "").getBytes(StandardCharsets.UTF_8);
+            if (!MessageDigest.isEqual(shown, security.secret().getBytes(StandardCharsets.UTF_8))) {
+                throw Errors.exception(ErrorCode.UNAUTHENTICATED, "an embedded master serves only its own process");
+            }
+            return Optional.empty();
+        }
+        try {
+            Identity peer = security.credentials()
+                    .get()
+                    .verify(Objects.requireNonNull(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION)));
+            String behalf = headers.get(ON_BEHALF);
+            if (behalf == null || peer.role() != Role.MASTER) {
+                return Optional.of(peer);
+            }
+            String[] words = behalf.split(" ", 2);
+            return Optional.of(
+                    Identity.parse(words[1], Long.parseLong(words[0])).orElseThrow());
+        } catch (CertificateException e) {
+            throw Errors.exception(ErrorCode.UNAUTHENTICATED, String.valueOf(e.getMessage()));
+        }
+    }
 
-private static Object shownTo(Identity caller, Object answer) {
-UnaryOperator<JobInfo> shown = job -> caller.owns(job.getSubmitter()) ? job : job.toBuilder().clearArguments().clearFailureLogTail().build();
-if (answer instanceof JobResponse one) { return one.toBuilder().setJob(shown.apply(one.getJob())).build();
-} else if (answer instanceof ExplainJobResponse explained) { return explained.toBuilder().setJob(shown.apply(explained.getJob())).build();
-} else if (answer instanceof ListJobsResponse list) { return list.toBuilder().clearJobs().addAllJobs(list.getJobsList().stream().map(shown).toList()).build(); }
-return answer; }
+    private static Object shownTo(Identity caller, Object answer) {
+        UnaryOperator<JobInfo> shown = job -> caller.owns(job.getSubmitter())
+                ? job
+                : job.toBuilder().clearArguments().clearFailureLogTail().build();
+        if (answer instanceof JobResponse one) {
+            return one.toBuilder().setJob(shown.apply(one.getJob())).build();
+        } else if (answer instanceof ExplainJobResponse explained) {
+            return explained.toBuilder().setJob(shown.apply(explained.getJob())).build();
+        } else if (answer instanceof ListJobsResponse list) {
+            return list.toBuilder()
+                    .clearJobs()
+                    .addAllJobs(list.getJobsList().stream().map(shown).toList())
+                    .build();
+        }
+        return answer;
+    }
 
-/** One call of somebody who is known; its lock keeps a revocation from ending it in the middle of a message. */
-private final class Guarded<Q, A> extends ForwardingServerCall.SimpleForwardingServerCall<Q, A> {
-private final Identity caller;
-private final boolean isAudited;
-private final StringBuilder objects = new StringBuilder();
-private long checkedAt = System.nanoTime();
-private boolean isClosed;
-private volatile boolean isCutOff;
+    /** One call of somebody who is known; its lock keeps a revocation from ending it in the middle of a message. */
+    private final class Guarded<Q, A> extends ForwardingServerCall.SimpleForwardingServerCall<Q, A> {
+        private final Identity caller;
+        private final boolean isAudited;
+        private final StringBuilder objects = new StringBuilder();
+        private long checkedAt = System.nanoTime();
+        private boolean isClosed;
+        private volatile boolean isCutOff;
 
-Guarded(ServerCall<Q, A> call, Identity caller) { super(call); this.caller = caller; this.isAudited = AUDITED.contains(call.getMethodDescriptor().getBareMethodName()); }
+        Guarded(ServerCall<Q, A> call, Identity caller) {
+            super(call);
+            this.caller = caller;
+            this.isAudited = AUDITED.contains(call.getMethodDescriptor().getBareMethodName());
+        }
 
-/** Revocations are looked up once a second at most: a worker sends thousands of messages. */
-private synchronized boolean passes(Object message) {
-if (System.nanoTime() - checkedAt > TimeUnit.SECONDS.toNanos(1)) { checkedAt = System.nanoTime();
-try { require(caller, row(getMethodDescriptor())); } catch (StatusRuntimeException e) { isCutOff = true; close(e.getStatus(), Objects.requireNonNull(e.getTrailers())); } }
-if (isAudited && message instanceof Message fields) { fields.getAllFields().forEach((field, value) -> {
-String id = value instanceof NewMaster master ? master.getId() : value instanceof String text ? text : "";
-if (field.getName().matches("job|worker|to|add|remove|subject") && id.matches("[\\w./-]{1,120}")) { objects.append(' ').append(field.getName()).append('=').append(id); } }); }
-return !isClosed; }
+        /** Revocations are looked up once a second at most: a worker sends thousands of messages. */
+        private synchronized boolean passes(Object message) {
+            if (System.nanoTime() - checkedAt > TimeUnit.SECONDS.toNanos(1)) {
+                checkedAt = System.nanoTime();
+                try {
+                    require(caller, row(getMethodDescriptor()));
+                } catch (StatusRuntimeException e) {
+                    isCutOff = true;
+                    close(e.getStatus(), Objects.requireNonNull(e.getTrailers()));
+                }
+            }
+            if (isAudited && message instanceof Message fields) {
+                fields.getAllFields().forEach((field, value) -> {
+                    String id = value instanceof NewMaster master
+                            ? master.getId()
+                            : value instanceof String text ? text : "";
+                    if (field.getName().matches("job|worker|to|add|remove|subject") && id.matches("[\\w./-]{1,120}")) {
+                        objects.append(' ').append(field.getName()).append('=').append(id);
+                    }
+                });
+            }
+            return !isClosed;
+        }
 
-@Override
-public synchronized void sendHeaders(Metadata headers) { if (!isClosed) { super.sendHeaders(headers); } }
+        @Override
+        public synchronized void sendHeaders(Metadata headers) {
+            if (!isClosed) {
+                super.sendHeaders(headers);
+            }
+        }
 
-@Override
-@SuppressWarnings("unchecked") // of the same type
-public synchronized void sendMessage(A message) { if (passes(message)) { super.sendMessage((A) shownTo(caller, message)); } }
+        @Override
+        @SuppressWarnings("unchecked") // of the same type
+        public synchronized void sendMessage(A message) {
+            if (passes(message)) {
+                super.sendMessage((A) shownTo(caller, message));
+            }
+        }
 
-@Override
-public synchronized void close(Status status, Metadata trailers) { if (isClosed) { return; }
-isClosed = true;
-if (isAudited) { AUDIT.info("who={} from={} call={}{} result={}", caller, RefusalInterceptor.host(this), getMethodDescriptor().getBareMethodName(), objects, Errors.detailOf(status.asException(trailers)).map(why -> why.getCode().name()).orElse(status.getCode().name())); }
-super.close(status, trailers); }
+        @Override
+        public synchronized void close(Status status, Metadata trailers) {
+            if (isClosed) {
+                return;
+            }
+            isClosed = true;
+            if (isAudited) {
+                AUDIT.info(
+                        "who={} from={} call={}{} result={}",
+                        caller,
+                        RefusalInterceptor.host(this),
+                        getMethodDescriptor().getBareMethodName(),
+                        objects,
+                        Errors.detailOf(status.asException(trailers))
+                                .map(why -> why.getCode().name())
+                                .orElse(status.getCode().name()));
+            }
+            super.close(status, trailers);
+        }
 
-ServerCall.Listener<Q> listen(ServerCall.Listener<Q> service) { return new ForwardingServerCallListener.SimpleForwardingServerCallListener<>(service) {
-@Override
-public void onMessage(Q message) { if (passes(message)) { super.onMessage(message); } }
+        ServerCall.Listener<Q> listen(ServerCall.Listener<Q> service) {
+            return new ForwardingServerCallListener.SimpleForwardingServerCallListener<>(service) {
+                @Override
+                public void onMessage(Q message) {
+                    if (passes(message)) {
+                        super.onMessage(message);
+                    }
+                }
 
-@Override
-public void onComplete() { if (isCutOff) { super.onCancel(); // to the service, the caller has hung up
-} else { super.onComplete(); } }
-}; }
-}
+                @Override
+                public void onComplete() {
+                    if (isCutOff) {
+                        super.onCancel(); // to the service, the caller has hung up
+                    } else {
+                        super.onComplete();
+                    }
+                }
+            };
+        }
+    }
 }

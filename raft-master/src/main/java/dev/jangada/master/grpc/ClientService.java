@@ -94,9 +94,12 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                 throw new MalformedMessageException("a submit carries a token of 1 to " + TOKEN_LENGTH + " characters");
             }
             Optional<String> person = Authorization.caller().map(Identity::name);
-JobSpec spec = SpecCodec.decode(request.getJob().toBuilder().setSubmitter(person.orElse(request.getJob().getSubmitter())).build());
-// Each person has tokens of their own: a guessed one must not answer with another's job.
-String own = person.map(name -> name + "/" + UUID.nameUUIDFromBytes(token.getBytes(StandardCharsets.UTF_8))).orElse(token);
+            JobSpec spec = SpecCodec.decode(request.getJob().toBuilder()
+                    .setSubmitter(person.orElse(request.getJob().getSubmitter()))
+                    .build());
+            // Each person has tokens of their own: a guessed one must not answer with another's job.
+            String own = person.map(name -> name + "/" + UUID.nameUUIDFromBytes(token.getBytes(StandardCharsets.UTF_8)))
+                    .orElse(token);
             return artifacts.missing(spec.artifacts()).thenCompose(missing -> {
                 if (!missing.isEmpty()) {
                     throw Errors.exception(
@@ -198,8 +201,11 @@ String own = person.map(name -> name + "/" + UUID.nameUUIDFromBytes(token.getByt
             LeaderSession leader = gate.leader(request.getHeader());
             JobId id = IdCodec.job(request.getJob());
             Optional<Identity> caller = Authorization.caller();
-String reason = queries.look(leader, at -> { Authorization.requireOwner(caller, at.job(id)); return caller.map(who -> "(" + who.name() + ") ").orElse("") + request.getReason(); });
-return leader.submit(new Command.CancelJob(id, reason))
+            String reason = queries.look(leader, at -> {
+                Authorization.requireOwner(caller, at.job(id));
+                return caller.map(who -> "(" + who.name() + ") ").orElse("") + request.getReason();
+            });
+            return leader.submit(new Command.CancelJob(id, reason))
                     .thenApply(Answers::accepted)
                     .thenApply(decided -> queries.look(leader, at -> at.jobResponse(id)));
         });
@@ -253,8 +259,9 @@ return leader.submit(new Command.CancelJob(id, reason))
                         "there is no master " + to + ": the masters are " + String.join(", ", masters));
             }
             String self = gate.core().leadership().self();
-            String asked =
-                    "Master " + self + " was asked" + Authorization.caller().map(who -> " by " + who.name()).orElse("") + " to hand leadership to " + (to.isEmpty() ? "another one" : to) + ".";
+            String asked = "Master " + self + " was asked"
+                    + Authorization.caller().map(who -> " by " + who.name()).orElse("") + " to hand leadership to "
+                    + (to.isEmpty() ? "another one" : to) + ".";
             return session.record(new ClusterEvent(EventKind.OPERATION, "master/" + self, asked, false))
                     .thenComposeAsync(recorded -> gate.core().transferLeadership(to))
                     .handle((leader, failure) -> {
@@ -307,11 +314,26 @@ return leader.submit(new Command.CancelJob(id, reason))
                 (ServerCallStreamObserver<UploadArtifactResponse>) call, gate::leader, artifacts::spread);
     }
 
-@Override
-public void revoke(RevokeRequest request, StreamObserver<RevokeResponse> call) { Answers.answer(gate, call, () -> { LeaderSession leader = gate.leader(request.getHeader());
-Identity caller = Authorization.caller().orElseThrow(() -> Errors.exception(ErrorCode.WRONG_STATE, "this cluster looks at no certificates: start it with --security DIR"));
-String subject = request.getSubject();
-if (!subject.matches("(user|worker|pool)/" + Identity.NAME)) { throw new MalformedMessageException("a user, worker or pool is revoked by its name; against a master's key only a new CA helps"); }
-ClusterEvent event = new ClusterEvent(EventKind.OPERATION, "", caller.name() + " has revoked " + subject + ".", false);
-return leader.submit(new Command.Revoke(subject, System.currentTimeMillis())).thenApply(Answers::accepted).thenCompose(decided -> leader.record(event)).thenApply(recorded -> RevokeResponse.newBuilder().setHeader(gate.header()).build()); }); }
+    @Override
+    public void revoke(RevokeRequest request, StreamObserver<RevokeResponse> call) {
+        Answers.answer(gate, call, () -> {
+            LeaderSession leader = gate.leader(request.getHeader());
+            Identity caller = Authorization.caller()
+                    .orElseThrow(() -> Errors.exception(
+                            ErrorCode.WRONG_STATE,
+                            "this cluster looks at no certificates: start it with --security DIR"));
+            String subject = request.getSubject();
+            if (!subject.matches("(user|worker|pool)/" + Identity.NAME)) {
+                throw new MalformedMessageException(
+                        "a user, worker or pool is revoked by its name; against a master's key only a new CA helps");
+            }
+            ClusterEvent event =
+                    new ClusterEvent(EventKind.OPERATION, "", caller.name() + " has revoked " + subject + ".", false);
+            return leader.submit(new Command.Revoke(subject, System.currentTimeMillis()))
+                    .thenApply(Answers::accepted)
+                    .thenCompose(decided -> leader.record(event))
+                    .thenApply(recorded ->
+                            RevokeResponse.newBuilder().setHeader(gate.header()).build());
+        });
+    }
 }

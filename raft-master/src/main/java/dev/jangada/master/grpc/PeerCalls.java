@@ -34,7 +34,8 @@ public final class PeerCalls implements AutoCloseable {
     private static final Duration LOOK_WITHIN = Duration.ofSeconds(1);
     private static final Duration STORE_WITHIN = Duration.ofMinutes(5);
 
-    private final String clusterId; private final Security security;
+    private final String clusterId;
+    private final Security security;
     private final ReplicatedCore core;
     private final Function<DescribeRequest, MasterInfo> self;
     private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
@@ -42,7 +43,9 @@ public final class PeerCalls implements AutoCloseable {
     private String glancedGroup = "";
     private long glancedAt;
 
-    public PeerCalls(String clusterId, ReplicatedCore core, Function<DescribeRequest, MasterInfo> self, Security security) { this.security = security;
+    public PeerCalls(
+            String clusterId, ReplicatedCore core, Function<DescribeRequest, MasterInfo> self, Security security) {
+        this.security = security;
         this.clusterId = clusterId;
         this.core = core;
         this.self = self;
@@ -169,7 +172,8 @@ public final class PeerCalls implements AutoCloseable {
     private ManagedChannel channel(MasterAddress master) {
         return channels.computeIfAbsent(
                 master.apiAddress(),
-                address -> Transport.open(NettyChannelBuilder.forTarget(address).idleTimeout(5, TimeUnit.MINUTES), security));
+                address -> Transport.open(
+                        NettyChannelBuilder.forTarget(address).idleTimeout(5, TimeUnit.MINUTES), security));
     }
 
     @Override

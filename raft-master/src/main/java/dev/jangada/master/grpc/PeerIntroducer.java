@@ -29,9 +29,12 @@ public final class PeerIntroducer implements Introducer, AutoCloseable {
     /** A port that nobody listens on is noticed at once; a master that is there may be busy, and must be heard. */
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(5);
 
-    private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>(); private final Security security;
+    private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
+    private final Security security;
 
-public PeerIntroducer(Security security) { this.security = security; }
+    public PeerIntroducer(Security security) {
+        this.security = security;
+    }
 
     @Override
     public List<Introduction> greet(Introduction self, Collection<String> addresses) {
@@ -66,7 +69,8 @@ public PeerIntroducer(Security security) { this.security = security; }
     private ManagedChannel channel(String address) {
         return channels.computeIfAbsent(
                 address,
-                target -> Transport.open(NettyChannelBuilder.forTarget(target).idleTimeout(5, TimeUnit.MINUTES), security));
+                target -> Transport.open(
+                        NettyChannelBuilder.forTarget(target).idleTimeout(5, TimeUnit.MINUTES), security));
     }
 
     @Override

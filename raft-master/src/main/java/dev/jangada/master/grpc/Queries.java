@@ -81,9 +81,12 @@ final class Queries {
             return state.job(id).orElseThrow(() -> ClientService.unknown(id));
         }
 
-        Job ownJob(JobId id, Optional<Identity> caller) { Authorization.requireOwner(caller, job(id)); return job(id); }
+        Job ownJob(JobId id, Optional<Identity> caller) {
+            Authorization.requireOwner(caller, job(id));
+            return job(id);
+        }
 
-JobResponse jobResponse(JobId id) {
+        JobResponse jobResponse(JobId id) {
             return JobResponse.newBuilder()
                     .setHeader(header)
                     .setJob(JobView.whole(job(id), state, soft))
@@ -155,7 +158,8 @@ JobResponse jobResponse(JobId id) {
         if (!request.getAttempt().matches("[a-z0-9/-]{0,100}")) {
             throw new MalformedMessageException("an attempt is named like map/3/0, and all of a task like map/3");
         }
-        String prefix = LogView.prefix(id, request.getAttempt()); Optional<Identity> caller = Authorization.caller();
+        String prefix = LogView.prefix(id, request.getAttempt());
+        Optional<Identity> caller = Authorization.caller();
         return read(
                         request.getHeader(),
                         at -> new LogSearch(

@@ -26,12 +26,13 @@ public final class RequestGuard {
     private static final long LOSS_SAID_EVERY_NANOS = 10_000_000_000L;
 
     private final AtomicLong lossSaidAt = new AtomicLong(System.nanoTime() - 2 * LOSS_SAID_EVERY_NANOS);
-    private final RefusalCounter refusals ;
+    private final RefusalCounter refusals;
     private final String clusterId;
     private final ReplicatedCore core;
     private final CurrentLeadership seat;
 
-    public RequestGuard(String clusterId, ReplicatedCore core, CurrentLeadership seat, RefusalCounter refusals) { this.refusals = refusals;
+    public RequestGuard(String clusterId, ReplicatedCore core, CurrentLeadership seat, RefusalCounter refusals) {
+        this.refusals = refusals;
         this.clusterId = clusterId;
         this.core = core;
         this.seat = seat;

@@ -90,7 +90,8 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
         private final ServerCallStreamObserver<LeaderMessage> call;
         private volatile @Nullable LeaderSession leader;
         private boolean isOver;
-        private String name = ""; private final Optional<Identity> caller = Authorization.caller();
+        private String name = "";
+        private final Optional<Identity> caller = Authorization.caller();
 
         private WorkerStream(ServerCallStreamObserver<LeaderMessage> call) {
             this.call = call;
@@ -115,7 +116,13 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
             }
         }
 
-        private void greet(Hello hello, @Nullable LeaderSession session) { if (caller.isPresent() && !caller.get().isWorker(hello.getWorker())) { refuse(Errors.detail(ErrorCode.FORBIDDEN, "the certificate of " + caller.get() + " is not that of worker " + hello.getWorker())); return; }
+        private void greet(Hello hello, @Nullable LeaderSession session) {
+            if (caller.isPresent() && !caller.get().isWorker(hello.getWorker())) {
+                refuse(Errors.detail(
+                        ErrorCode.FORBIDDEN,
+                        "the certificate of " + caller.get() + " is not that of worker " + hello.getWorker()));
+                return;
+            }
             if (session != null) {
                 session.greeted(this, hello);
                 return;

@@ -44,14 +44,16 @@ public final class ApiClient implements AutoCloseable {
 
     private static final int ANSWER_BYTES = 64 << 20;
 
-    private final List<String> masters; private final Security security;
+    private final List<String> masters;
+    private final Security security;
     private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
 
     /** The last leader, and then the masters that it has named. */
     private volatile List<String> learned = List.of();
 
     /** Asks those at the API addresses {@code masters}, and those that these name. */
-    public ApiClient(List<String> masters, Security security) { this.security = security;
+    public ApiClient(List<String> masters, Security security) {
+        this.security = security;
         this.masters = masters;
     }
 
@@ -60,7 +62,10 @@ public final class ApiClient implements AutoCloseable {
      *
      * @throws StatusRuntimeException if it is refused, or nobody answers
      */
-    <Q extends Message, A extends Message> A call(MethodDescriptor<Q, A> method, Message request, boolean onlyReads, Optional<Identity> person) { Metadata behalf = new Metadata(); person.ifPresent(who -> behalf.put(Authorization.ON_BEHALF, who.issuedMillis() + " " + who.uri()));
+    <Q extends Message, A extends Message> A call(
+            MethodDescriptor<Q, A> method, Message request, boolean onlyReads, Optional<Identity> person) {
+        Metadata behalf = new Metadata();
+        person.ifPresent(who -> behalf.put(Authorization.ON_BEHALF, who.issuedMillis() + " " + who.uri()));
         Set<String> candidates = new LinkedHashSet<>(learned);
         candidates.addAll(masters);
         List<String> followers = new ArrayList<>();
@@ -92,7 +97,8 @@ public final class ApiClient implements AutoCloseable {
             throw last;
         }
         return ask(
-                followers.get(0), behalf,
+                followers.get(0),
+                behalf,
                 method,
                 MessageHeaders.with(
                         request, RequestHeader.newBuilder().setAnyMaster(true).build()));
@@ -106,16 +112,19 @@ public final class ApiClient implements AutoCloseable {
         }
     }
 
-    private <Q extends Message, A> A ask(String address, Metadata headers, MethodDescriptor<Q, A> method, Message request) {
+    private <Q extends Message, A> A ask(
+            String address, Metadata headers, MethodDescriptor<Q, A> method, Message request) {
         ManagedChannel channel = channels.computeIfAbsent(
                 address,
-                target -> Transport.open(NettyChannelBuilder.forTarget("dns:///" + target)
-                        
-                        .disableServiceConfigLookUp()
-                        .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, 1_000)
-                        .maxInboundMessageSize(ANSWER_BYTES), security));
+                target -> Transport.open(
+                        NettyChannelBuilder.forTarget("dns:///" + target)
+                                .disableServiceConfigLookUp()
+                                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, 1_000)
+                                .maxInboundMessageSize(ANSWER_BYTES),
+                        security));
         channel.resetConnectBackoff();
-        return ClientCalls.blockingUnaryCall(ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers)),
+        return ClientCalls.blockingUnaryCall(
+                ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers)),
                 method,
                 CallOptions.DEFAULT.withDeadlineAfter(PATIENCE_MILLIS, TimeUnit.MILLISECONDS),
                 method.parseRequest(request.toByteString().newInput()));

@@ -24,10 +24,20 @@ record BrowserPolicy(Supplier<List<String>> consoles, Admission admission) {
     /** Sets the headers of every answer, and returns the refusal if {@code request} is to be refused. */
     Optional<Answer> apply(Request request, Response response) {
         String host = Request.getServerName(request).toLowerCase(Locale.ROOT);
-if (!isOwn(host)) { return refuse(request, "'" + host + "' is no name of this console", "Use a name in --group or in its certificate (--host), or its IP address."); }
-if (admission.needsTls(request)) { response.getHeaders().put(HttpHeader.LOCATION, HttpURI.build(request.getHttpURI()).scheme("https").asString());
-return Optional.of(Answer.error(307, "NOT_ENCRYPTED", "this port speaks HTTPS", "Write https://.")); }
-String scheme = request.isSecure() ? "https://" : "http://";
+        if (!isOwn(host)) {
+            return refuse(
+                    request,
+                    "'" + host + "' is no name of this console",
+                    "Use a name in --group or in its certificate (--host), or its IP address.");
+        }
+        if (admission.needsTls(request)) {
+            response.getHeaders()
+                    .put(
+                            HttpHeader.LOCATION,
+                            HttpURI.build(request.getHttpURI()).scheme("https").asString());
+            return Optional.of(Answer.error(307, "NOT_ENCRYPTED", "this port speaks HTTPS", "Write https://."));
+        }
+        String scheme = request.isSecure() ? "https://" : "http://";
         List<String> origins = consoles.get().stream()
                 .flatMap(address -> Stream.of(address, address.replace("127.0.0.1:", "localhost:")))
                 .distinct()
@@ -47,18 +57,31 @@ String scheme = request.isSecure() ? "https://" : "http://";
             headers.put(HttpHeader.ACCESS_CONTROL_MAX_AGE, 600);
         } else if (origin != null
                 && !origin.endsWith("://" + request.getHeaders().get(HttpHeader.HOST))) {
-            return refuse(request, "a page of " + origin + " may not call this cluster",
+            return refuse(
+                    request,
+                    "a page of " + origin + " may not call this cluster",
                     "Open the console at a master's own address.");
         }
         if (HttpMethod.POST.is(request.getMethod()) && !request.getHeaders().contains(INTENT)) {
-            return refuse(request, "a POST without the header " + INTENT + " could come from any web page",
+            return refuse(
+                    request,
+                    "a POST without the header " + INTENT + " could come from any web page",
                     "Send that header, with any value.");
         }
         return Optional.empty();
     }
 
-/** A stranger can point a name of theirs at this address (DNS rebinding), but not one of these. */
-private boolean isOwn(String host) { return host.matches("localhost|[0-9.]+|\\[[0-9a-f:.]+]") || Stream.concat(consoles.get().stream().map(address -> address.substring(0, address.lastIndexOf(':'))), admission.certificate().stream().flatMap(own -> own.hosts().stream())).anyMatch(host::equalsIgnoreCase); }
+    /** A stranger can point a name of theirs at this address (DNS rebinding), but not one of these. */
+    private boolean isOwn(String host) {
+        return host.matches("localhost|[0-9.]+|\\[[0-9a-f:.]+]")
+                || Stream.concat(
+                                consoles.get().stream().map(address -> address.substring(0, address.lastIndexOf(':'))),
+                                admission.certificate().stream().flatMap(own -> own.hosts().stream()))
+                        .anyMatch(host::equalsIgnoreCase);
+    }
 
-private Optional<Answer> refuse(Request request, String why, String remedy) { admission.refusals().refused("foreign_page", "HTTP from " + Request.getRemoteAddr(request) + ": " + why); return Optional.of(Answer.error(403, "FOREIGN_PAGE", why, remedy)); }
+    private Optional<Answer> refuse(Request request, String why, String remedy) {
+        admission.refusals().refused("foreign_page", "HTTP from " + Request.getRemoteAddr(request) + ": " + why);
+        return Optional.of(Answer.error(403, "FOREIGN_PAGE", why, remedy));
+    }
 }

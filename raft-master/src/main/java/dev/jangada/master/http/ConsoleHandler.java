@@ -32,9 +32,12 @@ final class ConsoleHandler extends Handler.Abstract {
     private final ApiClient api;
     private final EventStream stream;
     private final BrowserPolicy browsers;
-    private final Instruments instruments; private final Admission admission;
+    private final Instruments instruments;
+    private final Admission admission;
 
-    ConsoleHandler(ApiClient api, EventStream stream, BrowserPolicy browsers, Admission admission, Instruments instruments) { this.admission = admission;
+    ConsoleHandler(
+            ApiClient api, EventStream stream, BrowserPolicy browsers, Admission admission, Instruments instruments) {
+        this.admission = admission;
         this.api = api;
         this.stream = stream;
         this.browsers = browsers;
@@ -44,7 +47,8 @@ final class ConsoleHandler extends Handler.Abstract {
     @Override
     public boolean handle(Request request, Response response, Callback callback) throws IOException {
         String path = Request.getPathInContext(request);
-        Optional<Answer> refusal = path.equals("/livez") || path.equals("/readyz") ? Optional.empty() : browsers.apply(request, response);
+        Optional<Answer> refusal =
+                path.equals("/livez") || path.equals("/readyz") ? Optional.empty() : browsers.apply(request, response);
         try {
             if (refusal.isPresent()) {
                 refusal.get().send(request, response, callback);
@@ -78,14 +82,19 @@ final class ConsoleHandler extends Handler.Abstract {
         return switch (path) {
             case "/livez" -> Answer.of(instruments.liveness());
             case "/readyz" -> Answer.of(instruments.readiness());
-            case "/metrics" -> { admission.admit(request, Access.METRICS); yield new Answer(200, "text/plain; version=0.0.4; charset=utf-8", ByteBuffer.wrap(instruments.metrics())); }
+            case "/metrics" -> {
+                admission.admit(request, Access.METRICS);
+                yield new Answer(
+                        200, "text/plain; version=0.0.4; charset=utf-8", ByteBuffer.wrap(instruments.metrics()));
+            }
             case "/v1/openapi.json" -> Answer.of(200, Answer.JSON, OpenApi.text());
             default -> file(path.equals("/") ? "/index.html" : path);
         };
     }
 
     private Answer call(Route route, Request request, Map<String, String> values) {
-        Optional<Identity> person = admission.admit(request, Authorization.row(route.method())); for (var parameter : Request.extractQueryParameters(request)) {
+        Optional<Identity> person = admission.admit(request, Authorization.row(route.method()));
+        for (var parameter : Request.extractQueryParameters(request)) {
             if (parameter.hasMultipleValues() || values.put(parameter.getName(), parameter.getValue()) != null) {
                 throw Errors.exception(ErrorCode.INVALID, "the parameter '" + parameter.getName() + "' is given twice");
             }
@@ -97,7 +106,8 @@ final class ConsoleHandler extends Handler.Abstract {
                         api.call(
                                 route.method(),
                                 route.request(values),
-                                route.verb().equals("GET"), person),
+                                route.verb().equals("GET"),
+                                person),
                         false));
     }
 

@@ -28,7 +28,7 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /** The HTTP server of the console. Its threads serve operators only; nothing of the engine waits for them. */
 public final class ConsoleServer implements AutoCloseable {
-    
+
     private static final int MAX_THREADS = 16;
     private static final int MAX_HEADER_BYTES = 8 * 1024;
     private static final int MAX_WAITING_CONNECTIONS = 64;
@@ -52,20 +52,26 @@ public final class ConsoleServer implements AutoCloseable {
      * @throws BindException when the port is in use
      */
     public static ConsoleServer start(
-            InetSocketAddress address, ApiClient api, Admission admission, Supplier<List<String>> consoles, Instruments instruments)
+            InetSocketAddress address,
+            ApiClient api,
+            Admission admission,
+            Supplier<List<String>> consoles,
+            Instruments instruments)
             throws Exception {
         QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, 2);
         threads.setName("console");
         threads.setDaemon(true);
         Server server = new Server(threads);
-        ServerConnector connector = new ServerConnector(server, 1, 1, protocols(admission)); connector.addBean(new Bounds(new ConnectionCounter("HTTP", admission.refusals())));
+        ServerConnector connector = new ServerConnector(server, 1, 1, protocols(admission));
+        connector.addBean(new Bounds(new ConnectionCounter("HTTP", admission.refusals())));
         connector.setHost(address.getHostString());
         connector.setPort(address.getPort());
         connector.setAcceptQueueSize(MAX_WAITING_CONNECTIONS);
         connector.setIdleTimeout(IDLE_TIMEOUT_MILLIS);
         server.addConnector(connector);
         EventStream stream = new EventStream(api);
-        server.setHandler(new ConsoleHandler(api, stream, new BrowserPolicy(consoles, admission), admission, instruments));
+        server.setHandler(
+                new ConsoleHandler(api, stream, new BrowserPolicy(consoles, admission), admission, instruments));
         server.setErrorHandler((request, response, callback) -> {
             int status = response.getStatus();
             Answer.error(
@@ -76,7 +82,7 @@ public final class ConsoleServer implements AutoCloseable {
                     .send(request, response, callback);
             return true;
         });
-        
+
         ConsoleServer console = new ConsoleServer(server, connector, () -> {
             stream.close();
             api.close();
@@ -94,34 +100,55 @@ public final class ConsoleServer implements AutoCloseable {
     }
 
     /** With a certificate the first byte of a connection says whether it is TLS; {@link Admission} says what may be done without. */
-private static ConnectionFactory[] protocols(Admission admission) { HttpConfiguration http = new HttpConfiguration();
-http.setSendServerVersion(false); http.setRequestHeaderSize(MAX_HEADER_BYTES);
-HttpConnectionFactory plain = new HttpConnectionFactory(http);
-if (admission.certificate().isEmpty()) { return new ConnectionFactory[] {plain}; }
-http.addCustomizer(new SecureRequestCustomizer(false)); // BrowserPolicy checks the host
-SslContextFactory.Server tls = new SslContextFactory.Server();
-tls.setSslContext(Tls.server(admission.certificate().get(), false)); tls.setIncludeProtocols(Tls.VERSION); tls.setWantClientAuth(true);
-return new ConnectionFactory[] {new DetectorConnectionFactory(new SslConnectionFactory(tls, plain.getProtocol())), plain}; }
+    private static ConnectionFactory[] protocols(Admission admission) {
+        HttpConfiguration http = new HttpConfiguration();
+        http.setSendServerVersion(false);
+        http.setRequestHeaderSize(MAX_HEADER_BYTES);
+        HttpConnectionFactory plain = new HttpConnectionFactory(http);
+        if (admission.certificate().isEmpty()) {
+            return new ConnectionFactory[] {plain};
+        }
+        http.addCustomizer(new SecureRequestCustomizer(false)); // BrowserPolicy checks the host
+        SslContextFactory.Server tls = new SslContextFactory.Server();
+        tls.setSslContext(Tls.server(admission.certificate().get(), false));
+        tls.setIncludeProtocols(Tls.VERSION);
+        tls.setWantClientAuth(true);
+        return new ConnectionFactory[] {
+            new DetectorConnectionFactory(new SslConnectionFactory(tls, plain.getProtocol())), plain
+        };
+    }
 
-/** Closes the connections that are too many. */
-private static final class Bounds implements SelectorManager.AcceptListener {
-private final ConnectionCounter connections;
-private final Map<SelectableChannel, InetAddress> counted = new ConcurrentHashMap<>();
+    /** Closes the connections that are too many. */
+    private static final class Bounds implements SelectorManager.AcceptListener {
+        private final ConnectionCounter connections;
+        private final Map<SelectableChannel, InetAddress> counted = new ConcurrentHashMap<>();
 
-Bounds(ConnectionCounter connections) { this.connections = connections; }
+        Bounds(ConnectionCounter connections) {
+            this.connections = connections;
+        }
 
-@Override
-public void onAccepting(SelectableChannel channel) { InetAddress from = ((SocketChannel) channel).socket().getInetAddress();
-if (connections.opened(from).isPresent()) { IO.close(channel); } else { counted.put(channel, from); } }
+        @Override
+        public void onAccepting(SelectableChannel channel) {
+            InetAddress from = ((SocketChannel) channel).socket().getInetAddress();
+            if (connections.opened(from).isPresent()) {
+                IO.close(channel);
+            } else {
+                counted.put(channel, from);
+            }
+        }
 
-@Override
-public void onAcceptFailed(SelectableChannel channel, Throwable cause) { onClosed(channel); }
+        @Override
+        public void onAcceptFailed(SelectableChannel channel, Throwable cause) {
+            onClosed(channel);
+        }
 
-@Override
-public void onClosed(SelectableChannel channel) { Optional.ofNullable(counted.remove(channel)).ifPresent(connections::closed); }
-}
+        @Override
+        public void onClosed(SelectableChannel channel) {
+            Optional.ofNullable(counted.remove(channel)).ifPresent(connections::closed);
+        }
+    }
 
-/** The port that it listens on. */
+    /** The port that it listens on. */
     public int port() {
         return connector.getLocalPort();
     }

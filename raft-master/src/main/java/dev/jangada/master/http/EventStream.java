@@ -48,22 +48,33 @@ final class EventStream implements AutoCloseable {
 
     private final class Reader {
         private final Response response;
-        private final Callback end; private final Runnable admit;
+        private final Callback end;
+        private final Runnable admit;
         private volatile boolean isWriting;
 
         /** Of the last event that it has; -1 to begin with the next one. */
         private long sequence;
 
-        Reader(Response response, Callback end, long sequence, Runnable admit) { this.admit = admit;
+        Reader(Response response, Callback end, long sequence, Runnable admit) {
+            this.admit = admit;
             this.response = response;
             this.end = end;
             this.sequence = sequence;
         }
 
         /** Ends the stream of one whose login is over or revoked. */
-boolean isAdmitted() { try { admit.run(); return true; } catch (StatusRuntimeException e) { readers.remove(this); end.succeeded(); return false; } }
+        boolean isAdmitted() {
+            try {
+                admit.run();
+                return true;
+            } catch (StatusRuntimeException e) {
+                readers.remove(this);
+                end.succeeded();
+                return false;
+            }
+        }
 
-void write(String text) {
+        void write(String text) {
             isWriting = true;
             response.write(
                     false,
@@ -80,7 +91,8 @@ void write(String text) {
         var unused = thread.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
     }
 
-    void open(Request request, Response response, Callback end, Runnable admit) { admit.run();
+    void open(Request request, Response response, Callback end, Runnable admit) {
+        admit.run();
         String last = request.getHeaders().get(LAST_ID);
         if (last != null && !last.matches("[0-9]{1,18}")) {
             throw Errors.exception(ErrorCode.INVALID, LAST_ID + " is the sequence of an event, or 0 for all");
@@ -99,7 +111,11 @@ void write(String text) {
     private void tick() {
         try {
             if (!readers.isEmpty()) {
-                send(api.call(ClientGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance(), true, Optional.empty()));
+                send(api.call(
+                        ClientGrpc.getGetStatusMethod(),
+                        GetStatusRequest.getDefaultInstance(),
+                        true,
+                        Optional.empty()));
             }
         } catch (StatusRuntimeException e) {
             readers.stream()
@@ -138,7 +154,8 @@ void write(String text) {
         return api.call(
                         ClientGrpc.getListEventsMethod(),
                         ListEventsRequest.newBuilder().setAfter(sequence).build(),
-                        true, Optional.empty())
+                        true,
+                        Optional.empty())
                 .getEventsList();
     }
 

@@ -53,7 +53,17 @@ final class OpenApi {
                 "paths",
                 paths,
                 "components",
-                Map.of("schemas", schemas, "securitySchemes", Map.of("login", Map.of("type", "http", "scheme", "bearer"), "certificate", Map.of("type", "mutualTLS"))), "security", List.of(Map.of("login", List.of()), Map.of("certificate", List.of())));
+                Map.of(
+                        "schemas",
+                        schemas,
+                        "securitySchemes",
+                        Map.of(
+                                "login",
+                                Map.of("type", "http", "scheme", "bearer"),
+                                "certificate",
+                                Map.of("type", "mutualTLS"))),
+                "security",
+                List.of(Map.of("login", List.of()), Map.of("certificate", List.of())));
     }
 
     private Map<String, Object> operation(Route route) {

@@ -22,7 +22,8 @@ public final class SoftState {
     private static final int METRICS_BYTES = 2_048;
     private static final SoftState NONE = new SoftState(0);
 
-    private final long readyAtMillis; private final BlockingQueue<Refused> refusals = new LinkedBlockingQueue<>(1_000);
+    private final long readyAtMillis;
+    private final BlockingQueue<Refused> refusals = new LinkedBlockingQueue<>(1_000);
     private final Map<WorkerId, Contact> contacts = new ConcurrentHashMap<>();
     private final Map<WorkerId, WorkerMetrics> metrics = new ConcurrentHashMap<>();
     private final Map<AttemptId, Double> progress = new ConcurrentHashMap<>();
@@ -62,14 +63,23 @@ public final class SoftState {
     }
 
     /** Holds calls that a worker has refused at its data port. */
-public record Refused(WorkerId worker, RefusedCalls calls) {}
+    public record Refused(WorkerId worker, RefusedCalls calls) {}
 
-/** Those that workers have told of since the last call. */
-public List<Refused> takeRefusals() { List<Refused> taken = new ArrayList<>(); refusals.drainTo(taken); return taken; }
+    /** Those that workers have told of since the last call. */
+    public List<Refused> takeRefusals() {
+        List<Refused> taken = new ArrayList<>();
+        refusals.drainTo(taken);
+        return taken;
+    }
 
-void refused(WorkerId worker, RefusedCalls calls) { if (calls.getSerializedSize() <= METRICS_BYTES && calls.getReason().matches("unauthenticated|forbidden|connections")) { refusals.offer(new Refused(worker, calls)); } }
+    void refused(WorkerId worker, RefusedCalls calls) {
+        if (calls.getSerializedSize() <= METRICS_BYTES
+                && calls.getReason().matches("unauthenticated|forbidden|connections")) {
+            refusals.offer(new Refused(worker, calls));
+        }
+    }
 
-void measured(WorkerId worker, WorkerMetrics last) {
+    void measured(WorkerId worker, WorkerMetrics last) {
         if (last.getSerializedSize() <= METRICS_BYTES) {
             metrics.put(worker, last);
         }

@@ -108,7 +108,8 @@ final class WorkerReports {
                 soft.logged(attempt, log.getText());
             }
         }
-        report.getRefusalsList().forEach(calls -> soft.refused(worker.worker(), calls)); if (report.hasMetrics()) {
+        report.getRefusalsList().forEach(calls -> soft.refused(worker.worker(), calls));
+        if (report.hasMetrics()) {
             soft.measured(worker.worker(), report.getMetrics());
         }
         Command drain = new Command.DrainWorker(worker.worker());

@@ -48,7 +48,8 @@ public final class ClusterMonitor implements AutoCloseable {
     });
     private final Map<Refuser, RefusedCalls> untold = new LinkedHashMap<>();
     private final Map<Refuser, Long> toldAt = new HashMap<>();
-    private final Map<String, Long> refusedByWorkers = new ConcurrentHashMap<>(); private Conditions conditions = new Conditions();
+    private final Map<String, Long> refusedByWorkers = new ConcurrentHashMap<>();
+    private Conditions conditions = new Conditions();
     private List<String> members = List.of();
     private volatile List<Problem> problems = List.of();
 
@@ -68,9 +69,11 @@ public final class ClusterMonitor implements AutoCloseable {
     }
 
     /** The calls that data ports have refused while this master led, by reason. Thread-safe. */
-Map<String, Long> refusedByWorkers() { return refusedByWorkers; }
+    Map<String, Long> refusedByWorkers() {
+        return refusedByWorkers;
+    }
 
-private void look() {
+    private void look() {
         try {
             List<String> before = members;
             members = core.leadership().masters().stream()
@@ -93,7 +96,11 @@ private void look() {
     private void look(LeaderSession leader, List<String> membersBefore) {
         List<MasterInfo> masters = peers.survey(true).join();
         masters.forEach(master -> master.getRefusalsList().forEach(calls -> note("master/" + master.getId(), calls)));
-        leader.soft().takeRefusals().forEach(refused -> { note("worker/" + refused.worker(), refused.calls()); refusedByWorkers.merge(refused.calls().getReason(), refused.calls().getCount(), Long::sum); }); problems = core.read(state -> Diagnosis.problems(
+        leader.soft().takeRefusals().forEach(refused -> {
+            note("worker/" + refused.worker(), refused.calls());
+            refusedByWorkers.merge(refused.calls().getReason(), refused.calls().getCount(), Long::sum);
+        });
+        problems = core.read(state -> Diagnosis.problems(
                 state, leader.soft(), masters, Math.max(state.timeMillis(), System.currentTimeMillis())));
         // A cluster that is being founded lacks masters and workers, and that is no event.
         List<ClusterEvent> events =

@@ -58,9 +58,18 @@ public final class MasterMetrics implements Instruments {
         addJobs(jobs);
         addWorkers();
         addMeasured();
-        text.add("jangada_refused_calls_total", "Calls that this master has refused.", "reason", refusals::totals); text.add("jangada_data_refused_calls_total", "Calls that workers have refused while it led.", "reason", monitor::refusedByWorkers);
-text.add("jangada_secure", "0 with --security none.", () -> self.hasCertificate() ? 1 : 0);
-text.add("jangada_certificate_end_timestamp_seconds", "When a certificate or its CA ends.", "of", this::certificateEnds);
+        text.add("jangada_refused_calls_total", "Calls that this master has refused.", "reason", refusals::totals);
+        text.add(
+                "jangada_data_refused_calls_total",
+                "Calls that workers have refused while it led.",
+                "reason",
+                monitor::refusedByWorkers);
+        text.add("jangada_secure", "0 with --security none.", () -> self.hasCertificate() ? 1 : 0);
+        text.add(
+                "jangada_certificate_end_timestamp_seconds",
+                "When a certificate or its CA ends.",
+                "of",
+                this::certificateEnds);
         text.add(
                 "jangada_problems",
                 "Problems that 'jangada status' names; at the leader.",
@@ -204,12 +213,16 @@ text.add("jangada_certificate_end_timestamp_seconds", "When a certificate or its
         measured("jangada_worker_attempts_failed_total", "Attempts that failed.", WorkerMetrics::getAttemptsFailed);
     }
 
-    private Map<String, Long> certificateEnds() { Map<String, Long> ends = new TreeMap<>();
-ends.put("master/" + self.getId(), self.getCertificate().getEndsAtMillis() / 1000);
-workers.forEach(worker -> ends.put("worker/" + worker.getId(), worker.getMetrics().getCertificate().getEndsAtMillis() / 1000));
-ends.values().removeIf(end -> end == 0); return ends; }
+    private Map<String, Long> certificateEnds() {
+        Map<String, Long> ends = new TreeMap<>();
+        ends.put("master/" + self.getId(), self.getCertificate().getEndsAtMillis() / 1000);
+        workers.forEach(worker -> ends.put(
+                "worker/" + worker.getId(), worker.getMetrics().getCertificate().getEndsAtMillis() / 1000));
+        ends.values().removeIf(end -> end == 0);
+        return ends;
+    }
 
-private long inState(String state) {
+    private long inState(String state) {
         return workers.stream()
                 .filter(worker -> worker.getState().equals(state))
                 .count();

@@ -22,9 +22,13 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
  * ask their own replica within the process. Decision 48.
  */
 final class MasterCallsOnly implements ServerInterceptor {
-    private final RaftPeerId self; private final Security security; private final RefusalCounter refusals;
+    private final RaftPeerId self;
+    private final Security security;
+    private final RefusalCounter refusals;
 
-    MasterCallsOnly(RaftPeerId self, Security security, RefusalCounter refusals) { this.security = security; this.refusals = refusals;
+    MasterCallsOnly(RaftPeerId self, Security security, RefusalCounter refusals) {
+        this.security = security;
+        this.refusals = refusals;
         this.self = self;
     }
 
@@ -32,17 +36,30 @@ final class MasterCallsOnly implements ServerInterceptor {
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         Optional<String> stranger = security.credentials().flatMap(own -> refusal(own, call));
-// An embedded master has no other masters.
-if (stranger.isEmpty() && security.secret().isEmpty() && RaftServerProtocolServiceGrpc.SERVICE_NAME.equals(
-                call.getMethodDescriptor().getServiceName())) {
+        // An embedded master has no other masters.
+        if (stranger.isEmpty()
+                && security.secret().isEmpty()
+                && RaftServerProtocolServiceGrpc.SERVICE_NAME.equals(
+                        call.getMethodDescriptor().getServiceName())) {
             return next.startCall(call, headers);
         }
         String sentence = "this is the raft port of master " + self
                 + ", and only masters talk to each other here: ask its API port, such as with 'jangada masters'";
-        refusals.refused("raft", call.getMethodDescriptor().getBareMethodName() + " from " + call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) + ": " + stranger.orElse(sentence)); call.close(Status.PERMISSION_DENIED.withDescription(stranger.orElse(sentence)), new Metadata());
+        refusals.refused(
+                "raft",
+                call.getMethodDescriptor().getBareMethodName() + " from "
+                        + call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) + ": " + stranger.orElse(sentence));
+        call.close(Status.PERMISSION_DENIED.withDescription(stranger.orElse(sentence)), new Metadata());
         return new ServerCall.Listener<>() {};
     }
 
-private static Optional<String> refusal(Credentials own, ServerCall<?, ?> call) {
-try { return Access.refusal(own.verify(Objects.requireNonNull(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION))), Access.RAFT); } catch (CertificateException e) { return Optional.of(String.valueOf(e.getMessage())); } }
+    private static Optional<String> refusal(Credentials own, ServerCall<?, ?> call) {
+        try {
+            return Access.refusal(
+                    own.verify(Objects.requireNonNull(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION))),
+                    Access.RAFT);
+        } catch (CertificateException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
 }

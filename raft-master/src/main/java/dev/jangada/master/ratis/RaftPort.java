@@ -33,12 +33,16 @@ final class RaftPort implements GrpcServices.Customizer {
     /** A leader has two streams to a follower, and asks for votes and elections beside them. */
     private static final int CALLS_A_CONNECTION_MAX = 100;
 
-private static final int HANDSHAKE_SECONDS = 10;
+    private static final int HANDSHAKE_SECONDS = 10;
 
-    private final RaftPeerId self; private final Security security; private final RefusalCounter refusals;
+    private final RaftPeerId self;
+    private final Security security;
+    private final RefusalCounter refusals;
     private final AtomicAppends appends = new AtomicAppends();
 
-    RaftPort(RaftPeerId self, Security security, RefusalCounter refusals) { this.security = security; this.refusals = refusals;
+    RaftPort(RaftPeerId self, Security security, RefusalCounter refusals) {
+        this.security = security;
+        this.refusals = refusals;
         this.self = self;
     }
 
@@ -47,8 +51,17 @@ private static final int HANDSHAKE_SECONDS = 10;
         Parameters parameters = new Parameters();
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, this);
         // The JDK's TLS: Ratis's own is native code, which it unpacks where that may not be run.
-security.credentials().ifPresent(own -> GrpcConfigKeys.TLS.setConf(parameters, GrpcTlsConfig.newBuilder().setKeyManager(Tls.showing(own)).setTrustManager(Tls.trusting(own, Role.MASTER)).setSslProvider(SslProvider.JDK).setProtocols(Tls.VERSION).setMutualTls(true).build()));
-return parameters;
+        security.credentials()
+                .ifPresent(own -> GrpcConfigKeys.TLS.setConf(
+                        parameters,
+                        GrpcTlsConfig.newBuilder()
+                                .setKeyManager(Tls.showing(own))
+                                .setTrustManager(Tls.trusting(own, Role.MASTER))
+                                .setSslProvider(SslProvider.JDK)
+                                .setProtocols(Tls.VERSION)
+                                .setMutualTls(true)
+                                .build()));
+        return parameters;
     }
 
     /** From now on, appends to this replica are guarded; it is not known yet when the port is made. */
@@ -59,7 +72,8 @@ return parameters;
     @Override
     public NettyServerBuilder customize(NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
         security.credentials().ifPresent(own -> builder.sslContext(serverContext(own)));
-return builder.handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS).intercept(appends)
+        return builder.handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
+                .intercept(appends)
                 .intercept(new CommitBounds())
                 .intercept(new MisroutedMessageFilter(self))
                 .intercept(new MasterCallsOnly(self, security, refusals)) // the last one is asked first
@@ -67,8 +81,21 @@ return builder.handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS).intercept(a
                 .maxConnectionAge(CONNECTION_SECONDS, TimeUnit.SECONDS);
     }
 
-/** As at the API port, in Ratis's own copy of Netty; {@link MasterCallsOnly} verifies the callers. */
-private static SslContext serverContext(Credentials own) {
-ApplicationProtocolConfig http2 = new ApplicationProtocolConfig(ApplicationProtocolConfig.Protocol.ALPN, ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE, ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT, "h2");
-return new JdkSslContext(Tls.server(own, false), false, List.of(Tls.CIPHER), IdentityCipherSuiteFilter.INSTANCE, http2, ClientAuth.OPTIONAL, new String[] {Tls.VERSION}, false); }
+    /** As at the API port, in Ratis's own copy of Netty; {@link MasterCallsOnly} verifies the callers. */
+    private static SslContext serverContext(Credentials own) {
+        ApplicationProtocolConfig http2 = new ApplicationProtocolConfig(
+                ApplicationProtocolConfig.Protocol.ALPN,
+                ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+                ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+                "h2");
+        return new JdkSslContext(
+                Tls.server(own, false),
+                false,
+                List.of(Tls.CIPHER),
+                IdentityCipherSuiteFilter.INSTANCE,
+                http2,
+                ClientAuth.OPTIONAL,
+                new String[] {Tls.VERSION},
+                false);
+    }
 }

@@ -40,7 +40,9 @@ public record RatisConfiguration(
         @Nullable String bindHost,
         RaftTuning tuning,
         Fatal fatal,
-        int knownFormat, Security security, RefusalCounter refusals) {
+        int knownFormat,
+        Security security,
+        RefusalCounter refusals) {
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
 
     /** Of a master that knows all log formats of this version. */
@@ -53,7 +55,18 @@ public record RatisConfiguration(
             @Nullable String bindHost,
             RaftTuning tuning,
             Fatal fatal) {
-        this(clusterId, self, founders, directory, mode, bindHost, tuning, fatal, LogFormat.LATEST, Security.NONE, new RefusalCounter());
+        this(
+                clusterId,
+                self,
+                founders,
+                directory,
+                mode,
+                bindHost,
+                tuning,
+                fatal,
+                LogFormat.LATEST,
+                Security.NONE,
+                new RefusalCounter());
     }
 
     /** @throws IllegalArgumentException when it contradicts itself; the message is a sentence for people */

@@ -40,7 +40,8 @@ public final class Diagnosis {
                 .setHeader(header)
                 .addAllMasters(masters)
                 .addAllProblems(problems.subList(0, Math.min(problems.size(), PROBLEMS_SHOWN)))
-                .addMargins(group.margin()).addAllWarnings(SecurityFindings.warnings(state, soft, masters))
+                .addMargins(group.margin())
+                .addAllWarnings(SecurityFindings.warnings(state, soft, masters))
                 .setWorkers(active.size())
                 .setSlots(active.stream()
                         .mapToInt(worker -> worker.profile().slots())
@@ -84,7 +85,8 @@ public final class Diagnosis {
     public static List<Problem> problems(ClusterState state, SoftState soft, List<MasterInfo> masters, long nowMillis) {
         List<Problem> problems = new MasterProblems(masters).all();
         problems.addAll(WorkerProblems.all(state, soft, nowMillis));
-        problems.addAll(SecurityFindings.problems(state, soft, masters)); List<Job> recent = state.jobs().stream()
+        problems.addAll(SecurityFindings.problems(state, soft, masters));
+        List<Job> recent = state.jobs().stream()
                 .filter(job ->
                         !job.steps().isLater() && (!job.isEnded() || nowMillis - job.endedMillis() < RECENT_MILLIS))
                 .collect(Collectors.toCollection(ArrayList::new));

@@ -53,7 +53,9 @@ public final class EventsView {
     }
 
     private static boolean isFounding(Journal.Entry entry) {
-        return entry.sequence() == 1 && entry.event().kind() == EventKind.ELECTION;
+        return entry.sequence() == 1
+                && entry.event().kind() == EventKind.ELECTION
+                && entry.event().text().endsWith("as the first leader.");
     }
 
     private static boolean matches(Journal.Entry entry, ListEventsRequest request) {
@@ -73,7 +75,8 @@ public final class EventsView {
                 .setSequence(entry.sequence())
                 .setAtMillis(entry.timeMillis())
                 .setKind(event.kind().name())
-                .setSubject(event.subject()).setOver(event.isOver())
+                .setSubject(event.subject())
+                .setOver(event.isOver())
                 .setSeverity(event.isOver() || isFounding(entry) ? Severity.WELL : Problems.severity(event.kind()))
                 .setText(event.text()
                         + (event.kind() == EventKind.ELECTION && !isFounding(entry) ? cause(entry, journal) : ""))

@@ -82,7 +82,8 @@ class ApiIT {
     private final PeerCalls peers = new PeerCalls(
             "test",
             core,
-            request -> MasterInfo.newBuilder().setId("m1").setRole("LEADER").build(), Security.NONE);
+            request -> MasterInfo.newBuilder().setId("m1").setRole("LEADER").build(),
+            Security.NONE);
     private final ArtifactTransfers artifacts = new ArtifactTransfers(gate, new FakeArtifactDisk(), peers);
     private final GroupChanges changes = new GroupChanges(core, new FakeMasterGroup(), peers, () -> {});
     private final WorkerService workers = new WorkerService(gate, artifacts);
@@ -95,7 +96,8 @@ class ApiIT {
         server = ApiServer.start(
                 "m1",
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                new Authorization(Security.NONE, nobody -> false), gate.refusals(),
+                new Authorization(Security.NONE, nobody -> false),
+                gate.refusals(),
                 List.of(new ClientService(gate, peers, artifacts, watches, changes, workers.logs()), workers));
         channel = NettyChannelBuilder.forAddress("127.0.0.1", server.port())
                 .usePlaintext()

@@ -40,7 +40,12 @@ class PeerCallsIT {
     void whoAnswersAtTheAddressOfAnotherMasterIsNotTakenForIt() throws Exception {
         FakeReplicatedCore core = new FakeReplicatedCore();
         InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (ApiServer server = ApiServer.start("m3", any, new Authorization(Security.NONE, nobody -> false), new RefusalCounter(), List.of(new Described("m3")));
+        try (ApiServer server = ApiServer.start(
+                        "m3",
+                        any,
+                        new Authorization(Security.NONE, nobody -> false),
+                        new RefusalCounter(),
+                        List.of(new Described("m3")));
                 PeerCalls peers = new PeerCalls("test", core, request -> SELF, Security.NONE)) {
             String address = "127.0.0.1:" + server.port();
             core.join(

@@ -25,8 +25,10 @@ public record ChildLaunch(
         String classPath,
         long heapBytes,
         @Nullable String sharedArchive,
-        List<String> options, Set<String> environment, Sandbox sandbox) {
-/** System property: the class path of children, if not that of this process. */
+        List<String> options,
+        Set<String> environment,
+        Sandbox sandbox) {
+    /** System property: the class path of children, if not that of this process. */
     public static final String CLASS_PATH_PROPERTY = "jangada.executor.classpath";
     /** System property: the archive of class data for children, if not that of this process. */
     public static final String ARCHIVE_PROPERTY = "jangada.executor.archive";
@@ -58,7 +60,9 @@ public record ChildLaunch(
     }
 
     /** As this process was started, with system properties taking precedence. */
-    public static ChildLaunch likeThisProcess(long heapBytes, List<String> options, Set<String> environment, Sandbox sandbox) { boolean windows =
+    public static ChildLaunch likeThisProcess(
+            long heapBytes, List<String> options, Set<String> environment, Sandbox sandbox) {
+        boolean windows =
                 System.getProperty("os.name", "").toLowerCase(Locale.ROOT).startsWith("windows");
         Path java = Path.of(System.getProperty("java.home"), "bin", windows ? "java.exe" : "java");
         String classPath = System.getProperty(CLASS_PATH_PROPERTY, System.getProperty("java.class.path"));
@@ -86,7 +90,8 @@ public record ChildLaunch(
                 Math.max(Math.min(heapBytes, LEAST_HEAP), heapBytes / slots),
                 sharedArchive,
                 options,
-                environment, sandbox);
+                environment,
+                sandbox);
     }
 
     /** The command line of one that warms up until it has a job, and keeps its files in a directory meanwhile. */
@@ -138,8 +143,10 @@ public record ChildLaunch(
         command.add("-Dsun.net.inetaddr.ttl=1");
         command.add("-Dnetworkaddress.cache.ttl=1");
         command.add("-Djava.util.concurrent.ForkJoinPool.common.threadFactory=" + CommonPoolThreads.class.getName());
-        if (!sandbox.wrapper().isEmpty()) { command.add("-D" + MountView.PROPERTY + "=" + MountView.name()); }
-command.addAll(options);
+        if (!sandbox.wrapper().isEmpty()) {
+            command.add("-D" + MountView.PROPERTY + "=" + MountView.name());
+        }
+        command.addAll(options);
         command.add("-cp");
         command.add(classPath);
         command.add(ExecutorMain.class.getName());

@@ -34,7 +34,8 @@ final class ChildProcess {
     /** By the process ids of living children, which belong to this process and not to one epoch of its worker. */
     static final Map<Long, Long> HEAPS_USED = new ConcurrentHashMap<>();
 
-    private final Process process; private final boolean isWrapped;
+    private final Process process;
+    private final boolean isWrapped;
     private Path log;
     private int jobsDone;
     private @Nullable Owner owner;
@@ -60,7 +61,8 @@ final class ChildProcess {
         void ended(ChildProcess child, int exitCode, @Nullable String stray);
     }
 
-    private ChildProcess(Process process, Path log, DescendantProcesses offspring, boolean isWrapped) { this.isWrapped = isWrapped;
+    private ChildProcess(Process process, Path log, DescendantProcesses offspring, boolean isWrapped) {
+        this.isWrapped = isWrapped;
         this.process = process;
         this.log = log;
         // At once: they may hold the other end of the child's output, which else would never end.
@@ -79,9 +81,10 @@ final class ChildProcess {
         if (parent != null) {
             Files.createDirectories(parent);
         }
-        if (Files.isSymbolicLink(log)) { Files.delete(log); // a job has put it there, to write where it may not
-}
-ProcessBuilder builder =
+        if (Files.isSymbolicLink(log)) {
+            Files.delete(log); // a job has put it there, to write where it may not
+        }
+        ProcessBuilder builder =
                 new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
         DescendantProcesses offspring = DescendantProcesses.ofNewChild();
         ChildEnvironment.reduce(builder.environment(), environment);
@@ -166,9 +169,10 @@ ProcessBuilder builder =
 
     /** Ends it the hard way. */
     void kill() {
-        if (isWrapped) { process.children().forEach(ProcessHandle::destroyForcibly); // the first of a sandbox takes all with it
-}
-process.destroyForcibly();
+        if (isWrapped) {
+            process.children().forEach(ProcessHandle::destroyForcibly); // the first of a sandbox takes all with it
+        }
+        process.destroyForcibly();
     }
 
     private void write() {

@@ -23,39 +23,73 @@ import java.util.stream.Collectors;
  * whenever the worker's own files change. Thread-safe.
  */
 public final class PassIssuer implements Executor {
-private static final long RENEWED_NANOS = TimeUnit.HOURS.toNanos(1);
+    private static final long RENEWED_NANOS = TimeUnit.HOURS.toNanos(1);
 
-private final Executor executor;
-private final Credentials own;
-private final Map<String, JobDescription> steps = new LinkedHashMap<>();
-private final Map<String, DataPass> passes = new HashMap<>();
-private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Daemons.named("passes"));
-private String version;
-private long renewedAt = System.nanoTime();
+    private final Executor executor;
+    private final Credentials own;
+    private final Map<String, JobDescription> steps = new LinkedHashMap<>();
+    private final Map<String, DataPass> passes = new HashMap<>();
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Daemons.named("passes"));
+    private String version;
+    private long renewedAt = System.nanoTime();
 
-public PassIssuer(Executor executor, Credentials own) { this.executor = executor; this.own = own; this.version = own.version();
-var unused = timer.scheduleWithFixedDelay(this::renew, 500, 500, TimeUnit.MILLISECONDS); }
+    public PassIssuer(Executor executor, Credentials own) {
+        this.executor = executor;
+        this.own = own;
+        this.version = own.version();
+        var unused = timer.scheduleWithFixedDelay(this::renew, 500, 500, TimeUnit.MILLISECONDS);
+    }
 
-private synchronized void renew() { String now = own.version();
-if (!now.equals(version) || System.nanoTime() - renewedAt > RENEWED_NANOS) { version = now; renewedAt = System.nanoTime(); passes.clear(); List.copyOf(steps.values()).forEach(this::describe); } }
+    private synchronized void renew() {
+        String now = own.version();
+        if (!now.equals(version) || System.nanoTime() - renewedAt > RENEWED_NANOS) {
+            version = now;
+            renewedAt = System.nanoTime();
+            passes.clear();
+            List.copyOf(steps.values()).forEach(this::describe);
+        }
+    }
 
-@Override
-public synchronized void describe(JobDescription step) { steps.put(step.getJob(), step);
-DataPass pass = passes.computeIfAbsent(JobRuntime.owner(step), job -> { PemFiles made = own.pass(job); return DataPass.newBuilder().setAuthorities(made.authorities()).setChain(made.chain()).setKey(made.key()).build(); });
-executor.describe(step.toBuilder().setPass(pass).build()); }
+    @Override
+    public synchronized void describe(JobDescription step) {
+        steps.put(step.getJob(), step);
+        DataPass pass = passes.computeIfAbsent(JobRuntime.owner(step), job -> {
+            PemFiles made = own.pass(job);
+            return DataPass.newBuilder()
+                    .setAuthorities(made.authorities())
+                    .setChain(made.chain())
+                    .setKey(made.key())
+                    .build();
+        });
+        executor.describe(step.toBuilder().setPass(pass).build());
+    }
 
-@Override
-public synchronized void mapOutputs(MapOutputs changes) { executor.mapOutputs(changes); }
+    @Override
+    public synchronized void mapOutputs(MapOutputs changes) {
+        executor.mapOutputs(changes);
+    }
 
-@Override
-public synchronized void start(Assignment assignment) { executor.start(assignment); }
+    @Override
+    public synchronized void start(Assignment assignment) {
+        executor.start(assignment);
+    }
 
-@Override
-public synchronized void stop(AttemptRef attempt) { executor.stop(attempt); }
+    @Override
+    public synchronized void stop(AttemptRef attempt) {
+        executor.stop(attempt);
+    }
 
-@Override
-public synchronized CompletableFuture<Void> closeJob(String job) { steps.remove(job); passes.keySet().retainAll(steps.values().stream().map(JobRuntime::owner).collect(Collectors.toSet())); return executor.closeJob(job); }
+    @Override
+    public synchronized CompletableFuture<Void> closeJob(String job) {
+        steps.remove(job);
+        passes.keySet().retainAll(steps.values().stream().map(JobRuntime::owner).collect(Collectors.toSet()));
+        return executor.closeJob(job);
+    }
 
-@Override
-public synchronized void close() { timer.shutdown(); steps.clear(); executor.close(); }
+    @Override
+    public synchronized void close() {
+        timer.shutdown();
+        steps.clear();
+        executor.close();
+    }
 }

@@ -20,49 +20,104 @@ import java.util.stream.Stream;
  * @param whyNone why there is none, with the remedy; else empty
  */
 public record Sandbox(List<String> wrapper, String whyNone) {
-/** None was asked for. */
-public static final Sandbox NONE = none("start it without --sandbox none or --executor in-process");
+    /** None was asked for. */
+    public static final Sandbox NONE = none("start it without --sandbox none or --executor in-process");
 
-private static final long TRIAL_SECONDS = 20;
+    private static final long TRIAL_SECONDS = 20;
 
-public Sandbox { wrapper = List.copyOf(wrapper); }
+    public Sandbox {
+        wrapper = List.copyOf(wrapper);
+    }
 
-private static Sandbox none(String why) { return new Sandbox(List.of(), why); }
+    private static Sandbox none(String why) {
+        return new Sandbox(List.of(), why);
+    }
 
-/** One in which the existing files or directories {@code hidden} are empty, if a trial shows that this system allows it. */
-public static Sandbox hiding(List<Path> hidden) {
-Optional<Path> program = Stream.of(System.getenv().getOrDefault("PATH", "").split(":")).map(directory -> Path.of(directory, "bwrap").toAbsolutePath()).filter(Files::isExecutable).findFirst();
-if (program.isEmpty()) { return none("install bubblewrap, which Linux has, and start the worker again"); }
-try { List<String> wrapper = wrapper(program.get(), hidden);
-Process trial = new ProcessBuilder(Stream.concat(wrapper.stream(), Stream.of("true")).toList()).redirectErrorStream(true).start();
-if (!trial.waitFor(TRIAL_SECONDS, TimeUnit.SECONDS)) { trial.destroyForcibly(); return none("bubblewrap hangs"); }
-String said = new String(trial.getInputStream().readNBytes(120), StandardCharsets.UTF_8).strip();
-return trial.exitValue() == 0 ? new Sandbox(wrapper, "") : none("allow user namespaces for bubblewrap (" + said + ")");
-} catch (IOException e) { return none("bubblewrap can't be started (" + e + ")"); } catch (InterruptedException e) { Thread.currentThread().interrupt(); return none("the trial of bubblewrap was interrupted"); } }
+    /** One in which the existing files or directories {@code hidden} are empty, if a trial shows that this system allows it. */
+    public static Sandbox hiding(List<Path> hidden) {
+        Optional<Path> program = Stream.of(
+                        System.getenv().getOrDefault("PATH", "").split(":"))
+                .map(directory -> Path.of(directory, "bwrap").toAbsolutePath())
+                .filter(Files::isExecutable)
+                .findFirst();
+        if (program.isEmpty()) {
+            return none("install bubblewrap, which Linux has, and start the worker again");
+        }
+        try {
+            List<String> wrapper = wrapper(program.get(), hidden);
+            Process trial = new ProcessBuilder(
+                            Stream.concat(wrapper.stream(), Stream.of("true")).toList())
+                    .redirectErrorStream(true)
+                    .start();
+            if (!trial.waitFor(TRIAL_SECONDS, TimeUnit.SECONDS)) {
+                trial.destroyForcibly();
+                return none("bubblewrap hangs");
+            }
+            String said = new String(trial.getInputStream().readNBytes(120), StandardCharsets.UTF_8).strip();
+            return trial.exitValue() == 0
+                    ? new Sandbox(wrapper, "")
+                    : none("allow user namespaces for bubblewrap (" + said + ")");
+        } catch (IOException e) {
+            return none("bubblewrap can't be started (" + e + ")");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return none("the trial of bubblewrap was interrupted");
+        }
+    }
 
-/** Not with --die-with-parent: that ends the child with the thread that has started it. Executors end with their pipe. */
-private static List<String> wrapper(Path program, List<Path> hidden) throws IOException {
-List<String> words = new ArrayList<>(List.of(program.toString(), "--unshare-user", "--unshare-pid", "--new-session"));
-words.addAll(List.of("--cap-drop", "ALL", "--dev-bind", "/", "/", "--proc", "/proc"));
-if (System.getProperty("user.name").equals("root")) { // who owns the disks' devices
-words.addAll(List.of("--dev", "/dev", "--bind-try", "/dev/shm", "/dev/shm")); }
-// Sorted, so that a directory is mounted before what lies in it.
-Map<Path, List<String>> mounts = new TreeMap<>();
-for (Path code : ownCode()) { mounts.put(code, List.of("--ro-bind", code.toString())); }
-for (Path path : hidden) { mounts.put(path.toRealPath(), Files.isDirectory(path) ? List.of("--tmpfs") : List.of("--ro-bind", "/dev/null")); }
-List<Path> guarded = List.copyOf(mounts.keySet());
-for (Path path : guarded) {
-// A mount point can't be renamed: else a job could move what is hidden to where the next one finds it.
-for (Path above = path.getParent(); above != null && above.getParent() != null; above = above.getParent()) { if (Files.isWritable(above.getParent()) && !above.equals(Path.of("/dev"))) { mounts.putIfAbsent(above, List.of("--bind", above.toString())); } } }
-mounts.keySet().removeIf(path -> guarded.stream().anyMatch(other -> path.startsWith(other) && !path.equals(other) && !ownCode().contains(other)));
-List<String> sealing = new ArrayList<>();
-mounts.forEach((path, how) -> { words.addAll(how); words.add(path.toString());
-if (how.contains("--tmpfs")) { // what a job wrote there would vanish
-sealing.addAll(List.of("--remount-ro", path.toString())); } });
-words.addAll(sealing); words.add("--");
-return words; }
+    /** Not with --die-with-parent: that ends the child with the thread that has started it. Executors end with their pipe. */
+    private static List<String> wrapper(Path program, List<Path> hidden) throws IOException {
+        List<String> words =
+                new ArrayList<>(List.of(program.toString(), "--unshare-user", "--unshare-pid", "--new-session"));
+        words.addAll(List.of("--cap-drop", "ALL", "--dev-bind", "/", "/", "--proc", "/proc"));
+        if (System.getProperty("user.name").equals("root")) { // who owns the disks' devices
+            words.addAll(List.of("--dev", "/dev", "--bind-try", "/dev/shm", "/dev/shm"));
+        }
+        // Sorted, so that a directory is mounted before what lies in it.
+        Map<Path, List<String>> mounts = new TreeMap<>();
+        for (Path code : ownCode()) {
+            mounts.put(code, List.of("--ro-bind", code.toString()));
+        }
+        for (Path path : hidden) {
+            mounts.put(
+                    path.toRealPath(),
+                    Files.isDirectory(path) ? List.of("--tmpfs") : List.of("--ro-bind", "/dev/null"));
+        }
+        List<Path> guarded = List.copyOf(mounts.keySet());
+        for (Path path : guarded) {
+            // A mount point can't be renamed: else a job could move what is hidden to where the next one finds it.
+            for (Path above = path.getParent(); above != null && above.getParent() != null; above = above.getParent()) {
+                if (Files.isWritable(above.getParent()) && !above.equals(Path.of("/dev"))) {
+                    mounts.putIfAbsent(above, List.of("--bind", above.toString()));
+                }
+            }
+        }
+        mounts.keySet()
+                .removeIf(path -> guarded.stream()
+                        .anyMatch(other -> path.startsWith(other)
+                                && !path.equals(other)
+                                && !ownCode().contains(other)));
+        List<String> sealing = new ArrayList<>();
+        mounts.forEach((path, how) -> {
+            words.addAll(how);
+            words.add(path.toString());
+            if (how.contains("--tmpfs")) { // what a job wrote there would vanish
+                sealing.addAll(List.of("--remount-ro", path.toString()));
+            }
+        });
+        words.addAll(sealing);
+        words.add("--");
+        return words;
+    }
 
-/** What the worker runs at its next start, outside of any sandbox. */
-private static List<Path> ownCode() { String home = System.getProperty("jangada.home");
-return home == null ? List.of() : Stream.of("bin", "lib", "cli/target/dist").map(part -> Path.of(home, part)).filter(Files::isDirectory).toList(); }
+    /** What the worker runs at its next start, outside of any sandbox. */
+    private static List<Path> ownCode() {
+        String home = System.getProperty("jangada.home");
+        return home == null
+                ? List.of()
+                : Stream.of("bin", "lib", "cli/target/dist")
+                        .map(part -> Path.of(home, part))
+                        .filter(Files::isDirectory)
+                        .toList();
+    }
 }

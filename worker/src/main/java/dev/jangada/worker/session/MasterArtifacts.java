@@ -21,10 +21,12 @@ public final class MasterArtifacts implements ArtifactSource {
     private static final long MOST_SECONDS = 60;
 
     private volatile Supplier<List<String>> masters;
-    private final Supplier<String> clusterId; private final Security security;
+    private final Supplier<String> clusterId;
+    private final Security security;
 
     /** From some masters, in the cluster that is known at the time of asking. */
-    public MasterArtifacts(List<String> configured, Supplier<String> clusterId, Security security) { this.security = security;
+    public MasterArtifacts(List<String> configured, Supplier<String> clusterId, Security security) {
+        this.security = security;
         this.masters = () -> configured;
         this.clusterId = clusterId;
     }

@@ -57,14 +57,15 @@ final class MasterLink {
 
     /** A connection to a master. */
     static ManagedChannel channel(String address, Security security) {
-        return Transport.open(NettyChannelBuilder.forTarget("dns:///" + address)
-                
-                .directExecutor()
-                .disableRetry()
-                .keepAliveTime(KEEPALIVE_MILLIS, TimeUnit.MILLISECONDS)
-                .keepAliveTimeout(KEEPALIVE_ANSWER_MILLIS, TimeUnit.MILLISECONDS)
-                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
-                .maxInboundMessageSize(MOST_MESSAGE_BYTES), security);
+        return Transport.open(
+                NettyChannelBuilder.forTarget("dns:///" + address)
+                        .directExecutor()
+                        .disableRetry()
+                        .keepAliveTime(KEEPALIVE_MILLIS, TimeUnit.MILLISECONDS)
+                        .keepAliveTimeout(KEEPALIVE_ANSWER_MILLIS, TimeUnit.MILLISECONDS)
+                        .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
+                        .maxInboundMessageSize(MOST_MESSAGE_BYTES),
+                security);
     }
 
     String address() {
@@ -135,7 +136,9 @@ final class MasterLink {
             Throwable cause = status.getCause();
             String message = status.getDescription() == null ? status.getCode().name() : status.getDescription();
             return Errors.detail(
-                    ErrorCode.NOT_READY, Transport.mismatch(status).orElse(cause == null ? message : message + " (" + cause.getMessage() + ")"));
+                    ErrorCode.NOT_READY,
+                    Transport.mismatch(status)
+                            .orElse(cause == null ? message : message + " (" + cause.getMessage() + ")"));
         }
     }
 }

@@ -18,10 +18,9 @@ final class MasterRing {
     private static final long ROUND_PAUSE_MILLIS = 100;
     /** An election takes about a second: for a while after a loss the masters are asked more often. */
     private static final long EAGER_PAUSE_MILLIS = 50;
+
     private static final long TLS_PAUSE_MILLIS = 500; // each try costs a master a handshake
-private static final long ROUND_JITTER_MILLIS = 20;
-
-
+    private static final long ROUND_JITTER_MILLIS = 20;
 
     private final List<String> configured;
     private final Set<String> masters;
@@ -78,6 +77,10 @@ private static final long ROUND_JITTER_MILLIS = 20;
         return List.copyOf(masters);
     }
 
-/** How long to wait after a round in which nobody led; eager while an election may just be ending. */
-static long pauseMillis(boolean isEager, Security security) { long usual = security.credentials().isPresent() ? TLS_PAUSE_MILLIS : ROUND_PAUSE_MILLIS; return (isEager ? EAGER_PAUSE_MILLIS : usual) + ThreadLocalRandom.current().nextLong(ROUND_JITTER_MILLIS); }
+    /** How long to wait after a round in which nobody led; eager while an election may just be ending. */
+    static long pauseMillis(boolean isEager, Security security) {
+        long usual = security.credentials().isPresent() ? TLS_PAUSE_MILLIS : ROUND_PAUSE_MILLIS;
+        return (isEager ? EAGER_PAUSE_MILLIS : usual)
+                + ThreadLocalRandom.current().nextLong(ROUND_JITTER_MILLIS);
+    }
 }

@@ -243,7 +243,9 @@ public final class Session implements AutoCloseable {
             if (next.isPresent()) {
                 connect(next.get());
             } else {
-                connectDue = now + millis(MasterRing.pauseMillis(now - leaderlessSince < millis(EAGER_MILLIS), place.security()));
+                connectDue = now
+                        + millis(
+                                MasterRing.pauseMillis(now - leaderlessSince < millis(EAGER_MILLIS), place.security()));
                 helloMillis = Math.min(LONGEST_HELLO_MILLIS, helloMillis + FIRST_HELLO_MILLIS / 5);
             }
         }

@@ -45,7 +45,8 @@ public final class Telemetry implements AutoCloseable {
 
     private final WorkerDirectory directory;
     private final Supplier<WorkerMetrics.Builder> others;
-    private final RefusalCounter refusals; private final Counter succeeded;
+    private final RefusalCounter refusals;
+    private final Counter succeeded;
     private final Counter failed;
     private final Counter spilled;
     private final Counter shuffled;
@@ -60,7 +61,12 @@ public final class Telemetry implements AutoCloseable {
     record Standing(boolean isAttached, boolean isDraining, String trouble, long atNanos) {}
 
     /** Measures {@code directory}, and counts in {@code registry}; {@code others} has what other parts of the worker measure. */
-    public Telemetry(WorkerDirectory directory, MetricRegistry registry, Supplier<WorkerMetrics.Builder> others, RefusalCounter refusals) { this.refusals = refusals;
+    public Telemetry(
+            WorkerDirectory directory,
+            MetricRegistry registry,
+            Supplier<WorkerMetrics.Builder> others,
+            RefusalCounter refusals) {
+        this.refusals = refusals;
         this.directory = directory;
         this.others = others;
         this.succeeded = registry.counter("worker.attempts.committed");
@@ -116,7 +122,9 @@ public final class Telemetry implements AutoCloseable {
         return metrics == null
                 ? report
                 : report.toBuilder()
-                        .setReport(report.getReport().toBuilder().setMetrics(metrics).addAllRefusals(refusals.take()))
+                        .setReport(report.getReport().toBuilder()
+                                .setMetrics(metrics)
+                                .addAllRefusals(refusals.take()))
                         .build();
     }
 

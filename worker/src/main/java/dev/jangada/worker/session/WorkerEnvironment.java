@@ -35,6 +35,6 @@ public interface WorkerEnvironment {
     /** These jobs are known now; the artifacts that only others needed may go. */
     void keepArtifactsOf(Collection<JobDescription> jobs);
 
-/** How the worker shows masters who it is. */
-Security security();
+    /** How the worker shows masters who it is. */
+    Security security();
 }

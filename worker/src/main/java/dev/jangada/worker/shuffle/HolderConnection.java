@@ -34,10 +34,12 @@ final class HolderConnection implements Closeable {
      *
      * @param address host and port
      */
-    static HolderConnection open(String address, int patienceMillis) throws IOException { return open(address, patienceMillis, ReaderTls.NONE, ""); }
+    static HolderConnection open(String address, int patienceMillis) throws IOException {
+        return open(address, patienceMillis, ReaderTls.NONE, "");
+    }
 
-/** The same to the worker {@code holder}, encrypted if the job has a pass. */
-static HolderConnection open(String address, int patienceMillis, ReaderTls tls, String holder) throws IOException {
+    /** The same to the worker {@code holder}, encrypted if the job has a pass. */
+    static HolderConnection open(String address, int patienceMillis, ReaderTls tls, String holder) throws IOException {
         Socket socket = SocketChannel.open().socket(); // not a Socket of its own: no interrupt would wake who reads it
         try {
             int colon = address.lastIndexOf(':');

@@ -31,7 +31,8 @@ final class HolderReader implements Closeable {
     private static final int CONNECT_MILLIS = 2_000;
     private static final long PAUSE_MILLIS = 50;
 
-    private final String address; private final ReaderTls tls;
+    private final String address;
+    private final ReaderTls tls;
     /** Not read to their end; the first is the present one, from where it is to go on. */
     private final Deque<FetchRequest> asked = new ArrayDeque<>();
 
@@ -45,7 +46,8 @@ final class HolderReader implements Closeable {
     /** Whether the next bytes of the connection are those of the present segment. */
     private boolean isAnswered;
 
-    HolderReader(String address, ReaderTls tls) { this.tls = tls;
+    HolderReader(String address, ReaderTls tls) {
+        this.tls = tls;
         this.address = address;
     }
 
@@ -70,7 +72,8 @@ final class HolderReader implements Closeable {
     }
 
     private HolderConnection connect() throws IOException {
-        HolderConnection opened = HolderConnection.open(address, CONNECT_MILLIS, tls, asked.element().getHolder().getWorker());
+        HolderConnection opened = HolderConnection.open(
+                address, CONNECT_MILLIS, tls, asked.element().getHolder().getWorker());
         connection = opened;
         send(opened, asked);
         return opened;

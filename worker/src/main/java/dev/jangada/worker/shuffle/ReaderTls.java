@@ -16,32 +16,51 @@ import org.jspecify.annotations.Nullable;
 
 /** Encrypts a reader's connections with the pass that its job has at the moment, if it has one. Thread-safe. */
 public final class ReaderTls {
-/** For a cluster without certificates. */
-public static final ReaderTls NONE = new ReaderTls(DataPass::getDefaultInstance);
+    /** For a cluster without certificates. */
+    public static final ReaderTls NONE = new ReaderTls(DataPass::getDefaultInstance);
 
-private final Supplier<DataPass> pass;
-private @Nullable Loaded loaded;
+    private final Supplier<DataPass> pass;
+    private @Nullable Loaded loaded;
 
-private record Loaded(String chain, Credentials credentials, SSLContext context) {}
+    private record Loaded(String chain, Credentials credentials, SSLContext context) {}
 
-public ReaderTls(Supplier<DataPass> pass) { this.pass = pass; }
+    public ReaderTls(Supplier<DataPass> pass) {
+        this.pass = pass;
+    }
 
-private synchronized Loaded load(DataPass now) {
-if (loaded == null || !loaded.chain.equals(now.getChain())) { Credentials credentials = Credentials.of(new PemFiles(now.getAuthorities(), now.getChain(), now.getKey()));
-loaded = new Loaded(now.getChain(), credentials, Tls.client(credentials, Role.WORKER)); }
-return loaded; }
+    private synchronized Loaded load(DataPass now) {
+        if (loaded == null || !loaded.chain.equals(now.getChain())) {
+            Credentials credentials = Credentials.of(new PemFiles(now.getAuthorities(), now.getChain(), now.getKey()));
+            loaded = new Loaded(now.getChain(), credentials, Tls.client(credentials, Role.WORKER));
+        }
+        return loaded;
+    }
 
-/** The socket to talk through, once the other end of {@code plain} has shown that it is {@code holder}. */
-Socket secure(Socket plain, String holder) throws IOException { DataPass now = pass.get();
-if (now.getChain().isEmpty()) { return plain; }
-Loaded own = load(now);
-SSLSocket socket = (SSLSocket) own.context.getSocketFactory().createSocket(plain, plain.getInetAddress().getHostAddress(), plain.getPort(), true);
-socket.setEnabledProtocols(new String[] {Tls.VERSION}); socket.startHandshake();
-try { Identity peer = own.credentials.verify(socket.getSession());
-if (!peer.isWorker(holder)) { throw new CertificateException(peer + " answers there, not worker " + holder); }
-return socket;
-} catch (CertificateException e) { forget(); // the session may be one from before a renewal
-throw new IOException(e.getMessage(), e); } }
+    /** The socket to talk through, once the other end of {@code plain} has shown that it is {@code holder}. */
+    Socket secure(Socket plain, String holder) throws IOException {
+        DataPass now = pass.get();
+        if (now.getChain().isEmpty()) {
+            return plain;
+        }
+        Loaded own = load(now);
+        SSLSocket socket = (SSLSocket) own.context
+                .getSocketFactory()
+                .createSocket(plain, plain.getInetAddress().getHostAddress(), plain.getPort(), true);
+        socket.setEnabledProtocols(new String[] {Tls.VERSION});
+        socket.startHandshake();
+        try {
+            Identity peer = own.credentials.verify(socket.getSession());
+            if (!peer.isWorker(holder)) {
+                throw new CertificateException(peer + " answers there, not worker " + holder);
+            }
+            return socket;
+        } catch (CertificateException e) {
+            forget(); // the session may be one from before a renewal
+            throw new IOException(e.getMessage(), e);
+        }
+    }
 
-private synchronized void forget() { loaded = null; }
+    private synchronized void forget() {
+        loaded = null;
+    }
 }

@@ -74,7 +74,8 @@ final class RequestHandler extends SimpleChannelInboundHandler<FetchRequest> {
 
     private ChannelFuture write(ChannelHandlerContext context, FetchRequest request) {
         try {
-            service.guard().admit(context.channel(), request.getMap().getJob()); ShuffleService.Found found = service.find(request);
+            service.guard().admit(context.channel(), request.getMap().getJob());
+            ShuffleService.Found found = service.find(request);
             service.served(found.length());
             byte[] header = FrameHeader.frame(
                     FetchAnswer.newBuilder().setTotalBytes(found.total()).build());
@@ -83,7 +84,10 @@ final class RequestHandler extends SimpleChannelInboundHandler<FetchRequest> {
             }
             // On its own, or the file would have to be copied. If this fails, so does what follows.
             ChannelFuture unused = context.write(Unpooled.wrappedBuffer(header));
-            return context.write(service.guard().encrypts() ? new WholeChunks(found) : new DefaultFileRegion(found.file(), found.position(), found.length()));
+            return context.write(
+                    service.guard().encrypts()
+                            ? new WholeChunks(found)
+                            : new DefaultFileRegion(found.file(), found.position(), found.length()));
         } catch (IOException e) {
             String reason = e instanceof FetchException ? String.valueOf(e.getMessage()) : e.toString();
             return context.write(Unpooled.wrappedBuffer(FrameHeader.frame(FetchAnswer.newBuilder()
@@ -131,13 +135,20 @@ final class RequestHandler extends SimpleChannelInboundHandler<FetchRequest> {
         ChannelFuture unused = context.close();
     }
 
-/** Reads a segment in pieces for TLS, and fails if its file has become shorter, where Netty would wait for more. */
-private static final class WholeChunks extends ChunkedNioFile {
-WholeChunks(ShuffleService.Found found) throws IOException { super(found.file(), found.position(), found.length(), SMALL_BYTES); }
+    /** Reads a segment in pieces for TLS, and fails if its file has become shorter, where Netty would wait for more. */
+    private static final class WholeChunks extends ChunkedNioFile {
+        WholeChunks(ShuffleService.Found found) throws IOException {
+            super(found.file(), found.position(), found.length(), SMALL_BYTES);
+        }
 
-@Override
-public @Nullable ByteBuf readChunk(ByteBufAllocator allocator) throws Exception { ByteBuf chunk = super.readChunk(allocator);
-if (chunk != null && !chunk.isReadable()) { chunk.release(); throw FetchException.gone("the run file became shorter while it was read", null); }
-return chunk; }
-}
+        @Override
+        public @Nullable ByteBuf readChunk(ByteBufAllocator allocator) throws Exception {
+            ByteBuf chunk = super.readChunk(allocator);
+            if (chunk != null && !chunk.isReadable()) {
+                chunk.release();
+                throw FetchException.gone("the run file became shorter while it was read", null);
+            }
+            return chunk;
+        }
+    }
 }

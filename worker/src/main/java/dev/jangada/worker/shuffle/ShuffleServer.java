@@ -80,11 +80,16 @@ public final class ShuffleServer implements Closeable {
                 .childHandler(new ChannelInitializer<Channel>() {
                     @Override
                     protected void initChannel(Channel connection) {
-                        acceptor.opened(connection); if (!service.guard().accept(connection)) { ChannelFuture unused = connection.close(); return; }
+                        acceptor.opened(connection);
+                        if (!service.guard().accept(connection)) {
+                            ChannelFuture unused = connection.close();
+                            return;
+                        }
                         connection
                                 .pipeline()
                                 .addLast(new IdleStateHandler(true, 0, 0, IDLE_SECONDS, TimeUnit.SECONDS))
-                                .addLast(new ChunkedWriteHandler()).addLast(new RequestDecoder())
+                                .addLast(new ChunkedWriteHandler())
+                                .addLast(new RequestDecoder())
                                 .addLast(new RequestHandler(service));
                     }
                 })

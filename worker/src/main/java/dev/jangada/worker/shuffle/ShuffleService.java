@@ -20,7 +20,8 @@ import java.util.function.Supplier;
 public final class ShuffleService {
 
     private final Path directory;
-    private final RunFiles files; private final DataPortGuard guard;
+    private final RunFiles files;
+    private final DataPortGuard guard;
     private final Supplier<Identity> identity;
     private final AtomicLong bytesServed = new AtomicLong();
 
@@ -43,7 +44,8 @@ public final class ShuffleService {
     record Found(FileChannel file, long position, long length, long total) {}
 
     /** Serves run files below a worker's directory. */
-    public ShuffleService(Path directory, RunFiles files, Supplier<Identity> identity, DataPortGuard guard) { this.guard = guard;
+    public ShuffleService(Path directory, RunFiles files, Supplier<Identity> identity, DataPortGuard guard) {
+        this.guard = guard;
         this.directory = directory;
         this.files = files;
         this.identity = identity;
@@ -54,9 +56,11 @@ public final class ShuffleService {
         return bytesServed.get();
     }
 
-    DataPortGuard guard() { return guard; }
+    DataPortGuard guard() {
+        return guard;
+    }
 
-void served(long bytes) {
+    void served(long bytes) {
         bytesServed.addAndGet(bytes);
     }
 
@@ -82,10 +86,13 @@ void served(long bytes) {
 
     private static FileChannel open(Path path) throws IOException {
         try {
-            // An output in memory is a link to a file of the same name. A job may have made any other, to what it can't see itself.
-Path file = Files.isSymbolicLink(path) ? path.toRealPath() : path;
-if (!file.endsWith(path.getFileName())) { throw FetchException.gone(path + " is no run file", null); }
-return FileChannel.open(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
+            // An output in memory is a link to a file of the same name. A job may have made any other, to what it can't
+            // see itself.
+            Path file = Files.isSymbolicLink(path) ? path.toRealPath() : path;
+            if (!file.endsWith(path.getFileName())) {
+                throw FetchException.gone(path + " is no run file", null);
+            }
+            return FileChannel.open(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
         } catch (NoSuchFileException e) {
             throw FetchException.missing(e);
         }

@@ -105,7 +105,10 @@ public final class AttemptLog extends OutputStream {
             return "";
         }
         // The worker reads this for a job that may have put a link to the worker's key here.
-try (SeekableByteChannel in = Files.newByteChannel(file, LinkOption.NOFOLLOW_LINKS)) { long length = in.size(); int count = (int) Math.min(length, TAIL_BYTES); byte[] bytes = Channels.newInputStream(in.position(length - count)).readNBytes(count);
+        try (SeekableByteChannel in = Files.newByteChannel(file, LinkOption.NOFOLLOW_LINKS)) {
+            long length = in.size();
+            int count = (int) Math.min(length, TAIL_BYTES);
+            byte[] bytes = Channels.newInputStream(in.position(length - count)).readNBytes(count);
             return new String(bytes, StandardCharsets.UTF_8);
         } catch (IOException e) {
             return "(the log " + file + " cannot be read: " + e.getMessage() + ")";

@@ -31,7 +31,8 @@ public final class JobRuntime implements Closeable {
     private final String job;
     private final Surroundings surroundings;
     private final JobOutputs outputs;
-    private final LocalSegments local; private final ReaderTls tls = new ReaderTls(() -> description().getPass());
+    private final LocalSegments local;
+    private final ReaderTls tls = new ReaderTls(() -> description().getPass());
     private final JobDirectory directory;
     private volatile JobDescription description;
     private final Map<String, Result> results = new ConcurrentHashMap<>();

@@ -50,7 +50,11 @@ class DataPortIT {
     private ShuffleServer server;
 
     private ShuffleService serviceOf(String worker) {
-        return new ShuffleService(Path.of(worker), new RunFiles(), () -> new ShuffleService.Identity("c1", HOLDER), new DataPortGuard(Security.NONE, new RefusalCounter()));
+        return new ShuffleService(
+                Path.of(worker),
+                new RunFiles(),
+                () -> new ShuffleService.Identity("c1", HOLDER),
+                new DataPortGuard(Security.NONE, new RefusalCounter()));
     }
 
     @BeforeEach

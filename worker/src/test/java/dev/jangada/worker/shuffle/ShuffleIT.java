@@ -93,8 +93,11 @@ class ShuffleIT {
         for (int i = 0; i < MAPS; i++) {
             assertThat(run(job, assignMap(i)).hasCommitted()).isTrue();
         }
-        ShuffleService service =
-                new ShuffleService(holder.path(), new RunFiles(), () -> new ShuffleService.Identity(served, server), new DataPortGuard(Security.NONE, new RefusalCounter()));
+        ShuffleService service = new ShuffleService(
+                holder.path(),
+                new RunFiles(),
+                () -> new ShuffleService.Identity(served, server),
+                new DataPortGuard(Security.NONE, new RefusalCounter()));
         ShuffleServer listening =
                 ShuffleServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), service);
         opened.add(listening);
@@ -159,7 +162,8 @@ class ShuffleIT {
         known.apply(outputs());
         return new SegmentFetcher(
                 new SegmentFetcher.Request(reduce(0), MAPS, MAPS),
-                new SegmentFetcher.Access("c1", known, new LocalSegments(machine, "c1", new RunFiles()), ReaderTls.NONE),
+                new SegmentFetcher.Access(
+                        "c1", known, new LocalSegments(machine, "c1", new RunFiles()), ReaderTls.NONE),
                 new AttemptControl());
     }
 

@@ -1,4 +1,4 @@
-package dev.jangada.chaos.console;
+package dev.jangada.chaos.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -60,13 +60,20 @@ record Operator(JangadaCluster cluster) {
 
     /** What a person opens in a browser. */
     String link(String master) {
-        return url(master) + "/#login=" + login(); }
+        return url(master) + "/#login=" + login();
+    }
 
-private String login() { return LoginToken.of(MasterAddresses.parse(cluster.masterAddresses()).security().credentials().orElseThrow()); }
+    private String login() {
+        return LoginToken.of(MasterAddresses.parse(cluster.masterAddresses())
+                .security()
+                .credentials()
+                .orElseThrow());
+    }
 
     <T> HttpResponse<T> send(HttpRequest.Builder request, HttpResponse.BodyHandler<T> body) {
         try {
-            return HTTP.send(request.header("Authorization", "Bearer " + login()).build(), body);
+            return HTTP.send(
+                    request.header("Authorization", "Bearer " + login()).build(), body);
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException(e);
         }

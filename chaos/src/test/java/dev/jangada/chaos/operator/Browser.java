@@ -1,4 +1,4 @@
-package dev.jangada.chaos.console;
+package dev.jangada.chaos.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -109,8 +109,8 @@ final class Browser implements AutoCloseable {
         clicks++;
         Operator.soon()
                 .ignoreExceptionsInstanceOf(WebDriverException.class)
-                .untilAsserted(() -> driver.findElement(
-                                By.xpath("//*[self::a or self::button][" + (text.endsWith("/") ? "starts-with(., '" + text + "')]" : ". = '" + text + "']")))
+                .untilAsserted(() -> driver.findElement(By.xpath("//*[self::a or self::button]["
+                                + (text.endsWith("/") ? "starts-with(., '" + text + "')]" : ". = '" + text + "']")))
                         .click());
     }
 

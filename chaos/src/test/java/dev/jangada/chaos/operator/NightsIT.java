@@ -1,4 +1,4 @@
-package dev.jangada.chaos.console;
+package dev.jangada.chaos.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -30,8 +30,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class NightsIT {
     @RegisterExtension
-    static final JangadaCluster cluster =
-            JangadaCluster.of(3, 2).slots(2).secured().launchedWith(options -> options.withVariable("JANGADA_SANDBOX", "auto")).ownDisks();
+    static final JangadaCluster cluster = JangadaCluster.of(3, 2)
+            .slots(2)
+            .secured()
+            .launchedWith(options -> options.withVariable("JANGADA_SANDBOX", "auto"))
+            .ownDisks();
 
     private static final StringBuilder SEEN = new StringBuilder();
     private static final Operator OPERATOR = new Operator(cluster);
@@ -137,11 +140,12 @@ class NightsIT {
     @Test
     @Order(4)
     void oneKeyIsHot() throws IOException {
-        JobStatus job = cluster.client().run(Job.of(NightJobs.Visits.class)
-                .named("visits")
-                .reducers(4)
-                .withoutSpeculation()
-                .output(cluster.data().resolve("visits")));
+        JobStatus job = cluster.client()
+                .run(Job.of(NightJobs.Visits.class)
+                        .named("visits")
+                        .reducers(4)
+                        .withoutSpeculation()
+                        .output(cluster.data().resolve("visits")));
         String key = "the key 'anonymous' alone has 18,000 values";
         wakeUp("had a hot key", key, "Add a combiner");
         browser.click(job.id());
@@ -182,9 +186,11 @@ class NightsIT {
     @Test
     @Order(7)
     void everyPageCanBeReadInTheMorning() throws IOException {
-        String done = cluster.client().run(NightJobs.pause(cluster, "index", 40, 60).label("team", "search"))
+        String done = cluster.client()
+                .run(NightJobs.pause(cluster, "index", 40, 60).label("team", "search"))
                 .id();
-        String live = cluster.client().submit(NightJobs.holding(cluster, "crawl", 3).label("team", "ads"))
+        String live = cluster.client()
+                .submit(NightJobs.holding(cluster, "crawl", 3).label("team", "ads"))
                 .id();
         browser.open(OPERATOR.link(cluster.followers().get(0)));
         browser.sees("h2", "3 of 4 busy");

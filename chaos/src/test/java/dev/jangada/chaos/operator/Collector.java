@@ -1,4 +1,4 @@
-package dev.jangada.chaos.console;
+package dev.jangada.chaos.operator;
 
 import com.google.protobuf.ByteString;
 import com.sun.net.httpserver.HttpServer;

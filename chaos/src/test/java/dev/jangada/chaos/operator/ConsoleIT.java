@@ -1,4 +1,4 @@
-package dev.jangada.chaos.console;
+package dev.jangada.chaos.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,7 +40,8 @@ class ConsoleIT {
     @RegisterExtension
     static final JangadaCluster cluster = JangadaCluster.of(3, 2)
             .slots(2)
-            .inProcess().secured()
+            .inProcess()
+            .secured()
             .launchedWith(options -> options.withVariable("JANGADA_OTLP_ENDPOINT", COLLECTOR.url())
                     .withVariable("JANGADA_JSON_LOGS", "true"));
 
@@ -110,8 +111,8 @@ class ConsoleIT {
     @Test
     void hundredThousandAttemptsScrollWithFewRowsInThePage() throws IOException {
         Browser browser = browser();
-        String job = cluster.client().run(Job.builtIn("noop").arg("tasks", "100000"))
-                .id();
+        String job =
+                cluster.client().run(Job.builtIn("noop").arg("tasks", "100000")).id();
         browser.open(OPERATOR.link(cluster.leader()));
         browser.script(
                 "window.longest = 0; new PerformanceObserver(tasks => tasks.getEntries().forEach(task => longest = Math.max(longest, task.duration))).observe({type: 'longtask'})");
@@ -142,7 +143,9 @@ class ConsoleIT {
 
     @Test
     void streamLogsAndTraceGoOnOverAFailover() throws Exception {
-        String job = cluster.client().submit(NightJobs.holding(cluster, "followed", 1)).id();
+        String job = cluster.client()
+                .submit(NightJobs.holding(cluster, "followed", 1))
+                .id();
         Path printed = cluster.data().resolve("printed");
         Process logs = OPERATOR.command("logs", job, "-f")
                 .redirectOutput(printed.toFile())
@@ -203,7 +206,8 @@ class ConsoleIT {
 
     @Test
     void lastMasterAnswersAndSaysHowOldThatIs() throws IOException {
-        String job = cluster.client().run(NightJobs.pause(cluster, "before", 1, 0)).id();
+        String job =
+                cluster.client().run(NightJobs.pause(cluster, "before", 1, 0)).id();
         String last = cluster.leader();
         cluster.followers().forEach(cluster::kill);
         Operator.soon().untilAsserted(() -> assertThat(OPERATOR.probes(last)).startsWith("200 503 [-]leader"));
@@ -225,7 +229,8 @@ class ConsoleIT {
     /** {@code -Dgolden.update=true} writes docs/openapi.json anew. */
     @Test
     void everyRouteAnswersAsItsDescriptionSays() throws IOException {
-        String job = cluster.client().submit(NightJobs.holding(cluster, "described", 1).label("a", "b"))
+        String job = cluster.client()
+                .submit(NightJobs.holding(cluster, "described", 1).label("a", "b"))
                 .id();
         String base = OPERATOR.url(cluster.followers().get(0));
         Operator.soon()
@@ -329,9 +334,10 @@ class ConsoleIT {
     void supportArchiveHasNeitherArgumentsNorRecords() throws IOException {
         JobHandle failed = cluster.client().submit(NightJobs.prices(cluster, "reported"));
         NightJobs.release(cluster, "hunter2");
-        cluster.client().run(NightJobs.holding(cluster, "hunter2", 1)
-                .named("open")
-                .output(cluster.data().resolve("open")));
+        cluster.client()
+                .run(NightJobs.holding(cluster, "hunter2", 1)
+                        .named("open")
+                        .output(cluster.data().resolve("open")));
         Operator.soon().until(() -> failed.status().isTerminal());
         Path zip = cluster.data().resolve("support.zip");
         Program ran = OPERATOR.jangada(

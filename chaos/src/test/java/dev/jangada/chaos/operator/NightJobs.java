@@ -1,4 +1,4 @@
-package dev.jangada.chaos.console;
+package dev.jangada.chaos.operator;
 
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
@@ -70,6 +70,9 @@ public final class NightJobs {
                             LockSupport.parkNanos(50_000_000);
                         }
                         System.out.println("task " + task + " goes on");
+                        for (long key = 0; key < 40_000; key++) {
+                            out.emit(key * key, task.longValue());
+                        }
                     })
                     .sum()
                     .writeText();

@@ -1,0 +1,441 @@
+package dev.jangada.chaos.operator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.jangada.chaos.junit.JangadaCluster;
+import dev.jangada.cli.cluster.ClusterPlan.MasterNode;
+import dev.jangada.client.Jangada;
+import dev.jangada.client.Job;
+import dev.jangada.client.JobHandle;
+import dev.jangada.client.JobStatus;
+import dev.jangada.client.RefusedException;
+import dev.jangada.client.rpc.HostPort;
+import dev.jangada.client.rpc.MasterAddresses;
+import dev.jangada.client.rpc.MasterClient;
+import dev.jangada.master.FreePorts;
+import dev.jangada.master.grpc.Authorization;
+import dev.jangada.protocol.v1.Argument;
+import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.security.CertificateAuthority;
+import dev.jangada.security.Credentials;
+import dev.jangada.security.LoginToken;
+import dev.jangada.security.Role;
+import dev.jangada.security.Tls;
+import io.grpc.Metadata;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Attacks a cluster of real processes while a job runs on it. Each attack gets a sentence, and is counted and among the events. */
+@Tag("processes")
+class AttacksIT {
+    @RegisterExtension
+    static final JangadaCluster cluster = JangadaCluster.of(3, 2)
+            .slots(2)
+            .secured()
+            .launchedWith(
+                    options -> options.withVariable("JANGADA_SANDBOX", "auto").withVariable("WORKER_SECRET", "1"));
+
+    private static final Operator OPERATOR = new Operator(cluster);
+
+    private static CertificateAuthority authority() {
+        return new CertificateAuthority(cluster.cluster().directory().resolve("security"));
+    }
+
+    private static Path issue(CertificateAuthority by, String holder, int days) {
+        return by.issue(holder, List.of(), Duration.ofDays(days), cluster.data().resolve(holder));
+    }
+
+    private static Path person(String nameAndRole) {
+        return issue(authority(), "user/" + nameAndRole, 1);
+    }
+
+    private static MasterNode leader() {
+        return cluster.cluster().master(cluster.leader());
+    }
+
+    private static Jangada as(Path profile) {
+        return Jangada.connect(profile + "@" + leader().api());
+    }
+
+    private static String listJobs(String profile) {
+        Program ran = OPERATOR.jangada("jobs", "list", "--masters", profile + leader().api());
+        assertThat(ran.code()).as(ran.out()).isEqualTo(1);
+        assertThat(ran.out().lines()).hasSize(1);
+        return ran.out();
+    }
+
+    private static double counted(String master, String reason) {
+        return OPERATOR.send("GET", OPERATOR.url(master) + "/metrics")
+                .body()
+                .lines()
+                .filter(line -> line.contains("refused_calls_total{reason=\"" + reason))
+                .mapToDouble(line -> Double.parseDouble(line.split(" ")[1]))
+                .sum();
+    }
+
+    private static DynamicTest attack(String name, String reason, String sentence, Callable<String> attack) {
+        return DynamicTest.dynamicTest(name, () -> {
+            String leader = cluster.leader();
+            double before = counted(leader, reason);
+            String said = attack.call();
+            System.out.println("attack: " + name + " -> "
+                    + (sentence.isEmpty() ? "(it hangs up)" : said.replaceAll("[^ -~]+", " ")));
+            assertThat(said).contains(sentence);
+            Operator.soon().until(() -> counted(leader, reason) > before);
+            Operator.soon()
+                    .untilAsserted(() -> assertThat(OPERATOR.json(leader, "/v1/events?kind=call_refused")
+                                    .toString())
+                            .contains("(" + reason + ")"));
+        });
+    }
+
+    @TestFactory
+    Stream<DynamicTest> eachAttackIsRefusedWhileAJobGoesOn() {
+        // It has all slots, so that the jobs of an attacker stay live.
+        JobHandle beside = cluster.client().submit(NightJobs.holding(cluster, "beside", 4));
+        Operator.soon().until(() -> beside.status().attempts().live() == 4);
+        DynamicTest end = DynamicTest.dynamicTest("the job beside them succeeds", () -> {
+            NightJobs.release(cluster, "beside");
+            assertThat(beside.await().attempts().failed()).isZero();
+        });
+        return Stream.of(byCertificate(beside.id()), atOtherPorts(beside.id()), byNumbers(), List.of(end))
+                .flatMap(List::stream);
+    }
+
+    private static List<DynamicTest> byCertificate(String job) {
+        Path w2 = authority().place("worker", "w2");
+        Path ana = person("ana/submit");
+        Metadata pretence = new Metadata();
+        pretence.put(
+                Authorization.ON_BEHALF,
+                "1 " + Credentials.in(person("boss/operate")).identity().uri());
+        return List.of(
+                attack("no certificate", "unauthenticated", "this cluster wants a certificate", () -> listJobs("")),
+                attack("a foreign CA", "unauthenticated", "user/eve is from a CA that master/", () -> {
+                    Path eve = issue(
+                            new CertificateAuthority(cluster.data().resolve("foreign"))
+                                    .create(Credentials.in(ana).identity().domain()),
+                            "user/eve/operate",
+                            1);
+                    Files.copy(ana.resolve("ca.crt"), eve.resolve("ca.crt"), StandardCopyOption.REPLACE_EXISTING);
+                    return listJobs(eve + "@");
+                }),
+                attack(
+                        "an expired one",
+                        "unauthenticated",
+                        "user/old expired at",
+                        () -> listJobs(issue(authority(), "user/old/operate", 0) + "@")),
+                attack("a revoked one", "unauthenticated", "user/gone is revoked", () -> {
+                    Path gone = person("gone/operate");
+                    assertThat(OPERATOR.jangada("security", "revoke", "user", "gone")
+                                    .code())
+                            .isZero();
+                    String said = listJobs(gone + "@");
+                    try (Jangada again = as(person("gone/view"))) {
+                        assertThat(again.jobs(1)).hasSize(1);
+                    }
+                    return said;
+                }),
+                attack(
+                        "a worker's as a client",
+                        "forbidden",
+                        "worker/w2 has the role worker",
+                        () -> listJobs(w2 + "@")),
+                attack(
+                        "a person's as a worker",
+                        "forbidden",
+                        "may not call Worker/Session",
+                        () -> Intruder.hello(leader().api(), ana, "ana")),
+                attack(
+                        "a second w1",
+                        "forbidden",
+                        "worker/w2 is not that of worker w1",
+                        () -> Intruder.hello(leader().api(), w2, "w1")),
+                attack(
+                        "in another's name",
+                        "forbidden",
+                        "user/ana has the role submit",
+                        () -> Intruder.call(leader().api(), ana, "jangada.v1.Client/Revoke", pretence)),
+                attack("another's job", "forbidden", "is not a job of ana", () -> {
+                    String masters = "--masters=" + ana + "@" + leader().api();
+                    assertThat(OPERATOR.jangada("jobs", "list", "-o", "json", masters)
+                                    .out())
+                            .contains(job)
+                            .doesNotContain("beside.gate");
+                    assertThat(OPERATOR.jangada("logs", job, masters).out()).contains("is not a job of ana");
+                    return OPERATOR.jangada("jobs", "cancel", job, masters).out();
+                }));
+    }
+
+    private static List<DynamicTest> atOtherPorts(String job) {
+        HostPort data = HostPort.parse(cluster.client().workers().get(0).address());
+        Credentials pass =
+                Credentials.of(Credentials.in(authority().place("worker", "w2")).pass(job));
+        OutputStream nowhere = OutputStream.nullOutputStream();
+        return List.of(
+                attack("a replay at the data port", "unauthenticated", "", () -> {
+                    ByteArrayOutputStream recording = new ByteArrayOutputStream();
+                    assertThat(Intruder.fetch(data, pass, job, recording))
+                            .as("it is let in, and its request is read")
+                            .contains("another cluster");
+                    return Intruder.send(data, recording.toByteArray());
+                }),
+                attack(
+                        "another job's output",
+                        "forbidden",
+                        "is for no other job",
+                        () -> Intruder.fetch(data, pass, job + "0", nowhere)),
+                attack(
+                        "a pass that a person has signed",
+                        "unauthenticated",
+                        "is not from a worker",
+                        () -> Intruder.fetch(
+                                data,
+                                Credentials.of(
+                                        Credentials.in(person("boss/operate")).pass(job)),
+                                job,
+                                nowhere)),
+                attack(
+                        "Ratis's admin calls",
+                        "raft",
+                        "only masters talk to each other",
+                        () -> Intruder.call(
+                                leader().raft(),
+                                authority().place("master", "m1"),
+                                "ratis.grpc.AdminProtocolService/groupManagement",
+                                new Metadata())),
+                attack(
+                        "a person's vote",
+                        "raft",
+                        "may not call raft/",
+                        () -> Intruder.call(
+                                leader().raft(),
+                                person("boss/operate"),
+                                "ratis.grpc.RaftServerProtocolService/requestVote",
+                                new Metadata())),
+                attack(
+                        "a foreign page",
+                        "foreign_page",
+                        "may not call this cluster",
+                        () -> OPERATOR.send(
+                                        "POST",
+                                        OPERATOR.url(cluster.leader()) + "/v1/jobs/" + job + "/cancel",
+                                        "Origin",
+                                        "http://evil.example",
+                                        "X-Jangada-Request",
+                                        "1")
+                                .body()),
+                attack(
+                        "a foreign page that submits",
+                        "unauthenticated",
+                        "wants a certificate",
+                        () -> http(leader().api(), "POST /jangada.v1.Client/SubmitJob", "localhost")),
+                attack(
+                        "a rebound host name",
+                        "foreign_page",
+                        "is no name of this console",
+                        () -> http(leader().http(), "GET /v1/jobs", "evil.example")),
+                attack(
+                        "no login",
+                        "unauthenticated",
+                        "nobody is logged in",
+                        () -> http(leader().http(), "GET /v1/jobs", "localhost")));
+    }
+
+    private static String http(String address, String line, String host) throws IOException {
+        return Intruder.send(
+                        HostPort.parse(address),
+                        (line + " HTTP/1.0\r\nHost: " + host + "\r\n\r\n").getBytes(StandardCharsets.UTF_8))
+                .replaceFirst("(?s)\r\n.*\r\n\r\n", " ");
+    }
+
+    private static List<DynamicTest> byNumbers() {
+        return List.of(
+                attack(
+                        "10,000 connections",
+                        "connections",
+                        "too many connections",
+                        () -> Intruder.flood(
+                                new InetSocketAddress(
+                                        "127.0.0.2",
+                                        HostPort.parse(leader().api()).port()),
+                                () -> assertThat(
+                                                OPERATOR.jangada("jobs", "list").code())
+                                        .isZero())),
+                attack("1,000 jobs at the state's limit", "limit", "mallory", () -> {
+                    List<String> taken = new ArrayList<>();
+                    String said = "";
+                    try (MasterClient raw = new MasterClient(
+                            MasterAddresses.parse(person("mallory/submit") + "@" + leader().api()),
+                            Duration.ofMinutes(1))) {
+                        JobRequest request = JobRequest.newBuilder()
+                                .setDefinition("builtin:noop")
+                                .addArguments(Argument.newBuilder().setKey("a").setValue("x".repeat(65_000)))
+                                .addArguments(Argument.newBuilder().setKey("b").setValue("x".repeat(10_000)))
+                                .build();
+                        for (int i = 0; i < 1_000; i++) {
+                            try {
+                                taken.add(raw.submit("token-" + i, request, Map.of()));
+                            } catch (RefusedException e) {
+                                said = String.valueOf(e.getMessage());
+                            }
+                        }
+                        cluster.client().submit(NightJobs.pause(cluster, "of-another", 1, 0));
+                        taken.forEach(job -> raw.cancel(job, "enough"));
+                    }
+                    return said;
+                }));
+    }
+
+    @Test
+    void jobFindsNoKeyNoVariableAndNoFileOfAMaster() throws IOException {
+        Program.require("bwrap");
+        Operator.soon()
+                .until(() -> OPERATOR.json(cluster.leader(), "/v1/workers")
+                                .findValues("unsandboxed")
+                                .size()
+                        == 2);
+        assumeTrue(
+                OPERATOR.json(cluster.leader(), "/v1/status").path("warnings").isEmpty(),
+                "SKIPPED: bubblewrap does not work here");
+        String id = "job-"
+                + (cluster.client().jobs(1).stream()
+                                .mapToInt(job -> Integer.parseInt(job.id().substring(4)))
+                                .sum()
+                        + 1);
+        Path loot = cluster.data().resolve("loot");
+        cluster.client()
+                .run(Job.of(Burglar.class)
+                        .arg("cluster", cluster.cluster().directory().toString())
+                        .arg("id", id)
+                        .reducers(1)
+                        .output(loot));
+        assertThat(loot.resolve("part-r-00000")).hasContent("cluster.json\t1");
+        assertThat(OPERATOR.jangada("logs", id).out()).doesNotContain("PRIVATE KEY");
+    }
+
+    @Test
+    void allCertificatesAndTheirAuthorityAreRenewedUnderAJobWhoseLeaderDies() throws IOException {
+        Job job = Job.of(NightJobs.Holding.class)
+                .arg("tasks", "12")
+                .arg("gate", cluster.data().resolve("renewed.gate").toString())
+                .reducers(4)
+                .withoutSpeculation();
+        JobHandle running = cluster.client().submit(job.output(cluster.data().resolve("renewed")));
+        Operator.soon().until(() -> running.status().attempts().live() >= 4);
+        Path ofOldAuthority = person("early/view");
+        authority().addNext();
+        awaitAllUseNewFiles(authority()::renew);
+        String first = cluster.leader();
+        cluster.kill(first);
+        awaitAllUseNewFiles(authority()::switchToNext);
+        authority().dropFormer();
+        awaitAllUseNewFiles(authority()::renew);
+        cluster.start(first);
+        NightJobs.release(cluster, "renewed");
+
+        JobStatus end = running.await();
+        assertThat(end.attempts().failed()).isZero();
+        assertThat(end.parts())
+                .hasSize(4)
+                .isEqualTo(cluster.client()
+                        .run(job.output(cluster.data().resolve("calm")))
+                        .parts());
+        assertThat(OPERATOR.json(cluster.leader(), "/v1/workers").findValues("shuffleServedBytes"))
+                .anyMatch(bytes -> bytes.asLong() > 0);
+        Files.copy(
+                authority().directory().resolve("ca.crt"),
+                ofOldAuthority.resolve("ca.crt"),
+                StandardCopyOption.REPLACE_EXISTING);
+        assertThat(listJobs(ofOldAuthority + "@")).contains("does not trust");
+    }
+
+    /** Each process that runs shows its new certificate to a new connection. */
+    private static void awaitAllUseNewFiles(Runnable renewal) {
+        Map<String, String> ports = new TreeMap<>();
+        cluster.masters().stream()
+                .filter(master -> cluster.cluster().pid(master).isPresent())
+                .forEach(master -> ports.put(
+                        "master/" + master, cluster.cluster().master(master).http()));
+        cluster.client().workers().forEach(worker -> ports.put("worker/" + worker.id(), worker.address()));
+        renewal.run();
+        ports.forEach((holder, address) -> {
+            Credentials its = Credentials.in(authority().directory().resolve(holder));
+            HostPort at = HostPort.parse(address);
+            Operator.soon().until(() -> {
+                try (SSLSocket socket =
+                        (SSLSocket) Tls.client(its, its.identity().role())
+                                .getSocketFactory()
+                                .createSocket(at.host(), at.port())) {
+                    return its.verify(socket.getSession()).equals(its.identity());
+                }
+            });
+        });
+    }
+
+    @Test
+    void filesThatDoNotFitAreNotUsedAndTheOperatorIsTold() throws Exception {
+        Path key = authority().place("worker", "w1").resolve("tls.key");
+        String good = Files.readString(key);
+        Files.writeString(key, good.substring(0, 50));
+        HttpClient prometheus = HttpClient.newBuilder()
+                .sslContext(Tls.client(Credentials.in(person("prometheus/view")), Role.MASTER))
+                .build();
+        HttpRequest status = HttpRequest.newBuilder(URI.create("https://" + leader().http() + "/v1/status"))
+                .build();
+        Operator.soon()
+                .untilAsserted(() -> assertThat(prometheus
+                                .send(status, HttpResponse.BodyHandlers.ofString())
+                                .body())
+                        .contains("DEGRADED", "The new files of worker/w1 are not used"));
+        Files.writeString(key, good);
+    }
+
+    @Test
+    void consoleCommandServesOnlyItsOwnPerson() throws Exception {
+        String address = "127.0.0.1:" + FreePorts.find(1, cluster.data()).get(0);
+        Process gateway = OPERATOR.command("console", "--http-address", address).start();
+        try {
+            String link = gateway.inputReader(StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith("Open "))
+                    .findFirst()
+                    .orElseThrow();
+            Function<String, String> with = token -> "localhost\r\nAuthorization: Bearer " + token;
+            assertThat(http(address, "GET /v1/workers", with.apply(link.split("#login=")[1])))
+                    .contains("200 OK", "w1");
+            assertThat(http(address, "GET /v1/workers", "localhost")).contains("401");
+            String viewer = with.apply(LoginToken.of(Credentials.in(person("vera/view"))));
+            assertThat(http(address, "GET /v1/workers", viewer)).contains("401", "serves only");
+            assertThat(http(leader().http(), "POST /v1/workers/w1/drain", viewer + "\r\nX-Jangada-Request: 1"))
+                    .contains("403", "user/vera has the role view");
+        } finally {
+            gateway.destroyForcibly();
+        }
+    }
+}
