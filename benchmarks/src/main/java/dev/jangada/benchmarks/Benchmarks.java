@@ -280,4 +280,7 @@ public final class Benchmarks implements Callable<Integer> {
         new ConsoleBenchmark(out, seconds).run(workDirectory(directory));
         return 0;
     }
+
+@Command(name = "security", description = "With certificates against without; --megabytes and --rounds come before it.")
+int security() throws Exception { new SecurityBenchmark(workDirectory(directory), out, rounds).run(megabytes); return 0; }
 }

@@ -47,14 +47,14 @@ public final class Health {
 
     /** The masters as one of them sees them: the one that knows of the leader of the latest term; empty if none answers. */
     public Optional<MastersStatus> masters() {
-        return MasterAddresses.parse(addresses).addresses().stream()
-                .flatMap(address -> masters(address.toString()).stream())
+        MasterAddresses all = MasterAddresses.parse(addresses); return all.addresses().stream()
+                .flatMap(address -> masters(new MasterAddresses(List.of(address), all.security())).stream())
                 .max(Comparator.comparingLong(
                         status -> leader(status).map(Master::term).orElse(0L)));
     }
 
-    private static Optional<MastersStatus> masters(String address) {
-        try (Jangada client = Jangada.over(MasterAddresses.parse(address), ASK_PATIENCE, ASK_PATIENCE)) {
+    private static Optional<MastersStatus> masters(MasterAddresses one) {
+        try (Jangada client = Jangada.over(one, ASK_PATIENCE, ASK_PATIENCE)) {
             return Optional.of(client.masters());
         } catch (JangadaException e) {
             return Optional.empty(); // down, or cut off

@@ -176,7 +176,7 @@ class ConsoleIT {
         for (String node : cluster.cluster().nodes()) {
             cluster.log(node)
                     .lines()
-                    .filter(line -> line.contains("job=" + job + " "))
+                    .filter(line -> line.contains("job=" + job + " ") && !line.contains("Audit"))
                     .forEach(lines::add);
         }
         assertThat(lines)

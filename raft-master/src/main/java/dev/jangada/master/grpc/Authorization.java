@@ -224,17 +224,8 @@ public final class Authorization implements ServerInterceptor {
                 return;
             }
             isClosed = true;
-            if (isAudited) {
-                AUDIT.info(
-                        "who={} from={} call={}{} result={}",
-                        caller,
-                        RefusalInterceptor.host(this),
-                        getMethodDescriptor().getBareMethodName(),
-                        objects,
-                        Errors.detailOf(status.asException(trailers))
-                                .map(why -> why.getCode().name())
-                                .orElse(status.getCode().name()));
-            }
+            String result = isAudited ? Errors.detailOf(status.asException(trailers)).map(why -> why.getCode().name()).orElse(status.getCode().name()) : "";
+if (isAudited && !result.equals("NOT_LEADER")) { AUDIT.info("who={} from={} call={}{} result={}", caller, RefusalInterceptor.host(this), getMethodDescriptor().getBareMethodName(), objects, result); }
             super.close(status, trailers);
         }
 

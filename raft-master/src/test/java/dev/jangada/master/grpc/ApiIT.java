@@ -49,7 +49,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Iterator;
 import java.util.List;
@@ -95,7 +94,7 @@ class ApiIT {
         core.listen(seat);
         server = ApiServer.start(
                 "m1",
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                new InetSocketAddress("127.0.0.1", 0),
                 new Authorization(Security.NONE, nobody -> false),
                 gate.refusals(),
                 List.of(new ClientService(gate, peers, artifacts, watches, changes, workers.logs()), workers));
