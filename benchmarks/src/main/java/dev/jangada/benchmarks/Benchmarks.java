@@ -281,6 +281,11 @@ public final class Benchmarks implements Callable<Integer> {
         return 0;
     }
 
-@Command(name = "security", description = "With certificates against without; --megabytes and --rounds come before it.")
-int security() throws Exception { new SecurityBenchmark(workDirectory(directory), out, rounds).run(megabytes); return 0; }
+    @Command(
+            name = "security",
+            description = "With certificates against without; --megabytes and --rounds come before it.")
+    int security() throws Exception {
+        new SecurityBenchmark(workDirectory(directory), out, rounds).run(megabytes);
+        return 0;
+    }
 }

@@ -23,7 +23,6 @@ import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslContext;
 import java.security.cert.CertificateException;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
@@ -103,7 +102,7 @@ public final class Transport {
             return new JdkSslContext(
                     context,
                     isClient,
-                    List.of(Tls.CIPHER),
+                    Tls.CIPHERS,
                     IdentityCipherSuiteFilter.INSTANCE,
                     http2,
                     ClientAuth.OPTIONAL,

@@ -21,8 +21,11 @@ public final class Tls {
     /** The only version that is spoken. */
     public static final String VERSION = "TLSv1.3";
 
-    /** That which RFC 8446 makes mandatory, and the fastest. */
-    public static final String CIPHER = "TLS_AES_128_GCM_SHA256";
+    /** For data ports: the fastest once the JVM's second compiler uses the processor's instructions for it. */
+    public static final String BULK_CIPHER = "TLS_AES_128_GCM_SHA256";
+
+    /** For masters and commands, which run without that compiler: there the first of these is faster. */
+    public static final List<String> CIPHERS = List.of("TLS_CHACHA20_POLY1305_SHA256", BULK_CIPHER);
 
     /**
      * A session timeout with which the JDK gives out no tickets, being beyond the seven days of RFC 8446, 4.6.1. A resumed session shows

@@ -47,7 +47,8 @@ public final class Health {
 
     /** The masters as one of them sees them: the one that knows of the leader of the latest term; empty if none answers. */
     public Optional<MastersStatus> masters() {
-        MasterAddresses all = MasterAddresses.parse(addresses); return all.addresses().stream()
+        MasterAddresses all = MasterAddresses.parse(addresses);
+        return all.addresses().stream()
                 .flatMap(address -> masters(new MasterAddresses(List.of(address), all.security())).stream())
                 .max(Comparator.comparingLong(
                         status -> leader(status).map(Master::term).orElse(0L)));

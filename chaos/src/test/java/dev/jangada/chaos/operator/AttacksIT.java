@@ -36,12 +36,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ForkJoinPool;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.DynamicTest;
@@ -288,27 +291,34 @@ class AttacksIT {
                                                 OPERATOR.jangada("jobs", "list").code())
                                         .isZero())),
                 attack("1,000 jobs at the state's limit", "limit", "mallory", () -> {
-                    List<String> taken = new ArrayList<>();
-                    String said = "";
+                    Queue<String> taken = new ConcurrentLinkedQueue<>();
+                    Queue<String> said = new ConcurrentLinkedQueue<>();
+                    JobRequest request = JobRequest.newBuilder()
+                            .setDefinition("builtin:noop")
+                            .addArguments(Argument.newBuilder().setKey("a").setValue("€" + "x".repeat(34_000)))
+                            .build();
+                    ForkJoinPool callers = new ForkJoinPool(16);
                     try (MasterClient raw = new MasterClient(
                             MasterAddresses.parse(person("mallory/submit") + "@" + leader().api()),
                             Duration.ofMinutes(1))) {
-                        JobRequest request = JobRequest.newBuilder()
-                                .setDefinition("builtin:noop")
-                                .addArguments(Argument.newBuilder().setKey("a").setValue("x".repeat(65_000)))
-                                .addArguments(Argument.newBuilder().setKey("b").setValue("x".repeat(10_000)))
-                                .build();
-                        for (int i = 0; i < 1_000; i++) {
-                            try {
-                                taken.add(raw.submit("token-" + i, request, Map.of()));
-                            } catch (RefusedException e) {
-                                said = String.valueOf(e.getMessage());
-                            }
-                        }
+                        callers.submit(() -> IntStream.range(0, 1_000)
+                                        .parallel()
+                                        .forEach(i -> {
+                                            try {
+                                                taken.add(raw.submit("token-" + i, request, Map.of()));
+                                            } catch (RefusedException e) {
+                                                said.add(String.valueOf(e.getMessage()));
+                                            }
+                                        }))
+                                .get();
                         cluster.client().submit(NightJobs.pause(cluster, "of-another", 1, 0));
-                        taken.forEach(job -> raw.cancel(job, "enough"));
+                        callers.submit(() ->
+                                        List.copyOf(taken).parallelStream().forEach(job -> raw.cancel(job, "enough")))
+                                .get();
+                    } finally {
+                        callers.shutdown();
                     }
-                    return said;
+                    return said.element();
                 }));
     }
 

@@ -224,8 +224,20 @@ public final class Authorization implements ServerInterceptor {
                 return;
             }
             isClosed = true;
-            String result = isAudited ? Errors.detailOf(status.asException(trailers)).map(why -> why.getCode().name()).orElse(status.getCode().name()) : "";
-if (isAudited && !result.equals("NOT_LEADER")) { AUDIT.info("who={} from={} call={}{} result={}", caller, RefusalInterceptor.host(this), getMethodDescriptor().getBareMethodName(), objects, result); }
+            String result = isAudited
+                    ? Errors.detailOf(status.asException(trailers))
+                            .map(why -> why.getCode().name())
+                            .orElse(status.getCode().name())
+                    : "";
+            if (isAudited && !result.equals("NOT_LEADER")) {
+                AUDIT.info(
+                        "who={} from={} call={}{} result={}",
+                        caller,
+                        RefusalInterceptor.host(this),
+                        getMethodDescriptor().getBareMethodName(),
+                        objects,
+                        result);
+            }
             super.close(status, trailers);
         }
 

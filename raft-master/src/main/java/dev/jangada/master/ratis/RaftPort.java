@@ -6,7 +6,6 @@ import dev.jangada.security.Role;
 import dev.jangada.security.Security;
 import dev.jangada.security.Tls;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
@@ -59,6 +58,7 @@ final class RaftPort implements GrpcServices.Customizer {
                                 .setTrustManager(Tls.trusting(own, Role.MASTER))
                                 .setSslProvider(SslProvider.JDK)
                                 .setProtocols(Tls.VERSION)
+                                .setCipherSuites(Tls.CIPHERS)
                                 .setMutualTls(true)
                                 .build()));
         return parameters;
@@ -91,7 +91,7 @@ final class RaftPort implements GrpcServices.Customizer {
         return new JdkSslContext(
                 Tls.server(own, false),
                 false,
-                List.of(Tls.CIPHER),
+                Tls.CIPHERS,
                 IdentityCipherSuiteFilter.INSTANCE,
                 http2,
                 ClientAuth.OPTIONAL,

@@ -49,6 +49,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Iterator;
 import java.util.List;
@@ -78,11 +79,8 @@ class ApiIT {
                     watches,
                     (code, message, cause) -> {}));
     private final RequestGuard gate = new RequestGuard("test", core, seat, new RefusalCounter());
-    private final PeerCalls peers = new PeerCalls(
-            "test",
-            core,
-            request -> MasterInfo.newBuilder().setId("m1").setRole("LEADER").build(),
-            Security.NONE);
+    private final MasterInfo.Builder self = MasterInfo.newBuilder().setId("m1").setRole("LEADER");
+    private final PeerCalls peers = new PeerCalls("test", core, request -> self.build(), Security.NONE);
     private final ArtifactTransfers artifacts = new ArtifactTransfers(gate, new FakeArtifactDisk(), peers);
     private final GroupChanges changes = new GroupChanges(core, new FakeMasterGroup(), peers, () -> {});
     private final WorkerService workers = new WorkerService(gate, artifacts);
@@ -94,7 +92,7 @@ class ApiIT {
         core.listen(seat);
         server = ApiServer.start(
                 "m1",
-                new InetSocketAddress("127.0.0.1", 0),
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 new Authorization(Security.NONE, nobody -> false),
                 gate.refusals(),
                 List.of(new ClientService(gate, peers, artifacts, watches, changes, workers.logs()), workers));

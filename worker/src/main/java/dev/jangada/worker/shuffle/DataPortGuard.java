@@ -51,7 +51,7 @@ public final class DataPortGuard {
             engine.setUseClientMode(false);
             engine.setWantClientAuth(true);
             engine.setEnabledProtocols(new String[] {Tls.VERSION});
-            engine.setEnabledCipherSuites(new String[] {Tls.CIPHER});
+            engine.setEnabledCipherSuites(new String[] {Tls.BULK_CIPHER});
             SslHandler handler = new SslHandler(engine);
             handler.handshakeFuture().addListener(done -> {
                 if (done.cause() instanceof SSLException) {

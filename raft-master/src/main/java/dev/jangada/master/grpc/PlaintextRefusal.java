@@ -1,0 +1,78 @@
+package dev.jangada.master.grpc;
+
+import dev.jangada.protocol.Transport;
+import io.grpc.Status;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.http2.DefaultHttp2FrameWriter;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2FrameTypes;
+import io.netty.handler.codec.http2.Http2FrameWriter;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Settings;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/**
+ * Tells a client without TLS what it lacks, and passes nothing on. Its first call gets a status of gRPC, which clients of all versions
+ * show; a GOAWAY would only make them connect again. The connection ends with the time for a handshake at the latest.
+ */
+final class PlaintextRefusal extends ByteToMessageDecoder {
+    /** Of RFC 9113, 3.4 and 4.1. */
+    private static final int PREFACE_BYTES = 24;
+
+    private static final int FRAME_HEADER_BYTES = 9;
+    private static final int FRAME_BYTES_MAX = 16_384;
+
+    private final Http2FrameWriter frames = new DefaultHttp2FrameWriter();
+    private boolean hasGreeted;
+    private boolean hasAnswered;
+
+    /** An answer for a browser or {@code curl}. */
+    static ByteBuf http(int status, String sentence) {
+        return Unpooled.copiedBuffer(
+                "HTTP/1.0 " + status + " Refused\r\n\r\n" + sentence + "\n", StandardCharsets.UTF_8);
+    }
+
+    @Override
+    protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> nothing) {
+        int at = in.readerIndex();
+        if (hasAnswered) {
+            in.skipBytes(in.readableBytes());
+        } else if (!hasGreeted && in.readableBytes() >= PREFACE_BYTES) {
+            hasGreeted = true;
+            if (in.readCharSequence(PREFACE_BYTES, StandardCharsets.US_ASCII)
+                    .toString()
+                    .startsWith("PRI ")) {
+                var unused = frames.writeSettings(context, new Http2Settings(), context.newPromise());
+            } else {
+                end(context, context.write(http(400, Transport.WANTS_TLS)));
+            }
+        } else if (hasGreeted && in.readableBytes() >= FRAME_HEADER_BYTES) {
+            int length = in.getUnsignedMedium(at);
+            if (in.getByte(at + 3) == Http2FrameTypes.HEADERS || length > FRAME_BYTES_MAX) {
+                Http2Headers status = new DefaultHttp2Headers()
+                        .status("200")
+                        .add("content-type", "application/grpc")
+                        .addInt("grpc-status", Status.Code.UNAUTHENTICATED.value())
+                        .add("grpc-message", Transport.WANTS_TLS);
+                end(context, frames.writeHeaders(context, in.getInt(at + 5), status, 0, true, context.newPromise()));
+            } else if (in.readableBytes() >= FRAME_HEADER_BYTES + length) {
+                in.skipBytes(FRAME_HEADER_BYTES + length);
+            }
+        }
+        context.flush();
+    }
+
+    /** Only this side of the connection: a reset could overtake the sentence. */
+    private void end(ChannelHandlerContext context, ChannelFuture answer) {
+        hasAnswered = true;
+        answer.addListener(written -> {
+            var unused = ((DuplexChannel) context.channel()).shutdownOutput();
+        });
+    }
+}
