@@ -79,6 +79,7 @@ function takeLogin() {
 export async function connect() {
   takeLogin();
   addEventListener('hashchange', takeLogin);
+  addEventListener('storage', (event) => event.key === 'login' && !event.newValue && location.reload()); // logged out in another tab
   for (;;) {
     try {
       await listen();

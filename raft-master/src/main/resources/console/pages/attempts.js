@@ -82,6 +82,6 @@ export function Attempts({ explained, filters }) {
         <${Choice} label="First" name="order" options=${{ '': 'troubles', longest: 'longest', records: 'most records' }} />
       </div>
       <${List} rows=${chosen} job=${job.id} />
-      ${isCut ? html`<p class="quiet">${`It had ${number(job.attemptsStarted)}. The masters drop those of steps that are over, and keep 16 of a task; a page holds ${number(MOST)}. Their logs are still there.`}</p>` : null}
+      ${isCut ? html`<p class="quiet">${`It had ${number(job.attemptsStarted)}. The masters drop those of steps that are over, and keep 16 of a task; a page holds ${number(MOST)}. What they printed is under All logs.`}</p>` : null}
     <//>`;
 }

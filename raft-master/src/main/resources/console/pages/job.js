@@ -21,9 +21,10 @@ const Stages = ({ job }) => html`
     ]} />
   <//>`;
 
-const Spreads = ({ of }) => html`
+const Spreads = ({ of, hasSteps }) => html`
   <${Card} title="Are its tasks alike?">
     ${!of.length && html`<p class="quiet">No stage has two finished tasks to compare.</p>`}
+    ${hasSteps && html`<p class="quiet">Only of the steps whose attempts are still kept.</p>`}
     ${of.map((spread) => html`
       <div class="stack problem ${spread.skewed ? 'DEGRADED' : 'WELL'}" key=${spread.step + spread.stage}>
         <p>${spread.sentence} ${spread.skewed && html`<a href=${toLog(spread.attempt)}>Its log</a>`}</p>
@@ -61,7 +62,7 @@ const Definition = ({ job }) => html`
       ['submitter', job.submitter],
       ['labels', Object.keys(job.labels).length && html`<${Labels} of=${job.labels} />`],
       ['submitted', time(job.submittedAtMillis)],
-      ['first task', job.startedAtMillis && `after ${duration(job.startedAtMillis - job.submittedAtMillis)}`],
+      ['first task assigned', job.startedAtMillis && `after ${duration(job.startedAtMillis - job.submittedAtMillis)}`],
       ['trace', job.traceId],
     ]} />
   <//>`;
@@ -92,7 +93,7 @@ export function Job({ job: id, filters }) {
         ]} />
       </details>
     <//>
-    <div class="columns"><${Stages} job=${job} /><${Spreads} of=${data.spreads} /></div>
+    <div class="columns"><${Stages} job=${job} /><${Spreads} of=${data.spreads} hasSteps=${data.steps.length > 0} /></div>
     ${data.steps.length > 0 && html`<${Steps} of=${data.steps} job=${id} />`}
     <${Attempts} explained=${data} filters=${filters} />
     <div class="columns">

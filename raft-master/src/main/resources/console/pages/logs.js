@@ -18,11 +18,13 @@ function Text({ text }) {
   return html`<pre>${shown.current}</pre>`;
 }
 
-function verdict(job, attempt, logs) {
+function verdict(job, attempt, { logs, gaps }) {
   const [log] = logs;
   const sentence = attempt && logs.length === 1
     ? `${name(log)} ${ENDS[log.state] ?? 'has ended'} on ${log.worker.worker}${log.message && `: ${log.message}`}.`
-    : `Of ${attempt ?? job}, ${count(logs.filter((each) => each.text).length, 'log')} with output can be read.`;
+    : !logs.some((each) => each.text) && !gaps.length
+      ? `${attempt ?? job} has printed nothing that is still kept.`
+      : `Of ${attempt ?? job}, ${count(logs.filter((each) => each.text).length, 'log')} with output can be read.`;
   // Only the masters' own words go into a command: the address may come from anybody.
   return { sentence, severity: logs.some((each) => each.state === 'FAILED') ? 'DOWN' : 'NOTICE', command: `jangada logs ${job} ${logs.length === 1 ? name(log) : ''}`.trim() };
 }
@@ -32,7 +34,7 @@ export function Logs({ job, filters: { attempt } }) {
   const { data, error } = useGet(`jobs/${job}/logs`, { attempt }, { version: isLive, seconds: isLive && live.status.liveJobs ? 2 : 0 });
   if (!data) return html`<${Pending} error=${error} />`;
   return html`
-    <${Verdict} of=${verdict(job, attempt, data.logs)}>
+    <${Verdict} of=${verdict(job, attempt, data)}>
       <${Gaps} of=${data.gaps} />
       <div class="row"><a href=${to(`jobs/${job}`)}>Back to ${job}</a>${attempt && html`<a href=${to(`jobs/${job}/logs`)}>All its logs</a>`}</div>
     <//>

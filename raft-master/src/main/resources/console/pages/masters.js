@@ -63,7 +63,7 @@ export function Masters({ filters: { id } }) {
   return html`
     <${VerdictOn} subject=${subject} otherwise=${id ? `Master ${id} answers and keeps up.` : `${header.leaderId} leads, and every master keeps up.`} />
     <${Card} title=${id ? `Master ${id}` : 'Masters'}>
-      <${Table} rows=${shown} note=${(master) => html`<p class="quiet">${about(master)}${master.certificate && `Certificate until ${time(master.certificate.endsAtMillis)}. `}API ${master.apiAddress}, raft ${master.raftAddress}.</p>`} columns=${[
+      <${Table} rows=${shown} note=${(master) => html`<p class="quiet">${about(master)}${master.certificate && `Certificate of ${time(master.certificate.issuedAtMillis)}, good until ${time(master.certificate.endsAtMillis)}. `}API ${master.apiAddress}, raft ${master.raftAddress}.</p>`} columns=${[
         ...masterColumns(),
         ['sync, median', known((master) => millis(master.syncP50Seconds)), 'number'],
         ['sync, 99 %', known((master) => millis(master.syncP99Seconds)), 'number'],
@@ -74,6 +74,6 @@ export function Masters({ filters: { id } }) {
       ]} />
       <p>${margins[0]} ${!id && 'To replace one, open it.'}</p>
     <//>
-    <${LatestEvents} title="Elections and outages" subject=${subject} />
+    <${LatestEvents} title="What happened" subject=${subject} />
     ${id && html`<${Replace} key=${id} old=${id} />`}`;
 }

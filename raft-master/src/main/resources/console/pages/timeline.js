@@ -56,6 +56,13 @@ function draw(canvas, lanes, view, { job, history, steps }) {
   pen.font = '12px system-ui, sans-serif';
   pen.textBaseline = 'top';
   let labelled = -Infinity;
+  pen.fillStyle = colours[5];
+  pen.globalAlpha = 0.2;
+  for (const step of view.dropped.filter((each) => each.endedAtMillis > from)) {
+    const left = Math.max(LEFT, x(step.beganAtMillis));
+    pen.fillRect(left, 0, x(step.endedAtMillis) - left, height - AXIS);
+  }
+  pen.globalAlpha = 1;
   lanes.forEach((lane, index) => {
     const top = index * laneHeight;
     drawLane(pen, lane, top, view);
@@ -84,6 +91,8 @@ export function Timeline({ rows, workers, explained, zoom }) {
   const [width, setWidth] = useState(0);
   const [pointed, point] = useState(null);
   const lanes = useMemo(() => pack(rows, workers), [rows, workers]);
+  const known = useMemo(() => new Set(explained.steps.length ? rows.map((row) => row.id.split('/', 1)[0]) : []), [rows]);
+  const dropped = explained.steps.filter((step) => step.endedAtMillis && !known.has(step.id));
   const [, first = 0, last] = /^(\d+)-(\d+)$/.exec(zoom) ?? [];
   const from = job.submittedAtMillis + Number(first);
   const end = useMemo(now, [explained]);
@@ -99,7 +108,7 @@ export function Timeline({ rows, workers, explained, zoom }) {
   }, []);
   useEffect(() => {
     const colours = Object.keys(LEGEND).map((index) => getComputedStyle(canvas.current.parentNode.querySelector(`.hue-${index}`)).color);
-    if (width) draw(canvas.current, lanes, { x, from, to, width, height, laneHeight, colours }, explained);
+    if (width) draw(canvas.current, lanes, { x, from, to, width, height, laneHeight, colours, dropped }, explained);
   }, [lanes, from, to, width, theme]);
 
   const at = ({ offsetX, offsetY }) =>
@@ -116,6 +125,7 @@ export function Timeline({ rows, workers, explained, zoom }) {
       onPointerMove=${(event) => point(at(event))} onPointerLeave=${() => point(null)} />
     <div class="row">
       ${Object.entries(LEGEND).map(([index, text]) => html`<span><span class="swatch hue-${index}" />${text}</span>`)}
+      ${explained.steps.length > 0 && html`<span>a thin line begins a step${dropped.length > 0 && '; of shaded steps the attempts are not kept'}</span>`}
       ${job.failovers > 0 && html`<span><strong>|</strong> new leader</span>`}
       ${last && html`<a href=${withFilters({ zoom: '' })}>Whole job</a>`}
     </div>

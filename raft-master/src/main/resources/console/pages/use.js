@@ -19,7 +19,7 @@ function Bars({ shares, times }) {
   }));
   const highest = Math.max(1, ...bars.map((bar) => bar.reduce((sum, millis) => sum + millis, 0)));
   return html`
-    <p class="quiet">A bar is ${hours} h; the highest has ${duration(highest)} of slot time.</p>
+    <p class="quiet">A bar is ${hours} h; the parts of the highest add up to ${duration(highest)}.</p>
     <div class="bars" role="img" aria-label="slot time over time; the table below has the sums">
       ${bars.map((bar, at) => html`
         <div>${bar.map((millis, index) => millis > 0 && html`

@@ -38,7 +38,7 @@ const Details = ({ of: { details, metrics, epoch, outputs } }) => html`
     <${Facts} of=${[
       ['epoch', epoch],
       ['version', details.version],
-      ['certificate until', metrics?.certificate && time(metrics.certificate.endsAtMillis)],
+      ['certificate', metrics?.certificate && `of ${time(metrics.certificate.issuedAtMillis)}, good until ${time(metrics.certificate.endsAtMillis)}`],
       ['data port', details.address],
       ['probes', metrics?.probeAddress && `http://${metrics.probeAddress}/readyz`],
       ['directory', details.directory],

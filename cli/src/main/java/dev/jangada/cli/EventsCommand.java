@@ -88,7 +88,7 @@ final class EventsCommand implements Callable<Integer> {
 
     private static String line(EventInfo event) {
         return String.format(
-                "%s  %-15s  %s",
+                "%s  %-20s  %s",
                 Format.dateTime(Instant.ofEpochMilli(event.getAtMillis())),
                 event.getKind() + (event.getOver() ? " over" : ""),
                 PrintableText.ofLine(event.getText()));

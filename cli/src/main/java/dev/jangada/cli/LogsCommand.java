@@ -86,8 +86,7 @@ final class LogsCommand implements Callable<Integer> {
         if (!attempt.isEmpty()) {
             throw new CommandException(
                     ExitCode.FAILED,
-                    "there is no log of " + attempt + " of " + job + ": 'jangada logs " + job
-                            + "' shows those that exist");
+                    "there is no log of " + attempt + " of " + job + ": it does not exist, or has printed nothing");
         }
         console.say("no output of the attempts of " + job + " was found");
     }

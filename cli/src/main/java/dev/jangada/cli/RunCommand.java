@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
         footer = {
             "  jangada run wordcount README.md docs --output counts",
             "  jangada run grep 'logs/*.log' --arg pattern=ERROR --output errors --overwrite",
-            "  jangada run com.example.TopUsers visits --jar jobs.jar --output top --masters m1:7101,m2:7101",
+            "  jangada run com.example.TopUsers visits --jar jobs.jar --output top --masters PROFILE",
             "  jangada run --jar jobs.jar --class com.example.TopUsers visits --name top-users --output top",
             "  jangada run visits-by-country visits=visits.tsv users=users.tsv --output places",
             "%nExit codes: 0 succeeded, 1 failed, 2 wrong command line, 3 no leader reachable, 4 cancelled,"

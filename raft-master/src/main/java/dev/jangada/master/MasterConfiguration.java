@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param fatal what ends the master when it must not go on
  * @param home the place of named data sets, which it only tells to clients; empty if the cluster has none
  * @param otlpEndpoint the URL of a collector that takes traces by OTLP over HTTP; empty for none
+ * @param restartCommand what operators are told to run for a process that is down, with {@code {}} for its id; may be empty
  */
 public record MasterConfiguration(
         @Nullable String clusterId,
@@ -53,7 +54,7 @@ public record MasterConfiguration(
         int logFormat,
         Fatal fatal,
         String home,
-        String otlpEndpoint) {
+        String otlpEndpoint, String restartCommand) {
     public MasterConfiguration {
         founders = List.copyOf(founders);
     }
@@ -78,7 +79,7 @@ public record MasterConfiguration(
                 null,
                 LogFormat.LATEST,
                 fatal,
-                "",
+                "", "",
                 "");
     }
 
@@ -97,7 +98,7 @@ public record MasterConfiguration(
                 logFormat,
                 fatal,
                 home,
-                otlpEndpoint);
+                otlpEndpoint, restartCommand);
     }
 
     /** The masters of a new group. */

@@ -1,6 +1,7 @@
 package dev.jangada.chaos.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.jangada.chaos.junit.JangadaCluster;
@@ -347,6 +348,14 @@ class AttacksIT {
                         .output(loot));
         assertThat(loot.resolve("part-r-00000")).hasContent("cluster.json\t1");
         assertThat(OPERATOR.jangada("logs", id).out()).doesNotContain("PRIVATE KEY");
+
+// Nor can the worker be tricked into it.
+Path seenByWorker = Path.of("/proc/" + cluster.cluster().pid("w1").orElseThrow() + "/root" + cluster.cluster().directory());
+assertThat(seenByWorker.resolve("security/ca.key")).doesNotExist();
+assertThat(Stream.of("nodes/w1", "nodes/w2", "nodes/m1/identity", "security/worker/w1/ca.crt", "cluster.json").filter(name -> Files.isWritable(seenByWorker.resolve(name)))).containsExactly("nodes/w1");
+// What is hidden is no empty input.
+for (String input : List.of("logs", "*/*.json", "nodes")) { Job count = Job.builtIn("wordcount").input(cluster.cluster().directory() + "/" + input).attempts(1).output(cluster.data().resolve("hidden"));
+assertThatThrownBy(() -> cluster.client().run(count)).as(input).hasMessageContaining("sandbox"); }
     }
 
     @Test

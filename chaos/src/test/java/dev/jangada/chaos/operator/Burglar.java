@@ -13,6 +13,7 @@ public final class Burglar implements JobDefinition {
         grep -rlE 'PRIVATE [K]EY|#[l]ogin=' . /proc/[0-9]*/root/"$0"/security
         find nodes/m* -type f
         touch nodes/m1/planted && echo planted
+            touch cluster.json && echo changed
         grep -al 'WORKER_[S]ECRET' /proc/[0-9]*/environ
         grep -al -e '--[d]irectory' /proc/[0-9]*/cmdline
         for worker in w1 w2; do

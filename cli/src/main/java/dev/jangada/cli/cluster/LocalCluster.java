@@ -227,7 +227,7 @@ public final class LocalCluster {
         if (process.running().isPresent()) {
             return false;
         }
-        NodeOptions how = options.apply(name);
+        NodeOptions how = security().confine(name, plan, options.apply(name));
         process.start(
                 LaunchCommand.with(
                         Stream.concat(arguments(name).stream(), security().arguments(name, plan).stream())
@@ -262,7 +262,7 @@ public final class LocalCluster {
                 .map(master -> master.id() + "=" + master.raft() + "/" + master.api() + "/" + master.http())
                 .collect(Collectors.joining(","));
         arguments.addAll(List.of("master", "--id", name, "--directory", home, "--group", group));
-        arguments.addAll(List.of("--cluster-id", plan.clusterId()));
+        arguments.addAll(List.of("--cluster-id", plan.clusterId())); arguments.addAll(List.of("--restart-command", "jangada cluster restart {} --dir '" + directory + "'"));
         if (!plan.home().isEmpty()) {
             arguments.addAll(List.of("--home", plan.home()));
         }

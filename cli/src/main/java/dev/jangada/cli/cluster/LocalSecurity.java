@@ -7,6 +7,8 @@ import dev.jangada.security.CredentialsException;
 import dev.jangada.security.Identity;
 import dev.jangada.security.LoginToken;
 import dev.jangada.security.PemFiles;
+import dev.jangada.storage.MountView;
+import dev.jangada.worker.executor.Sandbox;
 import dev.jangada.worker.local.OwnDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -102,13 +104,7 @@ public record LocalSecurity(Path cluster) {
                             plan.masters().stream().map(master -> "nodes/" + master.id()))
                     .map(cluster::resolve)
                     .toList();
-            for (Path directory : hidden) {
-                try {
-                    OwnDirectories.create(directory);
-                } catch (IOException e) {
-                    throw new LocalClusterException("cannot make " + directory + ": " + e.getMessage(), e);
-                }
-            }
+            hidden.forEach(LocalSecurity::made);
             arguments.addAll(
                     List.of("--hide", hidden.stream().map(Path::toString).collect(Collectors.joining(","))));
         }
@@ -128,4 +124,12 @@ public record LocalSecurity(Path cluster) {
                 })
                 .orElse("http://" + http + "/");
     }
+
+/** {@code how} a process is started, and for a worker with a sandbox so that it can't change the files of the others. */
+NodeOptions confine(String name, ClusterPlan plan, NodeOptions how) { String wish = how.environment().getOrDefault("JANGADA_SANDBOX", System.getenv("JANGADA_SANDBOX"));
+if (profile().isEmpty() || !plan.workers().contains(name) || !plan.executor().equals("process") || "none".equals(wish)) { return how; }
+Sandbox around = Sandbox.aroundWorker(cluster, made(cluster.resolve("nodes").resolve(name)), authority().directory(), authority().place("worker", name));
+return how.withWrapper(around.wrapper()).withJvm("-D" + MountView.PROPERTY + "=" + MountView.name()); }
+
+private static Path made(Path directory) { try { OwnDirectories.create(directory); return directory; } catch (IOException e) { throw new LocalClusterException("cannot make " + directory + ": " + e.getMessage(), e); } }
 }

@@ -140,7 +140,7 @@ public final class ClusterMonitor implements AutoCloseable {
             if (toldAt.size() < REFUSERS_MAX && toldAt.putIfAbsent(refuser, now) == null) {
                 untold.remove(refuser);
                 String text = (calls.getCount() == 1 ? "A call was" : calls.getCount() + " calls were") + " refused by "
-                        + refuser.subject.replace('/', ' ') + " (" + refuser.reason + ")"
+                        + refuser.subject.replace('/', ' ') + " within the last minute (" + refuser.reason + ")"
                         + (calls.getCount() == 1 ? ": " : "; the last: ") + calls.getExample() + ".";
                 events.add(new ClusterEvent(EventKind.CALL_REFUSED, refuser.subject, text, false));
             }

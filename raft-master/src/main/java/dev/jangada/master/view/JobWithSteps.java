@@ -114,4 +114,7 @@ record JobWithSteps(ClusterState state, Job job, Job step) {
     Optional<Task> task(TaskId id) {
         return state.job(id.job()).flatMap(of -> of.task(id));
     }
+
+/** Whether a loop has ended with its last round instead of by its condition. */
+boolean isUnsettled() { return counters().values().getOrDefault("jangada.loops.unsettled", 0L) > 0; }
 }

@@ -38,8 +38,7 @@ public final class Problems {
                 .setSeverity(severity(kind))
                 .setKind(kind.name())
                 .setSubject(subject)
-                .setSentence(sentence)
-                .setRemedy(remedy)
+                .setSentence(sentence.replaceFirst("(?<!\\.)\\.\\.$", ".")).setRemedy(remedy)
                 .setCommand(command)
                 .build();
     }

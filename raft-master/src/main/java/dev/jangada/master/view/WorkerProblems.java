@@ -92,7 +92,7 @@ final class WorkerProblems {
                 "worker/" + worker.id(),
                 "Worker " + worker.id() + " is lost, with its "
                         + Sentences.count(worker.profile().slots(), "slot") + ": " + worker.reason() + ".",
-                "Others take over its tasks. Start it again as it was started, such as:",
+                "Others take over its tasks. Start it again, with its other options as before:",
                 "jangada worker --id " + worker.id() + " --directory "
                         + worker.profile().directory());
         return Optional.of(

@@ -3,9 +3,11 @@ package dev.jangada.worker.artifact;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.security.DigestInputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
@@ -110,7 +112,7 @@ public final class ArtifactCache {
         Path draft = directory.resolve(digest + ".new");
         try {
             MessageDigest sha256 = sha256();
-            try (OutputStream out = new DigestOutputStream(Files.newOutputStream(draft), sha256)) {
+            try (OutputStream out = new DigestOutputStream(Files.newOutputStream(draft, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, LinkOption.NOFOLLOW_LINKS), sha256)) {
                 source.fetch(digest, out);
             }
             String found = hex(sha256);

@@ -5,7 +5,9 @@ import dev.jangada.worker.local.WorkerDirectory;
 import dev.jangada.worker.task.TaskSite;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -133,7 +135,7 @@ final class ExecutorPool implements ChildProcess.Owner {
             if (isQuiet) {
                 Files.deleteIfExists(pause);
             } else if (Files.isDirectory(warmth())) {
-                Files.writeString(pause, "");
+                Files.writeString(pause, "", StandardOpenOption.CREATE, LinkOption.NOFOLLOW_LINKS);
             }
             warmUpPaused = !isQuiet;
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package dev.jangada.worker.local;
 
+import dev.jangada.storage.MountView;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -11,7 +12,7 @@ public final class Machine {
 
     private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
     private static final Path HOST = Path.of("/proc/sys/kernel/hostname");
-    private static final Path MOUNTS = Path.of("/proc/self/ns/mnt");
+    
 
     private Machine() {}
 
@@ -24,7 +25,7 @@ public final class Machine {
         StringBuilder name = new StringBuilder(host());
         try {
             name.append('/').append(Files.readString(BOOT).strip());
-            name.append('/').append(Files.readSymbolicLink(MOUNTS));
+            name.append('/').append(MountView.name());
             name.append('/').append(Files.getAttribute(Path.of("/"), "unix:ino"));
         } catch (IOException | UnsupportedOperationException | IllegalArgumentException e) {
             name.append("/?"); // not Linux, or /proc is hidden

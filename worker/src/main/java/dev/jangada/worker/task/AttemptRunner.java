@@ -20,6 +20,7 @@ import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.PoisonRecord;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WinningPart;
+import dev.jangada.storage.MountView;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.StorageRetries;
 import dev.jangada.storage.Storages;
@@ -255,7 +256,9 @@ public final class AttemptRunner {
     }
 
     private Outcome failed(FailureKind kind, String message) {
-        return Outcomes.failed(attempt, kind, message, log.tail());
+        boolean mayBeHidden = System.getProperty(MountView.PROPERTY) != null && message.matches("(?s).*(Read-only file|[Pp]ermission|AccessDenied|link to nothing).*");
+String hint = mayBeHidden ? " (the sandbox of jobs also keeps them from the cluster's own files)" : "";
+return Outcomes.failed(attempt, kind, message + hint, log.tail());
     }
 
     private void closeLog() {
