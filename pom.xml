@@ -646,6 +646,33 @@
   </build>
 
   <profiles>
+    <!-- What is shipped, in release/target/files: docs/deployment.md. -->
+    <profile>
+      <id>release</id>
+      <modules>
+        <module>release</module>
+      </modules>
+      <properties>
+        <release.version>0.1.0</release.version>
+      </properties>
+      <build>
+        <defaultGoal>clean package</defaultGoal>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-jar-plugin</artifactId>
+              <configuration>
+                <archive>
+                  <manifestEntries>
+                    <Implementation-Version>${release.version}</Implementation-Version>
+                  </manifestEntries>
+                </archive>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
     <!-- Every test, also those that take long and look at what others have looked at from nearer. -->
     <profile>
       <id>nightly</id>

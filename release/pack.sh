@@ -1,0 +1,45 @@
+#!/usr/bin/env bash
+# pack.sh VERSION TIME: the last step of "mvn -Prelease". Order, owner, mode and time of all files are fixed here, so that
+# the same sources give the same bytes. Needs GNU tar.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+umask 022
+version=$1 name=jangada-$1 work=release/target/work out=release/target/files
+SOURCE_DATE_EPOCH=$(date -d "$2" +%s)
+export SOURCE_DATE_EPOCH LC_ALL=C
+
+settle() {
+  chmod -R u=rwX,go=rX,a-s "$1"
+  find "$1" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +
+}
+
+rm -rf "$work" "$out"
+mkdir -p "$work/$name"/{docker,examples} "$out"
+cp -r bin cli/target/dist/lib docs README.md CHANGELOG.md LICENSE "$work/$name"
+cp -r examples/data "$work/$name/examples"
+cp release/target/bom.json "$out/$name.cdx.json"
+cp -r docker/monitoring "$work/$name/docker"
+settle "$work"
+tar -C "$work" --format=gnu --sort=name --owner=0 --group=0 --numeric-owner -c "$name" | gzip -n >"$out/$name.tar.gz"
+
+if command -v dpkg-deb >/dev/null; then
+  root=$work/debian
+  mkdir -p "$root"/{DEBIAN,etc/jangada,usr/bin,usr/share/doc/jangada,lib/systemd/system}
+  cp -r "$work/$name" "$root/usr/share/jangada"
+  cp LICENSE "$root/usr/share/doc/jangada/copyright"
+  ln -s ../share/jangada/bin/jangada "$root/usr/bin/jangada"
+  cp release/debian/*.service "$root/lib/systemd/system"
+  cp release/debian/{postinst,prerm} "$root/DEBIAN"
+  sed "s/@VERSION@/$version/" release/debian/control >"$root/DEBIAN/control"
+  settle "$root"
+  dpkg-deb --root-owner-group -Zgzip -z1 --build "$root" "$out/jangada_${version}_all.deb"
+else
+  echo "SKIPPED: the Debian package, for there is no dpkg-deb"
+fi
+(cd "$out" && sha256sum jangada* >SHA256SUMS)
+
+if docker info >/dev/null 2>&1; then
+  JANGADA_IMAGE=jangada:$version docker/build.sh
+else
+  echo "SKIPPED: the image, for no Docker engine answers"
+fi
