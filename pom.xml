@@ -65,6 +65,7 @@
 
     <!-- Test libraries. -->
     <archunit.version>1.5.0</archunit.version>
+    <fabric8.version>7.3.1</fabric8.version>
     <jazzer.version>0.24.0</jazzer.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>

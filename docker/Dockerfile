@@ -16,9 +16,14 @@ RUN docker/assemble.sh /out
 
 FROM ${BASE}
 COPY --from=build /out/ /
+RUN command -v bwrap || ! command -v apt-get \
+ || { apt-get update -q && apt-get install -q -y --no-install-recommends bubblewrap && rm -rf /var/lib/apt/lists/*; }
 RUN echo 'jangada:x:7100:' >>/etc/group \
  && echo 'jangada:x:7100:7100::/var/lib/jangada:/bin/bash' >>/etc/passwd \
  && mkdir -p /var/lib/jangada /data && chown 7100:7100 /var/lib/jangada /data \
+ # A new volume gets the owner of the directory that it covers: those of compose.yaml.
+ && install -d -o 7100 -g 7100 -m 700 /etc/jangada \
+ && for holder in ca m1 m2 m3 w1 w2 w3 operator prometheus; do install -d -o 7100 -g 7100 -m 700 /keys/$holder; done \
  # The class data archive is made by the first start, which must be able to write it: make it now.
  && jangada --version
 USER jangada

@@ -17,7 +17,7 @@ fi
   fail "there are no jars: run bin/jangada --version in the clone, or give a BUILD_BASE with Maven"
 
 mkdir -p "$out"/opt/jangada/{bin,examples} "$out"/usr/{bin,local/bin} "$out/usr/lib/jvm"
-cp bin/jangada docker/health.sh "$out/opt/jangada/bin/"
+cp bin/jangada docker/health.sh docker/certificates.sh "$out/opt/jangada/bin/"
 cp -r cli/target/dist/lib "$out/opt/jangada/lib"
 cp -r examples/data "$out/opt/jangada/examples/data"
 ln -s /opt/jangada/bin/jangada "$out/usr/local/bin/jangada"

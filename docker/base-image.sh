@@ -46,7 +46,7 @@ import() { tar -C "$work/$1" -c . | docker import --change 'CMD ["/bin/bash"]' -
 
 if ! exists "$base"; then
   echo "base-image: bootstrapping $suite for $base (half a minute)"
-  bootstrap base ""
+  bootstrap base bubblewrap
   # shellcheck disable=SC2086 # a list of words
   chroot "$work/base" dpkg --purge --force-all $unneeded >"$work/log" 2>&1 || true # judged by what still works:
   chroot "$work/base" bash -c 'ls / | head -n 1 && date | grep -q : && sed s/a/b/ </dev/null && timeout 1 true' \

@@ -5,7 +5,7 @@
 #   docker compose run --rm client run wordcount /opt/jangada/examples/data --output /data/counts
 #   docker compose kill m1                            and see that nothing is lost
 #
-# The network between the containers carries no TLS: keep it private, and publish only the console, on loopback.
+# The service "security" makes the certificates. Each container gets its own, and no other one the key of the CA.
 # Everybody is known by host name: addresses change when containers are made anew.
 x-jangada: &jangada
   image: ${JANGADA_IMAGE:-jangada}
@@ -15,7 +15,16 @@ x-jangada: &jangada
   environment: &environment
     JANGADA_GROUP: m1=m1:7101/m1:7102/m1:7103,m2=m2:7101/m2:7102/m2:7103,m3=m3:7101/m3:7102/m3:7103
     JANGADA_MASTERS: m1:7102,m2:7102,m3:7102
-    JANGADA_ALLOW_PLAINTEXT_BEYOND_LOOPBACK: "true"
+    JANGADA_SECURITY: /etc/jangada
+  depends_on: &certified
+    security: {condition: service_completed_successfully}
+
+x-started: &started {condition: service_started}
+
+x-person: &person
+  <<: *jangada
+  environment:
+    JANGADA_MASTERS: /etc/jangada
 
 x-master: &master
   <<: *jangada
@@ -29,57 +38,75 @@ x-master: &master
 x-worker: &worker
   <<: *jangada
   stop_grace_period: 60s # longer than a worker's drain grace, and what follows when that is over
-  depends_on: [m1, m2, m3] # so workers are stopped first, while there are masters that take what they give back
+  depends_on: {<<: *certified, m1: *started, m2: *started, m3: *started} # so workers are stopped first, while there are masters that take what they give back
   environment:
     <<: *environment
     JANGADA_LISTEN_HOST: 0.0.0.0
     JANGADA_LISTEN_PORT: "7200"
+    JANGADA_PROBE_PORT: "7201"
     JANGADA_DRAIN_GRACE: ${JANGADA_DRAIN_GRACE:-30s}
 
 services:
+  security:
+    <<: *jangada
+    depends_on: []
+    network_mode: none
+    entrypoint: [/opt/jangada/bin/certificates.sh, /keys]
+    healthcheck: {disable: true}
+    volumes:
+      - ca-keys:/keys/ca
+      - m1-keys:/keys/m1
+      - m2-keys:/keys/m2
+      - m3-keys:/keys/m3
+      - w1-keys:/keys/w1
+      - w2-keys:/keys/w2
+      - w3-keys:/keys/w3
+      - operator-keys:/keys/operator
+      - prometheus-keys:/keys/prometheus
   m1:
     <<: *master
     hostname: m1
     command: master --id m1 --directory /var/lib/jangada/m1 ${JANGADA_FOUND:-}
-    depends_on: [m2, m3] # masters are stopped one after the other, so a leader finds another to hand over to
-    volumes: ["m1:/var/lib/jangada"]
+    depends_on: {<<: *certified, m2: *started, m3: *started} # masters are stopped one after the other, so a leader finds another to hand over to
+    volumes: ["m1:/var/lib/jangada", "m1-keys:/etc/jangada:ro"]
   m2:
     <<: *master
     hostname: m2
     command: master --id m2 --directory /var/lib/jangada/m2 ${JANGADA_FOUND:-}
-    depends_on: [m3]
-    volumes: ["m2:/var/lib/jangada"]
+    depends_on: {<<: *certified, m3: *started}
+    volumes: ["m2:/var/lib/jangada", "m2-keys:/etc/jangada:ro"]
   m3:
     <<: *master
     hostname: m3
     command: master --id m3 --directory /var/lib/jangada/m3 ${JANGADA_FOUND:-}
-    volumes: ["m3:/var/lib/jangada"]
+    volumes: ["m3:/var/lib/jangada", "m3-keys:/etc/jangada:ro"]
   w1:
     <<: *worker
     hostname: w1
     command: worker --id w1 --directory /var/lib/jangada/w1 --advertised-host w1
-    volumes: ["w1:/var/lib/jangada", "data:/data"]
+    volumes: ["w1:/var/lib/jangada", "w1-keys:/etc/jangada:ro", "data:/data"]
   w2:
     <<: *worker
     hostname: w2
     command: worker --id w2 --directory /var/lib/jangada/w2 --advertised-host w2
-    volumes: ["w2:/var/lib/jangada", "data:/data"]
+    volumes: ["w2:/var/lib/jangada", "w2-keys:/etc/jangada:ro", "data:/data"]
   w3:
     <<: *worker
     hostname: w3
     command: worker --id w3 --directory /var/lib/jangada/w3 --advertised-host w3
-    volumes: ["w3:/var/lib/jangada", "data:/data"]
+    volumes: ["w3:/var/lib/jangada", "w3-keys:/etc/jangada:ro", "data:/data"]
   console:
-    <<: *jangada
+    <<: *person
     hostname: console
-    command: console --http-address 0.0.0.0:7100
-    depends_on: [m1, m2, m3]
+    command: console --http-address 0.0.0.0:7100 --allow-plaintext-beyond-loopback
+    volumes: ["operator-keys:/etc/jangada:ro"]
+    depends_on: {<<: *certified, m1: *started, m2: *started, m3: *started}
     ports: ["127.0.0.1:${JANGADA_CONSOLE_PORT:-7100}:7100"]
   client:
-    <<: *jangada
+    <<: *person
     profiles: [client]
     command: --help
-    volumes: ["data:/data"]
+    volumes: ["operator-keys:/etc/jangada:ro", "data:/data"]
 
 volumes:
   m1:
@@ -89,3 +116,12 @@ volumes:
   w2:
   w3:
   data:
+  ca-keys:
+  m1-keys:
+  m2-keys:
+  m3-keys:
+  w1-keys:
+  w2-keys:
+  w3-keys:
+  operator-keys:
+  prometheus-keys:

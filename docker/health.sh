@@ -3,7 +3,8 @@
 # every few seconds in each container, so it starts no JVM and nothing else but this shell.
 #
 #   master    its /readyz says 200: it works and knows a leader
-#   worker    its port for map outputs answers, and the leader says that it is attached. Without a leader it is healthy as
+#   worker    its /livez says 200. Without a probe port, which will do only where there are no certificates:
+#             its port for map outputs answers, and the leader says that it is attached. Without a leader it is healthy as
 #             long as its port answers: to restart workers because masters are down would throw their work away
 #   console   it answers, whatever the answer
 #   others    are healthy as long as they run
@@ -60,6 +61,12 @@ master() {
 
 worker() {
   local port id address
+  port=$(setting probe-port)
+  if [ -n "$port" ] && [ "$port" != 0 ]; then
+    get "127.0.0.1:$port" /livez || say "port $port does not answer" 1
+    [ "$STATUS" = 200 ] || say "$BODY" 1
+    say "$BODY" 0
+  fi
   port=$(setting listen-port)
   id=$(setting id)
   if [ -n "$port" ] && [ "$port" != 0 ]; then
