@@ -45,7 +45,12 @@ final class MasterCommand extends ServerCommand {
                     "",
                     "where named data sets lie: a directory that all workers share, s3://... or hdfs://..."),
             Setting.of("otlp-endpoint", "URL", "", "a collector for traces of jobs, such as http://collector:4318"),
-            Setting.of("restart-command", "TEXT", "", "what the console proposes for a process that is down; {} is its id"), Setting.of("snapshot-entries", "N", "", "advanced: after how many log entries it takes a snapshot"),
+            Setting.of(
+                    "restart-command",
+                    "TEXT",
+                    "",
+                    "what the console proposes for a process that is down; {} is its id"),
+            Setting.of("snapshot-entries", "N", "", "advanced: after how many log entries it takes a snapshot"),
             Setting.of("entries-kept", "N", "", "advanced: how many entries before a snapshot stay in the log"),
             Setting.of(
                     "log-format",
@@ -120,7 +125,8 @@ final class MasterCommand extends ServerCommand {
                 logFormat(settings),
                 Fatal.haltProcess(),
                 settings.find("home").map(place -> Home.at(place).place()).orElse(""),
-                settings.find("otlp-endpoint").orElse(""), settings.find("restart-command").orElse(""));
+                settings.find("otlp-endpoint").orElse(""),
+                settings.find("restart-command").orElse(""));
     }
 
     private static int logFormat(Settings settings) {

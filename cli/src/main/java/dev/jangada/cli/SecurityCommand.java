@@ -144,7 +144,10 @@ final class SecurityCommand {
             masters.ifPresent(text -> PemFiles.write(to.resolve(MasterAddresses.FILE), text));
             return to;
         });
-        console.out().println(made); if (kind.equals("user") && !Files.exists(made.resolve(MasterAddresses.FILE))) { console.say("it names no masters: use it as " + made + "@HOST:PORT,..., or issue it with --masters"); }
+        console.out().println(made);
+        if (kind.equals("user") && !Files.exists(made.resolve(MasterAddresses.FILE))) {
+            console.say("it names no masters: use it as " + made + "@HOST:PORT,..., or issue it with --masters");
+        }
     }
 
     @Command(name = "renew", description = "Issue all certificates below the CA anew, and print their directories.")
@@ -210,8 +213,8 @@ final class SecurityCommand {
             client.ask(
                     ClientGrpc.getRevokeMethod(),
                     RevokeRequest.newBuilder().setSubject(kind + "/" + name).build());
-            console.say(kind + "/" + name
-                    + " is revoked; delete the directory " + kind + "/" + name + " beside ca.key, or 'security renew' issues it again");
+            console.say(kind + "/" + name + " is revoked; delete the directory " + kind + "/" + name
+                    + " beside ca.key, or 'security renew' issues it again");
         }
     }
 }

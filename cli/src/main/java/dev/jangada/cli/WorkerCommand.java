@@ -185,8 +185,16 @@ final class WorkerCommand extends ServerCommand {
         } else if (wish.equals("required") && !sandbox.whyNone().isEmpty()) {
             settings.problem("sandbox", sandbox.whyNone());
         }
-        if (sandbox.whyNone().isEmpty()) { hidden.stream().filter(Files::isWritable).forEach(path -> LoggerFactory.getLogger(Sandbox.class).warn("This worker may write to {}, and a job could trick it into that: let another user own it, or" + " mount it read-only.", path)); }
-return sandbox;
+        if (sandbox.whyNone().isEmpty()) {
+            hidden.stream()
+                    .filter(Files::isWritable)
+                    .forEach(path -> LoggerFactory.getLogger(Sandbox.class)
+                            .warn(
+                                    "This worker may write to {}, and a job could trick it into that: let another user own it, or"
+                                            + " mount it read-only.",
+                                    path));
+        }
+        return sandbox;
     }
 
     private static ExecutorKind executor(String name) {

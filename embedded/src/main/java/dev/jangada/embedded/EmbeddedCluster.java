@@ -189,7 +189,8 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
                 usual.logFormat(),
                 usual.fatal(),
                 "",
-                "", "");
+                "",
+                "");
     }
 
     /** None, but for the run that makes an archive of all classes which masters load at their start. */

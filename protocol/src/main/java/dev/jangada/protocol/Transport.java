@@ -71,7 +71,8 @@ public final class Transport {
         String warning = own.warning().orElse("");
         return CertificateInfo.newBuilder()
                 .setEndsAtMillis(own.end().toEpochMilli())
-                .setIssuedAtMillis(own.identity().issuedMillis()).setWarning(warning.substring(0, Math.min(warning.length(), 400)))
+                .setIssuedAtMillis(own.identity().issuedMillis())
+                .setWarning(warning.substring(0, Math.min(warning.length(), 400)))
                 .build();
     }
 

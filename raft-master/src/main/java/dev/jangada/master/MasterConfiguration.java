@@ -54,7 +54,8 @@ public record MasterConfiguration(
         int logFormat,
         Fatal fatal,
         String home,
-        String otlpEndpoint, String restartCommand) {
+        String otlpEndpoint,
+        String restartCommand) {
     public MasterConfiguration {
         founders = List.copyOf(founders);
     }
@@ -79,7 +80,8 @@ public record MasterConfiguration(
                 null,
                 LogFormat.LATEST,
                 fatal,
-                "", "",
+                "",
+                "",
                 "");
     }
 
@@ -98,7 +100,8 @@ public record MasterConfiguration(
                 logFormat,
                 fatal,
                 home,
-                otlpEndpoint, restartCommand);
+                otlpEndpoint,
+                restartCommand);
     }
 
     /** The masters of a new group. */

@@ -28,7 +28,8 @@ final class MasterSelf implements Function<DescribeRequest, MasterInfo> {
     private final RatisNode replica;
     private final MasterAddress self;
     private final String version;
-    private final String home; private final String restartCommand;
+    private final String home;
+    private final String restartCommand;
     private final Path directory;
     private final Security security;
     private final RefusalCounter refusals;
@@ -37,7 +38,8 @@ final class MasterSelf implements Function<DescribeRequest, MasterInfo> {
     private long hashedAt;
 
     MasterSelf(RatisNode replica, MasterConfiguration configuration, RefusalCounter refusals) {
-        this.home = configuration.home(); this.restartCommand = configuration.restartCommand();
+        this.home = configuration.home();
+        this.restartCommand = configuration.restartCommand();
         this.directory = configuration.directory();
         this.refusals = refusals;
         this.security = configuration.security();
@@ -66,7 +68,8 @@ final class MasterSelf implements Function<DescribeRequest, MasterInfo> {
                 .setCommitIndex(Math.max(0, here.commitIndex()))
                 .setAlive(here.alive())
                 .setVersion(version)
-                .setHome(home).setRestartCommand(restartCommand)
+                .setHome(home)
+                .setRestartCommand(restartCommand)
                 .setKnownFormat(replica.knownFormats().own())
                 .setAgreedFormat(replica.read(ClusterState::format))
                 .setResources(ResourceUse.of(directory))

@@ -185,7 +185,8 @@ class MasterIT {
                 LogFormat.LATEST,
                 FATAL,
                 "",
-                "", "");
+                "",
+                "");
         assertThat(wrong.problems())
                 .anyMatch(problem -> problem.contains("nonsense"))
                 .anyMatch(problem -> problem.contains("cluster id"));

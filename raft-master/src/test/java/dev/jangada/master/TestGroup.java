@@ -40,7 +40,8 @@ public final class TestGroup implements AutoCloseable {
                     LogFormat.LATEST,
                     FATAL,
                     "",
-                    "", "")));
+                    "",
+                    "")));
         }
         Awaitility.await().atMost(Duration.ofSeconds(30)).until(group::hasLeader);
         return group;

@@ -101,7 +101,7 @@ public final class ProcessCluster implements AutoCloseable {
 
     private NodeOptions options(String node) {
         // The namespace of a sandbox would keep disks mounted that are to lose their power.
-NodeOptions options = usual.apply(NodeOptions.NONE.withVariable("JANGADA_SANDBOX", "none"));
+        NodeOptions options = usual.apply(NodeOptions.NONE.withVariable("JANGADA_SANDBOX", "none"));
         for (String option : HookAgentJar.options(agentJar(), hooks(node))) {
             options = options.withJvm(option);
         }

@@ -349,13 +349,21 @@ class AttacksIT {
         assertThat(loot.resolve("part-r-00000")).hasContent("cluster.json\t1");
         assertThat(OPERATOR.jangada("logs", id).out()).doesNotContain("PRIVATE KEY");
 
-// Nor can the worker be tricked into it.
-Path seenByWorker = Path.of("/proc/" + cluster.cluster().pid("w1").orElseThrow() + "/root" + cluster.cluster().directory());
-assertThat(seenByWorker.resolve("security/ca.key")).doesNotExist();
-assertThat(Stream.of("nodes/w1", "nodes/w2", "nodes/m1/identity", "security/worker/w1/ca.crt", "cluster.json").filter(name -> Files.isWritable(seenByWorker.resolve(name)))).containsExactly("nodes/w1");
-// What is hidden is no empty input.
-for (String input : List.of("logs", "*/*.json", "nodes")) { Job count = Job.builtIn("wordcount").input(cluster.cluster().directory() + "/" + input).attempts(1).output(cluster.data().resolve("hidden"));
-assertThatThrownBy(() -> cluster.client().run(count)).as(input).hasMessageContaining("sandbox"); }
+        // Nor can the worker be tricked into it.
+        Path seenByWorker = Path.of("/proc/" + cluster.cluster().pid("w1").orElseThrow() + "/root"
+                + cluster.cluster().directory());
+        assertThat(seenByWorker.resolve("security/ca.key")).doesNotExist();
+        assertThat(Stream.of("nodes/w1", "nodes/w2", "nodes/m1/identity", "security/worker/w1/ca.crt", "cluster.json")
+                        .filter(name -> Files.isWritable(seenByWorker.resolve(name))))
+                .containsExactly("nodes/w1");
+        // What is hidden is no empty input.
+        for (String input : List.of("logs", "*/*.json", "nodes")) {
+            Job count = Job.builtIn("wordcount")
+                    .input(cluster.cluster().directory() + "/" + input)
+                    .attempts(1)
+                    .output(cluster.data().resolve("hidden"));
+            assertThatThrownBy(() -> cluster.client().run(count)).as(input).hasMessageContaining("sandbox");
+        }
     }
 
     @Test

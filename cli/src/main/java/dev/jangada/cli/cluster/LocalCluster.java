@@ -262,7 +262,8 @@ public final class LocalCluster {
                 .map(master -> master.id() + "=" + master.raft() + "/" + master.api() + "/" + master.http())
                 .collect(Collectors.joining(","));
         arguments.addAll(List.of("master", "--id", name, "--directory", home, "--group", group));
-        arguments.addAll(List.of("--cluster-id", plan.clusterId())); arguments.addAll(List.of("--restart-command", "jangada cluster restart {} --dir '" + directory + "'"));
+        arguments.addAll(List.of("--cluster-id", plan.clusterId()));
+        arguments.addAll(List.of("--restart-command", "jangada cluster restart {} --dir '" + directory + "'"));
         if (!plan.home().isEmpty()) {
             arguments.addAll(List.of("--home", plan.home()));
         }

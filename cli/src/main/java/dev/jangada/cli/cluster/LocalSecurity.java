@@ -125,11 +125,29 @@ public record LocalSecurity(Path cluster) {
                 .orElse("http://" + http + "/");
     }
 
-/** {@code how} a process is started, and for a worker with a sandbox so that it can't change the files of the others. */
-NodeOptions confine(String name, ClusterPlan plan, NodeOptions how) { String wish = how.environment().getOrDefault("JANGADA_SANDBOX", System.getenv("JANGADA_SANDBOX"));
-if (profile().isEmpty() || !plan.workers().contains(name) || !plan.executor().equals("process") || "none".equals(wish)) { return how; }
-Sandbox around = Sandbox.aroundWorker(cluster, made(cluster.resolve("nodes").resolve(name)), authority().directory(), authority().place("worker", name));
-return how.withWrapper(around.wrapper()).withJvm("-D" + MountView.PROPERTY + "=" + MountView.name()); }
+    /** {@code how} a process is started, and for a worker with a sandbox so that it can't change the files of the others. */
+    NodeOptions confine(String name, ClusterPlan plan, NodeOptions how) {
+        String wish = how.environment().getOrDefault("JANGADA_SANDBOX", System.getenv("JANGADA_SANDBOX"));
+        if (profile().isEmpty()
+                || !plan.workers().contains(name)
+                || !plan.executor().equals("process")
+                || "none".equals(wish)) {
+            return how;
+        }
+        Sandbox around = Sandbox.aroundWorker(
+                cluster,
+                made(cluster.resolve("nodes").resolve(name)),
+                authority().directory(),
+                authority().place("worker", name));
+        return how.withWrapper(around.wrapper()).withJvm("-D" + MountView.PROPERTY + "=" + MountView.name());
+    }
 
-private static Path made(Path directory) { try { OwnDirectories.create(directory); return directory; } catch (IOException e) { throw new LocalClusterException("cannot make " + directory + ": " + e.getMessage(), e); } }
+    private static Path made(Path directory) {
+        try {
+            OwnDirectories.create(directory);
+            return directory;
+        } catch (IOException e) {
+            throw new LocalClusterException("cannot make " + directory + ": " + e.getMessage(), e);
+        }
+    }
 }

@@ -60,7 +60,9 @@ final class ServerProcess {
             return ProcessHandle.of(pid)
                     .filter(ServerProcess::isAlive)
                     .filter(process -> startOf(process).equals(start))
-                    .or(this::startedAgainByOthers).map(ServerProcess::unwrapped); } catch (NoSuchFileException e) {
+                    .or(this::startedAgainByOthers)
+                    .map(ServerProcess::unwrapped);
+        } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException | RuntimeException e) {
             throw new LocalClusterException(
@@ -202,6 +204,12 @@ final class ServerProcess {
         }
     }
 
-/** Bubblewrap waits for its child and passes no signal on. */
-private static ProcessHandle unwrapped(ProcessHandle process) { return process.info().command().filter(command -> command.endsWith("/bwrap")).flatMap(wrapper -> process.children().findFirst()).orElse(process); }
+    /** Bubblewrap waits for its child and passes no signal on. */
+    private static ProcessHandle unwrapped(ProcessHandle process) {
+        return process.info()
+                .command()
+                .filter(command -> command.endsWith("/bwrap"))
+                .flatMap(wrapper -> process.children().findFirst())
+                .orElse(process);
+    }
 }

@@ -107,12 +107,27 @@ public final class Diagnosis {
                 .flatMap(job -> Skew.problem(job, state, soft).stream())
                 .limit(JOBS_NAMED)
                 .forEach(problems::add);
-        masters.stream().map(MasterInfo::getRestartCommand).filter(command -> !command.isEmpty()).findFirst().ifPresent(command -> problems.replaceAll(problem -> withRestart(problem, command))); problems.sort(Comparator.comparingInt(Problem::getSeverityValue).reversed());
+        masters.stream()
+                .map(MasterInfo::getRestartCommand)
+                .filter(command -> !command.isEmpty())
+                .findFirst()
+                .ifPresent(command -> problems.replaceAll(problem -> withRestart(problem, command)));
+        problems.sort(Comparator.comparingInt(Problem::getSeverityValue).reversed());
         return problems;
     }
 
-/** Only who has set the cluster up knows how its processes are started. */
-private static Problem withRestart(Problem problem, String command) { boolean isMaster = problem.getKind().equals(EventKind.MASTER_DOWN.name());
-if (!isMaster && !problem.getKind().equals(EventKind.WORKER_LOST.name())) { return problem; }
-return problem.toBuilder().setRemedy(isMaster ? "If its disk is lost, it takes '" + problem.getCommand() + "'. Else start it again:" : "Others take over its tasks. Start it again:").setCommand(command.replace("{}", problem.getSubject().split("/")[1])).build(); }
+    /** Only who has set the cluster up knows how its processes are started. */
+    private static Problem withRestart(Problem problem, String command) {
+        boolean isMaster = problem.getKind().equals(EventKind.MASTER_DOWN.name());
+        if (!isMaster && !problem.getKind().equals(EventKind.WORKER_LOST.name())) {
+            return problem;
+        }
+        return problem.toBuilder()
+                .setRemedy(
+                        isMaster
+                                ? "If its disk is lost, it takes '" + problem.getCommand() + "'. Else start it again:"
+                                : "Others take over its tasks. Start it again:")
+                .setCommand(command.replace("{}", problem.getSubject().split("/")[1]))
+                .build();
+    }
 }

@@ -70,7 +70,11 @@ final class JobFindings {
         losses(history).values().forEach(loss -> findings.add(loss.sentence()));
         failures(history);
         skips();
-        storageRetries(); if (whole.isUnsettled()) { findings.add("A loop ended with its last round, not by its condition: its result has not settled. Allow more rounds."); }
+        storageRetries();
+        if (whole.isUnsettled()) {
+            findings.add(
+                    "A loop ended with its last round, not by its condition: its result has not settled. Allow more rounds.");
+        }
         findings.addAll(new BackupFindings(whole, this::at).all(history));
         exclusions();
         if (job.historyDropped() > 0) {

@@ -22,7 +22,10 @@ final class JobVerdict {
                 .orElseGet(() -> Problems.none(
                         "job/" + job,
                         Sentences.job(job) + " "
-                                + standing(job, JobWithSteps.of(job, state).counts()) + (JobWithSteps.of(job, state).isUnsettled() ? ", but a loop in it has not settled." : ".")));
+                                + standing(job, JobWithSteps.of(job, state).counts())
+                                + (JobWithSteps.of(job, state).isUnsettled()
+                                        ? ", but a loop in it has not settled."
+                                        : ".")));
     }
 
     private static String standing(Job job, JobCounts attempts) {

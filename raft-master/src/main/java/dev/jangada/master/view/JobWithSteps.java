@@ -115,6 +115,8 @@ record JobWithSteps(ClusterState state, Job job, Job step) {
         return state.job(id.job()).flatMap(of -> of.task(id));
     }
 
-/** Whether a loop has ended with its last round instead of by its condition. */
-boolean isUnsettled() { return counters().values().getOrDefault("jangada.loops.unsettled", 0L) > 0; }
+    /** Whether a loop has ended with its last round instead of by its condition. */
+    boolean isUnsettled() {
+        return counters().values().getOrDefault("jangada.loops.unsettled", 0L) > 0;
+    }
 }

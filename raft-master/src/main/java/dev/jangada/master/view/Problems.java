@@ -38,7 +38,8 @@ public final class Problems {
                 .setSeverity(severity(kind))
                 .setKind(kind.name())
                 .setSubject(subject)
-                .setSentence(sentence.replaceFirst("(?<!\\.)\\.\\.$", ".")).setRemedy(remedy)
+                .setSentence(sentence.replaceFirst("(?<!\\.)\\.\\.$", "."))
+                .setRemedy(remedy)
                 .setCommand(command)
                 .build();
     }

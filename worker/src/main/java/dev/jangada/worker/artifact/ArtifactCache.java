@@ -112,7 +112,13 @@ public final class ArtifactCache {
         Path draft = directory.resolve(digest + ".new");
         try {
             MessageDigest sha256 = sha256();
-            try (OutputStream out = new DigestOutputStream(Files.newOutputStream(draft, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, LinkOption.NOFOLLOW_LINKS), sha256)) {
+            try (OutputStream out = new DigestOutputStream(
+                    Files.newOutputStream(
+                            draft,
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.TRUNCATE_EXISTING,
+                            LinkOption.NOFOLLOW_LINKS),
+                    sha256)) {
                 source.fetch(digest, out);
             }
             String found = hex(sha256);

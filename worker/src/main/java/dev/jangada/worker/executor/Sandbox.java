@@ -35,26 +35,39 @@ public record Sandbox(List<String> wrapper, String whyNone) {
     }
 
     /** One in which the existing files or directories {@code hidden} can't be read, if a trial shows that this system allows it. */
-    public static Sandbox hiding(List<Path> hidden) { return tried(program -> wrapper(program, hidden)); }
+    public static Sandbox hiding(List<Path> hidden) {
+        return tried(program -> wrapper(program, hidden));
+    }
 
-/**
- * One for a worker itself, whose user also owns the {@code cluster}'s other files: of those it can change only its {@code own} directory,
- * and of all {@code keys} it sees only {@code ownKeys}. A worker writes, moves and deletes where its jobs can put links, so what they
- * must not change, it must not be able to.
- */
-public static Sandbox aroundWorker(Path cluster, Path own, Path keys, Path ownKeys) { return tried(program -> {
-List<String> words = new ArrayList<>(List.of(program.toString(), "--dev-bind", "/", "/"));
-for (Path code : ownCode()) { words.addAll(bind("--ro-bind", code)); }
-words.addAll(bind("--ro-bind", cluster)); words.addAll(bind("--bind", own));
-words.addAll(List.of("--tmpfs", keys.toRealPath().toString())); words.addAll(bind("--ro-bind", ownKeys));
-words.addAll(List.of("--remount-ro", keys.toRealPath().toString(), "--"));
-return words; }); }
+    /**
+     * One for a worker itself, whose user also owns the {@code cluster}'s other files: of those it can change only its {@code own} directory,
+     * and of all {@code keys} it sees only {@code ownKeys}. A worker writes, moves and deletes where its jobs can put links, so what they
+     * must not change, it must not be able to.
+     */
+    public static Sandbox aroundWorker(Path cluster, Path own, Path keys, Path ownKeys) {
+        return tried(program -> {
+            List<String> words = new ArrayList<>(List.of(program.toString(), "--dev-bind", "/", "/"));
+            for (Path code : ownCode()) {
+                words.addAll(bind("--ro-bind", code));
+            }
+            words.addAll(bind("--ro-bind", cluster));
+            words.addAll(bind("--bind", own));
+            words.addAll(List.of("--tmpfs", keys.toRealPath().toString()));
+            words.addAll(bind("--ro-bind", ownKeys));
+            words.addAll(List.of("--remount-ro", keys.toRealPath().toString(), "--"));
+            return words;
+        });
+    }
 
-private static List<String> bind(String how, Path path) throws IOException { return List.of(how, path.toRealPath().toString(), path.toRealPath().toString()); }
+    private static List<String> bind(String how, Path path) throws IOException {
+        return List.of(how, path.toRealPath().toString(), path.toRealPath().toString());
+    }
 
-private interface Wrapping { List<String> by(Path program) throws IOException; }
+    private interface Wrapping {
+        List<String> by(Path program) throws IOException;
+    }
 
-private static Sandbox tried(Wrapping wrapping) {
+    private static Sandbox tried(Wrapping wrapping) {
         Optional<Path> program = Stream.of(
                         System.getenv().getOrDefault("PATH", "").split(":"))
                 .map(directory -> Path.of(directory, "bwrap").toAbsolutePath())
@@ -99,10 +112,12 @@ private static Sandbox tried(Wrapping wrapping) {
             mounts.put(code, List.of("--ro-bind", code.toString()));
         }
         // Not just empty: a job would count no words there, and succeed.
-for (Path path : hidden) {
+        for (Path path : hidden) {
             mounts.put(
                     path.toRealPath(),
-                    Files.isDirectory(path) ? List.of("--perms", "0000", "--tmpfs") : List.of("--ro-bind", "/dev/null"));
+                    Files.isDirectory(path)
+                            ? List.of("--perms", "0000", "--tmpfs")
+                            : List.of("--ro-bind", "/dev/null"));
         }
         List<Path> guarded = List.copyOf(mounts.keySet());
         for (Path path : guarded) {
@@ -133,7 +148,14 @@ for (Path path : hidden) {
 
     /** What the worker runs at its next start, outside of any sandbox. */
     private static List<Path> ownCode() {
-        Stream<Path> installed = Stream.ofNullable(System.getProperty("jangada.home")).flatMap(home -> Stream.concat(Stream.of("bin", "lib", "cli/target/dist"), Stream.ofNullable(new File(home).list((in, name) -> name.endsWith(".jsa"))).flatMap(Stream::of)).map(part -> Path.of(home, part)));
-return Stream.concat(installed, Stream.of(Path.of(System.getProperty("java.home")))).filter(Files::exists).toList();
+        Stream<Path> installed = Stream.ofNullable(System.getProperty("jangada.home"))
+                .flatMap(home -> Stream.concat(
+                                Stream.of("bin", "lib", "cli/target/dist"),
+                                Stream.ofNullable(new File(home).list((in, name) -> name.endsWith(".jsa")))
+                                        .flatMap(Stream::of))
+                        .map(part -> Path.of(home, part)));
+        return Stream.concat(installed, Stream.of(Path.of(System.getProperty("java.home"))))
+                .filter(Files::exists)
+                .toList();
     }
 }

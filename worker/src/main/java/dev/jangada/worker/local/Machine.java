@@ -12,7 +12,6 @@ public final class Machine {
 
     private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
     private static final Path HOST = Path.of("/proc/sys/kernel/hostname");
-    
 
     private Machine() {}
 

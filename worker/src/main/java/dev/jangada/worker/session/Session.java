@@ -64,7 +64,7 @@ public final class Session implements AutoCloseable {
     private long now;
     private long connectDue;
     private long helloDue = NEVER;
-    private long helloMillis = FIRST_HELLO_MILLIS;
+    private long helloMillis;
     private long heartbeatNanos = NEVER;
     private long lastSent;
     private long leaderlessSince;
@@ -75,6 +75,8 @@ public final class Session implements AutoCloseable {
     public Session(WorkerCore core, WorkerEnvironment place, List<String> configuredMasters, Telemetry telemetry) {
         this.core = core;
         this.place = place;
+        // The first handshake of a JVM takes most of a second.
+        this.helloMillis = place.security().credentials().isPresent() ? LONGEST_HELLO_MILLIS : FIRST_HELLO_MILLIS;
         this.ring = new MasterRing(configuredMasters);
         this.masters = List.copyOf(configuredMasters);
         this.telemetry = telemetry;
