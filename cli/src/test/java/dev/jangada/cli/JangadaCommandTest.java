@@ -77,7 +77,7 @@ class JangadaCommandTest {
 
     @ParameterizedTest
     @CsvSource({
-        "jobs,    'list status watch cancel explain logs'",
+        "jobs,    'list status watch cancel explain counters'",
         "workers, 'list drain'",
         "masters, 'list transfer add remove'",
         "cluster, 'start stop'"

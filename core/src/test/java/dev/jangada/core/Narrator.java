@@ -84,6 +84,10 @@ final class Narrator {
         if (value instanceof WorkerProfile profile) {
             return "slots=" + profile.slots() + " at " + profile.address();
         }
+        return valueOfWork(value);
+    }
+
+    private static String valueOfWork(Object value) {
         if (value instanceof PlanSummary plan) {
             return "maps=" + plan.maps() + " reduces=" + plan.reduces()
                     + (plan.deterministic() ? "" : " not deterministic") + (plan.publishes() ? "" : " not published");

@@ -47,7 +47,7 @@ class MasterIT {
         throw new AssertionError(message, cause);
     };
 
-    private static final Path MANUAL = Path.of("..", "docs", "operations.md");
+    private static final Path MANUAL = Path.of("..", "docs", "console.md");
 
     @TempDir
     private Path directory;

@@ -61,6 +61,7 @@ final class Leftovers {
         Set<Long> known = new HashSet<>(nodes.values());
         for (long pid : nodes.values()) {
             ProcessHandle.of(pid).ifPresent(node -> node.descendants().forEach(child -> known.add(child.pid())));
+            ProcessHandle.of(pid).flatMap(ProcessHandle::parent).ifPresent(wrapper -> known.add(wrapper.pid()));
         }
         known.add(ProcessHandle.current().pid());
         String mark = cluster.directory().resolve("nodes").toString();

@@ -34,6 +34,17 @@ record ForeignNode(String id, long pid, List<String> command, List<String> envir
                 .map(process -> read(role, id, process.pid()))
                 .flatMap(Optional::stream)
                 .toList();
+        for (ForeignNode outer : found.size() == 2 ? found : List.<ForeignNode>of()) {
+            // One in a sandbox gets signals itself, and is started again with its wrapper.
+            long inner = found.get(1 - found.indexOf(outer)).pid;
+            if (ProcessHandle.of(inner)
+                    .flatMap(ProcessHandle::parent)
+                    .filter(parent -> parent.pid() == outer.pid)
+                    .isPresent()) {
+                return Optional.of(
+                        new ForeignNode(id, inner, outer.command, outer.environment, outer.directory, outer.output));
+            }
+        }
         return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
     }
 

@@ -127,17 +127,18 @@ class AttacksIT {
             NightJobs.release(cluster, "beside");
             assertThat(beside.await().attempts().failed()).isZero();
         });
-        return Stream.of(byCertificate(beside.id()), atOtherPorts(beside.id()), byNumbers(), List.of(end))
+        return Stream.of(
+                        byCertificate(),
+                        byRole(beside.id()),
+                        atDataPort(beside.id()),
+                        atOtherPorts(beside.id()),
+                        byNumbers(),
+                        List.of(end))
                 .flatMap(List::stream);
     }
 
-    private static List<DynamicTest> byCertificate(String job) {
-        Path w2 = authority().place("worker", "w2");
+    private static List<DynamicTest> byCertificate() {
         Path ana = person("ana/submit");
-        Metadata pretence = new Metadata();
-        pretence.put(
-                Authorization.ON_BEHALF,
-                "1 " + Credentials.in(person("boss/operate")).identity().uri());
         return List.of(
                 attack("no certificate", "unauthenticated", "this cluster wants a certificate", () -> listJobs("")),
                 attack("a foreign CA", "unauthenticated", "user/eve is from a CA that master/", () -> {
@@ -164,7 +165,17 @@ class AttacksIT {
                         assertThat(again.jobs(1)).hasSize(1);
                     }
                     return said;
-                }),
+                }));
+    }
+
+    private static List<DynamicTest> byRole(String job) {
+        Path w2 = authority().place("worker", "w2");
+        Path ana = person("ana/submit");
+        Metadata pretence = new Metadata();
+        pretence.put(
+                Authorization.ON_BEHALF,
+                "1 " + Credentials.in(person("boss/operate")).identity().uri());
+        return List.of(
                 attack(
                         "a worker's as a client",
                         "forbidden",
@@ -196,7 +207,7 @@ class AttacksIT {
                 }));
     }
 
-    private static List<DynamicTest> atOtherPorts(String job) {
+    private static List<DynamicTest> atDataPort(String job) {
         HostPort data = HostPort.parse(cluster.client().workers().get(0).address());
         Credentials pass =
                 Credentials.of(Credentials.in(authority().place("worker", "w2")).pass(job));
@@ -223,7 +234,11 @@ class AttacksIT {
                                 Credentials.of(
                                         Credentials.in(person("boss/operate")).pass(job)),
                                 job,
-                                nowhere)),
+                                nowhere)));
+    }
+
+    private static List<DynamicTest> atOtherPorts(String job) {
+        return List.of(
                 attack(
                         "Ratis's admin calls",
                         "raft",

@@ -410,7 +410,7 @@ final class JobExecutor implements ChildProcess.Owner {
                 }
                 killLater(from); // a shutdown hook of user code might never end
             }
-            case EVENT_NOT_SET -> {
+            case RESOURCES, EVENT_NOT_SET -> {
                 // nothing that this build knows
             }
         }
