@@ -186,7 +186,7 @@ class ClusterIT {
     void directoryInUseIsOneClearSentence() {
         String node = Path.of(clusterDirectory(), "nodes", "w2").toString();
         TestConsole console = new TestConsole();
-        assertThat(console.run("worker", "--id", "w2", "--directory", node, "--masters", masters))
+        assertThat(console.run("worker", "--security=none", "--id", "w2", "--directory", node, "--masters", masters))
                 .isEqualTo(ExitCode.FAILED);
         assertThat(console.err()).contains(node).doesNotContain("\tat ");
     }
@@ -199,7 +199,15 @@ class ClusterIT {
                 node.resolve("worker.marker"),
                 marker.replaceAll("(?m)^worker=.*$", "worker=w9").replaceAll("(?m)^cluster=.*$", "cluster=elsewhere"));
         TestConsole console = new TestConsole();
-        assertThat(console.run("worker", "--id", "w9", "--directory", node.toString(), "--masters", masters))
+        assertThat(console.run(
+                        "worker",
+                        "--security=none",
+                        "--id",
+                        "w9",
+                        "--directory",
+                        node.toString(),
+                        "--masters",
+                        masters))
                 .isEqualTo(ExitCode.FAILED);
         assertThat(console.err())
                 .contains("Worker w9 cannot join these masters", "elsewhere", "new directory")
@@ -216,6 +224,7 @@ class ClusterIT {
         TestConsole console = new TestConsole();
         assertThat(console.run(
                         "master",
+                        "--security=none",
                         "--id",
                         "m9",
                         "--directory",

@@ -235,7 +235,15 @@ class InputIT {
         for (String id : List.of("../evil", "a/b", "..")) {
             TestConsole console = new TestConsole();
             Path place = directory.resolve("stray-worker");
-            assertThat(console.run("worker", "--id", id, "--directory", place.toString(), "--masters", masters))
+            assertThat(console.run(
+                            "worker",
+                            "--security=none",
+                            "--id",
+                            id,
+                            "--directory",
+                            place.toString(),
+                            "--masters",
+                            masters))
                     .isEqualTo(ExitCode.FAILED);
             refusals.add(console.err());
             TestConsole explain = new TestConsole();

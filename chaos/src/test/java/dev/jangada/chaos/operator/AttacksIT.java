@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.jangada.chaos.junit.JangadaCluster;
+import dev.jangada.cli.ExitCode;
 import dev.jangada.cli.cluster.ClusterPlan.MasterNode;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
@@ -87,16 +88,21 @@ class AttacksIT {
     }
 
     private static String listJobs(String profile) {
-        Program ran = OPERATOR.jangada("jobs", "list", "--masters", profile + leader().api());
+        // On a starved machine its patience may end before its first handshake.
+        Program ran = Operator.soon()
+                .until(
+                        () -> OPERATOR.jangada("jobs", "list", "--masters", profile + leader().api()),
+                        ended -> ended.code() != ExitCode.NO_LEADER);
         assertThat(ran.code()).as(ran.out()).isEqualTo(1);
         assertThat(ran.out().lines()).hasSize(1);
         return ran.out();
     }
 
-    private static double counted(String master, String reason) {
-        return OPERATOR.send("GET", OPERATOR.url(master) + "/metrics")
-                .body()
-                .lines()
+    private static double counted(String reason) {
+        return cluster.masters().stream()
+                .flatMap(master -> OPERATOR.send("GET", OPERATOR.url(master) + "/metrics")
+                        .body()
+                        .lines())
                 .filter(line -> line.contains("refused_calls_total{reason=\"" + reason))
                 .mapToDouble(line -> Double.parseDouble(line.split(" ")[1]))
                 .sum();
@@ -105,12 +111,12 @@ class AttacksIT {
     private static DynamicTest attack(String name, String reason, String sentence, Callable<String> attack) {
         return DynamicTest.dynamicTest(name, () -> {
             String leader = cluster.leader();
-            double before = counted(leader, reason);
+            double before = counted(reason);
             String said = attack.call();
             System.out.println("attack: " + name + " -> "
                     + (sentence.isEmpty() ? "(it hangs up)" : said.replaceAll("[^ -~]+", " ")));
             assertThat(said).contains(sentence);
-            Operator.soon().until(() -> counted(leader, reason) > before);
+            Operator.soon().until(() -> counted(reason) > before);
             Operator.soon()
                     .untilAsserted(() -> assertThat(OPERATOR.json(leader, "/v1/events?kind=call_refused")
                                     .toString())

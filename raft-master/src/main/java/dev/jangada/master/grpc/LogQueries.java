@@ -1,9 +1,11 @@
 package dev.jangada.master.grpc;
 
+import dev.jangada.core.state.Limits;
 import dev.jangada.master.leader.WorkerChannel;
 import dev.jangada.protocol.v1.LeaderMessage;
 import dev.jangada.protocol.v1.LogAnswer;
 import dev.jangada.protocol.v1.LogQuery;
+import dev.jangada.protocol.v1.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Asks workers for logs, over their sessions: so masters need not reach workers, and the leader's loop has no part in it.
+ * Asks workers for logs, over their sessions: so masters need not reach workers.
  * Thread-safe.
  */
 public final class LogQueries {
@@ -65,5 +67,15 @@ public final class LogQueries {
         }
         // Not on the thread that reads from the network.
         return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new)).thenApplyAsync(done -> answers);
+    }
+
+    /** For the leader's loop: what somebody has read of a running attempt is kept if its worker is lost the moment after. */
+    static Report asTails(LogAnswer answer) {
+        Report.Builder report = Report.newBuilder();
+        answer.getLogsList()
+                .forEach(end -> report.addLogsBuilder()
+                        .setAttempt(end.getAttempt())
+                        .setText(Limits.cutHead(end.getText(), Limits.LOST_LOG_LENGTH)));
+        return report.build();
     }
 }

@@ -107,7 +107,8 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
                         refuse(Errors.detail(ErrorCode.INVALID, "a worker says Hello before it reports"));
                     } else if (message.getReport().hasLogAnswer()) {
                         logs.answered(this, message.getReport().getLogAnswer());
-                        receiveNext();
+                        session.reported(
+                                this, LogQueries.asTails(message.getReport().getLogAnswer()));
                     } else {
                         session.reported(this, message.getReport());
                     }

@@ -2,6 +2,7 @@ package dev.jangada.master.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.security.Security;
@@ -145,7 +146,8 @@ class RaftPortIT {
         stream.onNext(append("m3"));
         assertThat(Status.fromThrowable(ended.get(30, TimeUnit.SECONDS)).getCode())
                 .isEqualTo(Status.Code.FAILED_PRECONDITION);
-        assertThat(taken).containsExactly("append", "end");
+        // The caller hears of the end before the replica does.
+        await().untilAsserted(() -> assertThat(taken).containsExactly("append", "end"));
     }
 
     @Test
