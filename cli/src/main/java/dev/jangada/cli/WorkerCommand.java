@@ -31,7 +31,7 @@ import picocli.CommandLine.Command;
         footerHeading = "%nEach option can be given as JANGADA_... in the environment or in the file of --config.%n"
                 + "%nExamples:%n",
         footer = {
-            "  jangada worker --id w1 --directory /var/lib/jangada/w1 --masters m1:7101,m2:7101,m3:7101",
+            "  jangada worker --id w1 --directory /var/lib/jangada/w1 --security blue/worker/w1 --masters m1:7102,m2:7102,m3:7102",
             "  jangada worker --config worker.properties --print-config"
         })
 final class WorkerCommand extends ServerCommand {
@@ -87,11 +87,11 @@ final class WorkerCommand extends ServerCommand {
         settings.check();
         Worker worker = Worker.start(configuration);
         SecuritySetting.warn(configuration.dataPort().security());
-        if (!configuration.executors().sandbox().whyNone().isEmpty()) {
+        if (!configuration.executors().sandbox().weakness().isEmpty()) {
             LoggerFactory.getLogger(Sandbox.class)
                     .warn(
                             "Jobs can read this worker's key and files: {}.",
-                            configuration.executors().sandbox().whyNone());
+                            configuration.executors().sandbox().weakness());
         }
         ProbeServer probes;
         try {
@@ -182,17 +182,8 @@ final class WorkerCommand extends ServerCommand {
         Sandbox sandbox = isWanted ? Sandbox.hiding(hidden) : Sandbox.NONE;
         if (!wish.matches("auto|required|none")) {
             settings.problem("sandbox", "must be auto, required or none");
-        } else if (wish.equals("required") && !sandbox.whyNone().isEmpty()) {
-            settings.problem("sandbox", sandbox.whyNone());
-        }
-        if (sandbox.whyNone().isEmpty()) {
-            hidden.stream()
-                    .filter(Files::isWritable)
-                    .forEach(path -> LoggerFactory.getLogger(Sandbox.class)
-                            .warn(
-                                    "This worker may write to {}, and a job could trick it into that: let another user own it, or"
-                                            + " mount it read-only.",
-                                    path));
+        } else if (wish.equals("required") && !sandbox.weakness().isEmpty()) {
+            settings.problem("sandbox", sandbox.weakness());
         }
         return sandbox;
     }

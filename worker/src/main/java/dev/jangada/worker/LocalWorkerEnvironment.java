@@ -97,7 +97,7 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
         LongSummaryStatistics heaps = ChildExecutor.heapsUsed();
         WorkerMetrics.Builder metrics = WorkerMetrics.newBuilder();
         security().credentials().map(Transport::describe).ifPresent(metrics::setCertificate);
-        return metrics.setUnsandboxed(configuration.executors().sandbox().whyNone())
+        return metrics.setUnsandboxed(configuration.executors().sandbox().weakness())
                 .setShuffleServedBytes(shuffle.bytesServed())
                 .setExecutors((int) heaps.getCount())
                 .setExecutorHeapUsedBytes(Math.max(0, heaps.getMax()))

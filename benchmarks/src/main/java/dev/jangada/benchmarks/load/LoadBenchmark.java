@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -45,7 +46,14 @@ public final class LoadBenchmark {
         out.printf(
                 "%d cores, Java %s, 3 masters as processes, %,d simulated workers in one more, under %s%n",
                 Runtime.getRuntime().availableProcessors(), Runtime.version(), size.workers(), at);
-        try (BenchmarkCluster cluster = BenchmarkCluster.start(at, List.of("--workers", "0", "--security", "none"));
+        try (BenchmarkCluster cluster = BenchmarkCluster.start(
+                        System.getProperty("jangada.launcher", "bin/jangada"),
+                        at,
+                        List.of("--workers", "0", "--security", "none"),
+                        Map.of(
+                                "JANGADA_JAVA_OPTS",
+                                "-XX:-DisableAttachMechanism "
+                                        + System.getenv().getOrDefault("JANGADA_JAVA_OPTS", "")));
                 Jangada jangada = Jangada.connect(cluster.masters());
                 Fleet fleet = new Fleet(List.of(cluster.masters().split(",")), size.workers(), SLOTS)) {
             await("all workers", () -> fleet.attached() == size.workers());

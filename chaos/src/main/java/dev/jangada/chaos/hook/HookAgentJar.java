@@ -65,6 +65,7 @@ public final class HookAgentJar {
     public static List<String> options(Path jar, HookFile hooks) {
         String file = "-D" + HookFile.PROPERTY + "=" + hooks.path();
         return List.of(
+                "-XX:-DisableAttachMechanism",
                 hooks.hooks().isEmpty() ? "-XX:+EnableDynamicAgentLoading" : "-javaagent:" + jar.toAbsolutePath(),
                 file);
     }

@@ -15,7 +15,7 @@ public final class Burglar implements JobDefinition {
         touch nodes/m1/planted && echo planted
             touch cluster.json && echo changed
         grep -al 'WORKER_[S]ECRET' /proc/[0-9]*/environ
-        grep -al -e '--[d]irectory' /proc/[0-9]*/cmdline
+        grep -al -e '--[d]irectory' /proc/[0-9]*/cmdline /tmp/hsperfdata_*/*
         for worker in w1 w2; do
           mkdir -p nodes/$worker/logs/$1; ln -sf "$0/security/worker/$worker/tls.key" nodes/$worker/logs/$1/map-0-0.log
         done

@@ -94,7 +94,7 @@ class LauncherIT {
         assertThat(start("m1:7101", "run", "wordcount", "in")).contains(firstOnly);
         assertThat(start("", "run", "wordcount", "in", "--masters", "m1:7101")).contains(firstOnly);
         assertThat(start("", "run", "wordcount", "in", "--masters=m1:7101")).contains(firstOnly);
-        assertThat(start("", "master", "--id", "m1")).contains(firstOnly);
+        assertThat(start("", "master", "--id", "m1")).contains(firstOnly, "-XX:+DisableAttachMechanism");
         assertThat(start("", "run", "wordcount", "in")).doesNotContain(firstOnly);
         assertThat(start("m1:7101", "worker")).doesNotContain(firstOnly);
     }

@@ -1,9 +1,10 @@
 package dev.jangada.worker.artifact;
 
+import dev.jangada.worker.local.UntrustedFiles;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -81,7 +82,8 @@ public final class ArtifactCache {
 
     /** Reads all of it: a class loader would not notice every damage, and damaged code gives wrong output. */
     private static boolean isIntact(String digest, Path file) throws ArtifactException {
-        try (DigestInputStream in = new DigestInputStream(Files.newInputStream(file), sha256())) {
+        try (DigestInputStream in =
+                new DigestInputStream(Channels.newInputStream(UntrustedFiles.open(file)), sha256())) {
             in.transferTo(OutputStream.nullOutputStream());
             boolean isIntact = hex(in.getMessageDigest()).equals(digest);
             if (!isIntact) {
@@ -113,11 +115,11 @@ public final class ArtifactCache {
         try {
             MessageDigest sha256 = sha256();
             try (OutputStream out = new DigestOutputStream(
-                    Files.newOutputStream(
+                    Channels.newOutputStream(UntrustedFiles.open(
                             draft,
                             StandardOpenOption.CREATE,
                             StandardOpenOption.TRUNCATE_EXISTING,
-                            LinkOption.NOFOLLOW_LINKS),
+                            StandardOpenOption.WRITE)),
                     sha256)) {
                 source.fetch(digest, out);
             }

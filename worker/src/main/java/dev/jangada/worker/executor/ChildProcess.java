@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -81,15 +82,22 @@ final class ChildProcess {
         if (parent != null) {
             Files.createDirectories(parent);
         }
-        if (Files.isSymbolicLink(log)) {
-            Files.delete(log); // a job has put it there, to write where it may not
-        }
+        // ProcessBuilder follows links, so it gets a name under which no job can have put one. Renaming follows none.
+        Path unguessable = log.resolveSibling(UUID.randomUUID() + ".new");
         ProcessBuilder builder =
-                new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
+                new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(unguessable.toFile()));
         DescendantProcesses offspring = DescendantProcesses.ofNewChild();
         ChildEnvironment.reduce(builder.environment(), environment);
         offspring.mark(builder.environment());
-        return new ChildProcess(builder.start(), log, offspring, command.get(0).endsWith("/bwrap"));
+        ChildProcess child = new ChildProcess(
+                builder.start(), unguessable, offspring, command.get(0).endsWith("/bwrap"));
+        try {
+            child.moveLog(log);
+            return child;
+        } catch (IOException e) {
+            child.kill();
+            throw e;
+        }
     }
 
     /** Begins to write commands, and to read events for an owner; the next time gives it another owner. */

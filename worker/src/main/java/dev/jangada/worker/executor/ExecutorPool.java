@@ -1,11 +1,11 @@
 package dev.jangada.worker.executor;
 
 import dev.jangada.protocol.v1.ExecutorEvent;
+import dev.jangada.worker.local.UntrustedFiles;
 import dev.jangada.worker.local.WorkerDirectory;
 import dev.jangada.worker.task.TaskSite;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -135,7 +135,8 @@ final class ExecutorPool implements ChildProcess.Owner {
             if (isQuiet) {
                 Files.deleteIfExists(pause);
             } else if (Files.isDirectory(warmth())) {
-                Files.writeString(pause, "", StandardOpenOption.CREATE, LinkOption.NOFOLLOW_LINKS);
+                UntrustedFiles.open(pause, StandardOpenOption.CREATE, StandardOpenOption.WRITE)
+                        .close();
             }
             warmUpPaused = !isQuiet;
         } catch (IOException e) {

@@ -18,9 +18,9 @@ import java.util.stream.Stream;
  * else they see as the worker does, for jobs name their own inputs and outputs.
  *
  * @param wrapper comes before an executor's command; empty if there is no sandbox
- * @param whyNone why there is none, with the remedy; else empty
+ * @param weakness why there is none, or how jobs get around it, with the remedy; else empty
  */
-public record Sandbox(List<String> wrapper, String whyNone) {
+public record Sandbox(List<String> wrapper, String weakness) {
     /** None was asked for. */
     public static final Sandbox NONE = none("start it without --sandbox none or --executor in-process");
 
@@ -36,7 +36,15 @@ public record Sandbox(List<String> wrapper, String whyNone) {
 
     /** One in which the existing files or directories {@code hidden} can't be read, if a trial shows that this system allows it. */
     public static Sandbox hiding(List<Path> hidden) {
-        return tried(program -> wrapper(program, hidden));
+        Sandbox sandbox = tried(program -> wrapper(program, hidden));
+        return hidden.stream()
+                .filter(path -> sandbox.weakness.isEmpty() && Files.isWritable(path))
+                .findFirst()
+                .map(path -> new Sandbox(
+                        sandbox.wrapper,
+                        "the worker may write to " + path
+                                + ", and jobs can trick it by links; let another user own that, or mount it read-only"))
+                .orElse(sandbox);
     }
 
     /**
@@ -142,6 +150,10 @@ public record Sandbox(List<String> wrapper, String whyNone) {
             }
         });
         words.addAll(sealing);
+        if (Files.isWritable(Path.of("/tmp"))) { // where each JVM maps a file, and dies if that is cut short
+            String counters = "/tmp/hsperfdata_" + System.getProperty("user.name");
+            words.addAll(List.of("--tmpfs", counters, "--remount-ro", counters));
+        }
         words.add("--");
         return words;
     }

@@ -90,7 +90,7 @@ public final class LogReader {
     }
 
     private static LogEnd end(Found log, int bytes) throws IOException {
-        try (SeekableByteChannel file = Files.newByteChannel(log.file(), LinkOption.NOFOLLOW_LINKS)) {
+        try (SeekableByteChannel file = UntrustedFiles.open(log.file())) {
             long length = file.size();
             int count = (int) Math.min(length, bytes);
             byte[] end = Channels.newInputStream(file.position(length - count)).readNBytes(count);

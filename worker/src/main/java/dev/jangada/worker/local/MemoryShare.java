@@ -50,7 +50,8 @@ final class MemoryShare implements Closeable {
             for (int left = TRIES; left > 0; left--) {
                 String name = PREFIX + UUID.randomUUID();
                 Path lock = fileSystem.resolve(name + LOCK);
-                FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+                FileChannel channel =
+                        UntrustedFiles.open(lock, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
                 // Somebody who looks for leftovers may have found the file before it was locked.
                 if (channel.tryLock() != null && Files.exists(lock)) {
                     MemoryShare share = new MemoryShare(fileSystem, name, channel);
@@ -77,7 +78,7 @@ final class MemoryShare implements Closeable {
     }
 
     private static void deleteIfLeft(Path lock) {
-        try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = UntrustedFiles.open(lock, StandardOpenOption.WRITE)) {
             if (channel.tryLock() != null) {
                 Path left = directoryOf(lock);
                 if (Files.exists(left)) {

@@ -100,7 +100,8 @@ public final class WorkerDirectory implements Closeable {
     }
 
     private static FileChannel lock(Path path) throws IOException, WorkerDirectoryException {
-        FileChannel channel = FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileChannel channel =
+                UntrustedFiles.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock held;
         try {
             held = channel.tryLock();

@@ -39,12 +39,14 @@ public record WorkerMarker(String worker, String clusterId) {
                 throw new IOException(file + " is too long for a worker's marker");
             }
             Map<String, String> values = new HashMap<>();
-            Files.readString(file, StandardCharsets.UTF_8).lines().forEach(line -> {
-                int at = line.indexOf('=');
-                if (at > 0) {
-                    values.put(line.substring(0, at), line.substring(at + 1));
-                }
-            });
+            new String(UntrustedFiles.read(file, MOST_BYTES), StandardCharsets.UTF_8)
+                    .lines()
+                    .forEach(line -> {
+                        int at = line.indexOf('=');
+                        if (at > 0) {
+                            values.put(line.substring(0, at), line.substring(at + 1));
+                        }
+                    });
             String worker = values.get("worker");
             if (worker == null || !VERSION.equals(values.get("version"))) {
                 throw new IOException(file + " is not a worker's marker of version " + VERSION);
@@ -61,7 +63,7 @@ public record WorkerMarker(String worker, String clusterId) {
     void write(Path directory) throws IOException {
         Path draft = directory.resolve(FILE + ".new");
         String text = "version=" + VERSION + "\nworker=" + worker + "\ncluster=" + clusterId + "\n";
-        try (FileChannel channel = FileChannel.open(
+        try (FileChannel channel = UntrustedFiles.open(
                 draft, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
             var bytes = StandardCharsets.UTF_8.encode(text);
             while (bytes.hasRemaining()) {

@@ -6,13 +6,12 @@ import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.worker.attempt.AttemptNames;
 import dev.jangada.worker.local.JobDirectory;
+import dev.jangada.worker.local.UntrustedFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
@@ -92,7 +91,7 @@ public final class ShuffleService {
             if (!file.endsWith(path.getFileName())) {
                 throw FetchException.gone(path + " is no run file", null);
             }
-            return FileChannel.open(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS);
+            return UntrustedFiles.open(file);
         } catch (NoSuchFileException e) {
             throw FetchException.missing(e);
         }

@@ -1,6 +1,7 @@
 package dev.jangada.worker.task;
 
 import dev.jangada.worker.attempt.Outcomes;
+import dev.jangada.worker.local.UntrustedFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -110,7 +111,7 @@ public final class AttemptLog extends OutputStream {
             return "";
         }
         // The worker reads this for a job that may have put a link to the worker's key here.
-        try (SeekableByteChannel in = Files.newByteChannel(file, LinkOption.NOFOLLOW_LINKS)) {
+        try (SeekableByteChannel in = UntrustedFiles.open(file)) {
             long length = in.size();
             int count = (int) Math.min(length, TAIL_BYTES);
             byte[] bytes = Channels.newInputStream(in.position(length - count)).readNBytes(count);

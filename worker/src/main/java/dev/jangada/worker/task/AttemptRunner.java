@@ -258,8 +258,8 @@ public final class AttemptRunner {
     private Outcome failed(FailureKind kind, String message) {
         boolean mayBeHidden = System.getProperty(MountView.PROPERTY) != null
                 && message.matches("(?s).*(Read-only file|[Pp]ermission|AccessDenied|link to nothing).*");
-        String hint = mayBeHidden ? " (the sandbox of jobs also keeps them from the cluster's own files)" : "";
-        return Outcomes.failed(attempt, kind, message + hint, log.tail());
+        String hint = " (the sandbox of jobs also keeps them from the cluster's own files)";
+        return Outcomes.failed(attempt, kind, mayBeHidden ? message.replaceFirst("\\.?$", hint) : message, log.tail());
     }
 
     private void closeLog() {

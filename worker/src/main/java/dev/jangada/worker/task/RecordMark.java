@@ -3,6 +3,7 @@ package dev.jangada.worker.task;
 import dev.jangada.engine.task.SkipMode;
 import dev.jangada.engine.user.Place;
 import dev.jangada.protocol.v1.PoisonRecord;
+import dev.jangada.worker.local.UntrustedFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -91,7 +92,7 @@ public final class RecordMark implements SkipMode.Watch, Closeable {
     public static Optional<PoisonRecord> read(Path file) {
         ByteBuffer mark;
         try {
-            mark = ByteBuffer.wrap(Files.readAllBytes(file));
+            mark = ByteBuffer.wrap(UntrustedFiles.read(file, BYTES));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {
