@@ -10,6 +10,9 @@ public final class ConnectionCounter {
     private static final int OF_ADDRESS = 1_024;
     private static final int IN_ALL = 4_096;
 
+    /** As many again are kept for addresses that have fewer than so many: else four strangers could keep masters and workers out. */
+    private static final int FEW = 16;
+
     private final String port;
     private final RefusalCounter refusals;
     private final Map<InetAddress, Integer> open = new HashMap<>();
@@ -24,7 +27,7 @@ public final class ConnectionCounter {
     /** Counts a connection until it is {@link #closed}; or counts a refusal, and returns its sentence. */
     public synchronized Optional<String> opened(InetAddress from) {
         int others = open.getOrDefault(from, 0);
-        if (others >= OF_ADDRESS || all >= IN_ALL) {
+        if (others >= OF_ADDRESS || all >= (others < FEW ? 2 * IN_ALL : IN_ALL)) {
             String why = "too many connections to the " + port + " port, " + others + " from " + from.getHostAddress()
                     + " and " + all + " in all: close some";
             refusals.refused("connections", why);

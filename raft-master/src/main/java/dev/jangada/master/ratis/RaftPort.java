@@ -1,10 +1,12 @@
 package dev.jangada.master.ratis;
 
+import dev.jangada.protocol.ConnectionCounter;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.security.Credentials;
 import dev.jangada.security.Role;
 import dev.jangada.security.Security;
 import dev.jangada.security.Tls;
+import java.net.InetSocketAddress;
 import java.util.EnumSet;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.Parameters;
@@ -14,6 +16,13 @@ import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.apache.ratis.thirdparty.io.netty.channel.Channel;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
+import org.apache.ratis.thirdparty.io.netty.channel.ServerChannel;
+import org.apache.ratis.thirdparty.io.netty.channel.epoll.Epoll;
+import org.apache.ratis.thirdparty.io.netty.channel.epoll.EpollServerSocketChannel;
+import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioServerSocketChannel;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.ApplicationProtocolConfig;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.ClientAuth;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.IdentityCipherSuiteFilter;
@@ -72,13 +81,41 @@ final class RaftPort implements GrpcServices.Customizer {
     @Override
     public NettyServerBuilder customize(NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
         security.credentials().ifPresent(own -> builder.sslContext(serverContext(own)));
-        return builder.handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
+        return builder.channelFactory(this::listener)
+                .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
                 .intercept(appends)
                 .intercept(new CommitBounds())
                 .intercept(new MisroutedMessageFilter(self))
                 .intercept(new MasterCallsOnly(self, security, refusals)) // the last one is asked first
                 .maxConcurrentCallsPerConnection(CALLS_A_CONNECTION_MAX)
                 .maxConnectionAge(CONNECTION_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** Bounds the connections before any has cost a handshake. It is of the kind that Ratis chooses for its event loops. */
+    private ServerChannel listener() {
+        ConnectionCounter connections = new ConnectionCounter("raft", refusals);
+        ServerChannel listener = Epoll.isAvailable() ? new EpollServerSocketChannel() : new NioServerSocketChannel();
+        listener.pipeline().addFirst(new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelRead(ChannelHandlerContext context, Object accepted) {
+                Channel connection = (Channel) accepted;
+                if (connection.remoteAddress() instanceof InetSocketAddress from
+                        && connections.opened(from.getAddress()).isEmpty()) {
+                    // It has no event loop yet, on which a listener could run; a handler waits for one.
+                    connection.pipeline().addFirst(new ChannelInboundHandlerAdapter() {
+                        @Override
+                        public void channelUnregistered(ChannelHandlerContext ended) {
+                            connections.closed(from.getAddress());
+                            ended.fireChannelUnregistered();
+                        }
+                    });
+                    context.fireChannelRead(connection);
+                } else {
+                    connection.unsafe().closeForcibly();
+                }
+            }
+        });
+        return listener;
     }
 
     /** As at the API port, in Ratis's own copy of Netty; {@link MasterCallsOnly} verifies the callers. */

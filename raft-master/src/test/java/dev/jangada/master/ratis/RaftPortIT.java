@@ -6,9 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.security.Security;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +38,8 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
+import org.apache.ratis.util.NettyUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,6 +50,7 @@ class RaftPortIT {
     private static final RaftPeerId SELF = RaftPeerId.valueOf("m3");
 
     private final List<String> taken = new CopyOnWriteArrayList<>();
+    private final EventLoopGroup network = NettyUtils.newEventLoopGroup("test", 1, true);
     private Server server;
     private ManagedChannel channel;
 
@@ -80,8 +86,10 @@ class RaftPortIT {
 
     @BeforeEach
     void start() throws Exception {
-        NettyServerBuilder builder =
-                NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        NettyServerBuilder builder = NettyServerBuilder.forAddress(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                .bossEventLoopGroup(network)
+                .workerEventLoopGroup(network);
         server = new RaftPort(SELF, Security.NONE, new RefusalCounter())
                 .customize(builder, EnumSet.allOf(GrpcServices.Type.class))
                 .addService(new Replica())
@@ -96,6 +104,7 @@ class RaftPortIT {
     void stop() {
         channel.shutdownNow();
         server.shutdownNow();
+        var unused = network.shutdownGracefully();
     }
 
     private static RaftRpcRequestProto to(String master) {
@@ -121,6 +130,27 @@ class RaftPortIT {
                 .hasMessageContaining("this is master m3, and the message is for m1");
         assertThat(stub.requestVote(vote("m3"))).isEqualTo(RequestVoteReplyProto.getDefaultInstance());
         assertThat(taken).containsExactly("vote");
+    }
+
+    @Test
+    void connectionsOfOneAddressAreBoundedUntilItClosesThem() throws IOException {
+        List<Socket> held = new ArrayList<>();
+        try {
+            do { // who is let in is greeted
+                held.add(new Socket(InetAddress.getLoopbackAddress(), server.getPort()));
+            } while (held.get(held.size() - 1).getInputStream().read() >= 0 && held.size() < 2_000);
+        } finally {
+            for (Socket socket : held) {
+                socket.close();
+            }
+        }
+
+        assertThat(held).hasSize(1_025);
+        await().atMost(TestGroup.PATIENCE)
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(RaftServerProtocolServiceGrpc.newBlockingStub(channel)
+                                .requestVote(vote("m3")))
+                        .isNotNull());
     }
 
     @Test
