@@ -112,6 +112,10 @@ public enum SimCheck {
     SLOT_TIME_ADDS_UP,
     /** The process of a drained worker gets no new epoch by registering again. */
     DRAINED_STAYS_DRAINED,
+    /** A revocation that was accepted holds, whatever is revoked later. */
+    REVOKED_STAYS_REVOKED,
+    /** One person gets their share of live jobs and of the state, no more and no less, whatever others have. */
+    SHARES_ARE_KEPT,
     /** The product does not throw. */
     NO_CRASH,
     /** The model of Raft keeps its own promise: what is committed stays. */

@@ -74,6 +74,9 @@ final class MisledLeader {
     static Optional<Violation> run(long seed) {
         try {
             new MisledLeader(seed).run();
+            if (seed == 20) { // once, for nothing in it is random; late, for most bugs are caught sooner and cheaper
+                GreedySubmitter.run();
+            }
             return Optional.empty();
         } catch (Violation e) {
             return Optional.of(e);
@@ -99,6 +102,22 @@ final class MisledLeader {
                 ofClient();
             }
         }
+        revoke();
+    }
+
+    /** Operators whose clocks differ. */
+    private void revoke() {
+        Map<String, Long> latest = new TreeMap<>();
+        for (int i = 0; i < 4; i++) {
+            Command.Revoke revoke = new Command.Revoke(anyOf("user/ana", "worker/w1"), BEGAN + random.nextInt(1_000));
+            latest.merge(revoke.subject(), revoke.issuedBeforeMillis(), Math::max);
+            apply(revoke);
+            latest.forEach((subject, millis) -> Ledger.require(
+                    core.state().revokedBefore(subject) == millis,
+                    SimCheck.REVOKED_STAYS_REVOKED,
+                    subject + " after " + revoke));
+        }
+        restore(core.state().hash());
     }
 
     private void apply(Command command) {

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -26,7 +27,7 @@ class MutantsSimTest {
     private static final long SCHEDULES = 120;
     private static final long FULL_WALKS = 240;
     private static final long FULL_SCHEDULES = 240;
-    /** What the misled leader did not catch when the table was written: it looks at these last, to save time. */
+    /** What the simulator caught much sooner than the misled leader when the table was written: it looks at these first, to save time. */
     private static final Set<String> LEFT_TO_SIMULATOR = MutantTable.leftToSimulator(PAGE);
 
     @Test
@@ -40,10 +41,19 @@ class MutantsSimTest {
 
     private static boolean isCaught(Mutant mutant) {
         try {
-            Optional<Trial.Catch> by = mutant.isMasked() ? unmasked(mutant) : caught(List.of(mutant));
-            return by.isPresent();
+            return caught(mutant.isMasked() ? List.of(mutant, mask(mutant)) : List.of(mutant))
+                    .isPresent();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot plant " + mutant.name(), e);
+        }
+    }
+
+    /** Long, for it has to find all that sees a mask alone. */
+    @Test
+    @Tag("nightly")
+    void maskedMutantIsCaughtByACheckThatDoesNotSeeItsMask() throws IOException {
+        for (Mutant mutant : mutants().stream().filter(Mutant::isMasked).toList()) {
+            assertThat(unmasked(mutant)).as(mutant.name()).isPresent();
         }
     }
 
@@ -109,8 +119,9 @@ class MutantsSimTest {
 
     private static Optional<Trial.Catch> caught(List<Mutant> mutants, Set<String> except) throws IOException {
         MutantLoader planted = new Trial(mutants, ROOT).plant();
-        boolean isLeftToSimulator =
-                mutants.size() == 1 && LEFT_TO_SIMULATOR.contains(mutants.get(0).name());
+        boolean isLeftToSimulator = mutants.stream()
+                .allMatch(mutant -> LEFT_TO_SIMULATOR.contains(mutant.name())
+                        || mutant.name().startsWith("worker-"));
         Optional<Trial.Catch> first = isLeftToSimulator
                 ? Trial.look(planted, SimulatorTrial.class, SCHEDULES, except)
                 : Trial.look(planted, MisledTrial.class, WALKS, except);
@@ -121,11 +132,7 @@ class MutantsSimTest {
 
     /** What catches a masked mutant together with its mask, and never that one alone. */
     private static Optional<Trial.Catch> unmasked(Mutant mutant) throws IOException {
-        String name = mutant.mask().orElseThrow();
-        Mutant mask = mutants().stream()
-                .filter(other -> other.name().equals(name))
-                .findFirst()
-                .orElseThrow();
+        Mutant mask = mask(mutant);
         Set<String> ofMask = new HashSet<>();
         Optional<Trial.Catch> alone = caught(List.of(mask));
         while (alone.isPresent()) {
@@ -137,5 +144,13 @@ class MutantsSimTest {
 
     private static List<Mutant> mutants() throws IOException {
         return Mutant.read(Files.readString(Path.of("src/test/resources/mutants.txt")));
+    }
+
+    private static Mutant mask(Mutant mutant) throws IOException {
+        String name = mutant.mask().orElseThrow();
+        return mutants().stream()
+                .filter(other -> other.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 }
