@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
@@ -124,11 +125,14 @@ public final class JangadaCommand {
                 .setParameterExceptionHandler(errors);
     }
 
-    /** {@code jangada jobs} means {@code jangada jobs list}. */
+    /** {@code jangada jobs} means {@code jangada jobs list}, and {@code jangada help jobs} is {@code jangada jobs --help}. */
     private static List<String> withDefaultVerb(String[] arguments) {
         List<String> words = Arrays.asList(arguments);
         if (words.isEmpty()) {
             return List.of("--help");
+        }
+        if (words.get(0).equals("help")) {
+            return Stream.concat(words.stream().skip(1), Stream.of("--help")).toList();
         }
         boolean noVerb = words.size() == 1 || words.get(1).startsWith("-");
         boolean asksForHelp = words.contains("--help") || words.contains("-h");

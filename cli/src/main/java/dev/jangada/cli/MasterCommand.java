@@ -28,7 +28,7 @@ import picocli.CommandLine.Command;
         footerHeading = "%nEach option can be given as JANGADA_... in the environment or in the file of --config.%n"
                 + "%nExamples:%n",
         footer = {
-            "  jangada master --id m1 --directory /var/lib/jangada/m1 --group m1=...,m2=...,m3=... --bootstrap",
+            "  jangada master --id m1 --directory /var/lib/jangada/m1 --security blue/master/m1 --group m1=...,m2=...,m3=... --bootstrap",
             "  jangada master --config master.properties --print-config"
         })
 final class MasterCommand extends ServerCommand {

@@ -208,13 +208,31 @@ final class SecurityCommand {
     void revoke(
             @Parameters(paramLabel = "user|worker|pool") String kind,
             @Parameters(paramLabel = "NAME") String name,
+            @Option(
+                            names = "--ca",
+                            paramLabel = "DIR",
+                            description =
+                                    "the CA, which is not to renew it (default: the one that the profile lies in)")
+                    @Nullable
+                    Path ca,
             @Mixin ClusterOptions options) {
         try (MasterClient client = options.client(console)) {
             client.ask(
                     ClientGrpc.getRevokeMethod(),
                     RevokeRequest.newBuilder().setSubject(kind + "/" + name).build());
-            console.say(kind + "/" + name + " is revoked; delete the directory " + kind + "/" + name
-                    + " beside ca.key, or 'security renew' issues it again");
+            boolean isNoted = Optional.ofNullable(ca)
+                    .or(() -> client.masters()
+                            .security()
+                            .credentials()
+                            .flatMap(Credentials::directory)
+                            .map(profile -> profile.resolve("../..")))
+                    .map(at -> done(() -> new CertificateAuthority(at).retire(kind, name)))
+                    .orElse(false);
+            console.say(
+                    kind + "/" + name + " is revoked"
+                            + (isNoted
+                                    ? ", and will not be renewed"
+                                    : ", but no CA here keeps it: if one does, repeat this with --ca DIR, or 'security renew' issues it again"));
         }
     }
 }

@@ -30,6 +30,7 @@ public record CertificateAuthority(Path directory) {
 
     private static final String KEY = "ca.key";
     private static final String NEXT_KEY = "ca.next.key";
+    private static final String REVOKED = "revoked.crt";
     private static final List<String> KINDS = List.of("master", "worker", "pool", "user");
 
     private interface Work<T> {
@@ -97,6 +98,7 @@ public record CertificateAuthority(Path directory) {
             PemFiles.write(to.resolve(PemFiles.AUTHORITIES), Certificates.pem(trusted()));
             PemFiles.write(to.resolve(PemFiles.KEY), Certificates.pem(made.key()));
             PemFiles.write(to.resolve(PemFiles.CHAIN), Certificates.pem(made.certificate()));
+            Files.deleteIfExists(to.resolve(REVOKED));
             return to;
         });
     }
@@ -124,6 +126,17 @@ public record CertificateAuthority(Path directory) {
             }
             return holders;
         });
+    }
+
+    /** Notes that a holder is revoked, so that it is not renewed until it is issued anew. Returns false if there is none here, or no CA. */
+    public boolean retire(String kind, String name) {
+        Path certificate = place(kind, name).resolve(PemFiles.CHAIN);
+        if (!Files.exists(directory.resolve(KEY)) || !Files.exists(certificate)) {
+            return false;
+        }
+        attempt(() ->
+                Files.copy(certificate, certificate.resolveSibling(REVOKED), StandardCopyOption.REPLACE_EXISTING));
+        return true;
     }
 
     private boolean isIssuer(X509Certificate ca, X509Certificate of) {
@@ -179,7 +192,7 @@ public record CertificateAuthority(Path directory) {
         return holders;
     }
 
-    /** The directories below it that have a certificate. */
+    /** The directories below it that have a certificate, and are not noted as revoked. */
     public List<Path> holders() {
         attempt(this::trusted);
         return KINDS.stream()
@@ -187,7 +200,8 @@ public record CertificateAuthority(Path directory) {
                         Stream.ofNullable(directory.resolve(kind).toFile().listFiles()))
                 .flatMap(Stream::of)
                 .map(File::toPath)
-                .filter(holder -> Files.exists(holder.resolve(PemFiles.CHAIN)))
+                .filter(holder ->
+                        Files.exists(holder.resolve(PemFiles.CHAIN)) && !Files.exists(holder.resolve(REVOKED)))
                 .sorted()
                 .toList();
     }

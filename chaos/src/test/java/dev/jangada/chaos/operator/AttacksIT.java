@@ -162,10 +162,16 @@ class AttacksIT {
                         "user/old expired at",
                         () -> listJobs(issue(authority(), "user/old/operate", 0) + "@")),
                 attack("a revoked one", "unauthenticated", "user/gone is revoked", () -> {
-                    Path gone = person("gone/operate");
+                    Path gone = authority()
+                            .issue(
+                                    "user/gone/operate",
+                                    List.of(),
+                                    Duration.ofDays(1),
+                                    authority().place("user", "gone"));
                     assertThat(OPERATOR.jangada("security", "revoke", "user", "gone")
                                     .code())
                             .isZero();
+                    assertThat(authority().holders()).as("who is renewed").doesNotContain(gone);
                     String said = listJobs(gone + "@");
                     try (Jangada again = as(person("gone/view"))) {
                         assertThat(again.jobs(1)).hasSize(1);

@@ -50,7 +50,9 @@ record Answer(int status, String type, ByteBuffer body) {
             case UNKNOWN_JOB -> error.apply(404, "Look at the jobs, or at the events, which outlive them.");
             case UNKNOWN_WORKER -> error.apply(404, "Look at the list of workers.");
             case UNAUTHENTICATED ->
-                error.apply(401, "With a valid profile, 'jangada console --link' prints a link that logs you in.");
+                error.apply(
+                        401,
+                        "With a valid profile, 'jangada console --link' prints a link that logs you in; curl and Prometheus show its certificate.");
             case FORBIDDEN -> error.apply(403, "Ask an operator.");
             case INVALID -> error.apply(400, "Change the request; /v1/openapi.json describes all.");
             case WRONG_STATE, TOKEN_CONFLICT, OUTPUT_IN_USE, MISSING_ARTIFACT, WRONG_CLUSTER, SUPERSEDED ->

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** Diagnoses the workers. */
 final class WorkerProblems {
@@ -43,7 +44,9 @@ final class WorkerProblems {
                         "Look at its machine's memory and network, and at its log. Until then drain it, and stop it once it is drained:",
                         drain));
             } else {
-                lost(worker, nowMillis).ifPresent(problems::add);
+                lost(worker, nowMillis)
+                        .map(problem -> orRevoked(problem, worker, state))
+                        .ifPresent(problems::add);
             }
             if (worker.isTrusted()) {
                 soft.metrics(worker.id())
@@ -99,6 +102,18 @@ final class WorkerProblems {
                 worker.state() == WorkerState.FENCED
                         ? lost
                         : lost.toBuilder().setSeverity(Severity.NOTICE).build());
+    }
+
+    /** To start a worker again does not help if it was lost right after a revocation. */
+    private static Problem orRevoked(Problem lost, Worker worker, ClusterState state) {
+        long revoked = state.revokedBefore(lost.getSubject());
+        return revoked == 0 || worker.sinceMillis() - revoked > TimeUnit.MINUTES.toMillis(1)
+                ? lost
+                : lost.toBuilder()
+                        .setSentence(lost.getSentence() + " Its certificate is revoked.")
+                        .setRemedy("Others take over its tasks. If it is to come back, bring it a new certificate:")
+                        .setCommand("jangada security issue worker " + worker.id() + " --ca DIR")
+                        .build();
     }
 
     /** What the loss of the worker with most at stake would cost. */
