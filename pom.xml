@@ -110,6 +110,9 @@
     <skipITs>${skipTests}</skipITs>
     <!-- Tags of tests that builds leave out: -Pnightly has them all run. -->
     <excludedGroups>nightly</excludedGroups>
+    <!-- Of clusters whose tests don't ask for either: without, they start sooner. -Pnightly gives them what users get. -->
+    <test.security>none</test.security>
+    <test.sandbox>none</test.sandbox>
     <!-- JVMs that run FooIT side by side: most of the time they wait. -->
     <test.processes>2</test.processes>
   </properties>
@@ -528,6 +531,8 @@
           <version>${compiler-plugin.version}</version>
           <configuration>
             <parameters>true</parameters>
+            <!-- Else each + of strings makes classes when it first runs, and most of our processes are short. -->
+            <compilerArgument>-XDstringConcat=inline</compilerArgument>
           </configuration>
         </plugin>
         <plugin>
@@ -549,6 +554,14 @@
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
           <version>${jar-plugin.version}</version>
+          <configuration>
+            <archive>
+              <manifest>
+                <!-- Masters and workers tell their version from it. -->
+                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+              </manifest>
+            </archive>
+          </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
@@ -628,9 +641,8 @@
             <JANGADA_JAVA_OPTS>${argLine}</JANGADA_JAVA_OPTS>
             <!-- Clusters of tests live for seconds: what is warmed up for later takes from them now. -->
             <JANGADA_SPARE_EXECUTORS>0</JANGADA_SPARE_EXECUTORS>
-            <!-- Unless a test asks for them: most look at other things, and some speak the bare protocol. -->
-            <JANGADA_SECURITY>none</JANGADA_SECURITY>
-            <JANGADA_SANDBOX>none</JANGADA_SANDBOX>
+            <JANGADA_SECURITY>${test.security}</JANGADA_SECURITY>
+            <JANGADA_SANDBOX>${test.sandbox}</JANGADA_SANDBOX>
             <LC_ALL>C.UTF-8</LC_ALL>
           </environmentVariables>
         </configuration>
@@ -679,6 +691,8 @@
       <id>nightly</id>
       <properties>
         <excludedGroups></excludedGroups>
+        <test.security>certificates</test.security>
+        <test.sandbox>auto</test.sandbox>
       </properties>
     </profile>
     <!-- The rules of the house, on unless -Dhouse.skip=true asks for a quick compile. -->

@@ -101,7 +101,6 @@
             <manifest>
               <addClasspath>true</addClasspath>
               <mainClass>dev.jangada.cli.JangadaCommand</mainClass>
-              <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
             <manifestEntries>
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>

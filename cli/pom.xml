@@ -171,7 +171,6 @@
             <manifest>
               <addClasspath>true</addClasspath>
               <mainClass>dev.jangada.cli.JangadaCommand</mainClass>
-              <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
             <manifestEntries>
               <!-- For Netty and the rest, without which JDK 24 and newer warn on the terminal. -->

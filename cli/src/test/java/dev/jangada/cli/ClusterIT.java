@@ -3,6 +3,7 @@ package dev.jangada.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.jangada.cli.cluster.LocalSecurity;
 import dev.jangada.cli.jobs.ExitingJob;
 import dev.jangada.cli.jobs.GatedWordCount;
 import dev.jangada.cli.jobs.ThrowingJob;
@@ -14,10 +15,12 @@ import dev.jangada.client.JobStatus;
 import dev.jangada.client.MastersStatus;
 import dev.jangada.client.Stage;
 import dev.jangada.client.StageProgress;
+import dev.jangada.security.CertificateAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -201,7 +204,15 @@ class ClusterIT {
         TestConsole console = new TestConsole();
         assertThat(console.run(
                         "worker",
-                        "--security=none",
+                        "--security="
+                                + (LocalSecurity.isUsual()
+                                        ? new CertificateAuthority(Path.of(clusterDirectory(), "security"))
+                                                .issue(
+                                                        "worker/w9",
+                                                        List.of(),
+                                                        Duration.ofDays(1),
+                                                        directory.resolve("w9.keys"))
+                                        : "none"),
                         "--id",
                         "w9",
                         "--directory",

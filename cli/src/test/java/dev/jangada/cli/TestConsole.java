@@ -2,6 +2,7 @@ package dev.jangada.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.cli.cluster.LocalSecurity;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -34,6 +35,10 @@ final class TestConsole {
      * @return what {@code --masters} takes
      */
     static String startCluster(Path directory, int masters, int workers, int slots) {
+        return startCluster(directory, masters, workers, slots, LocalSecurity.isUsual() ? "certificates" : "none");
+    }
+
+    static String startCluster(Path directory, int masters, int workers, int slots, String security) {
         TestConsole console = new TestConsole();
         int code = console.run(
                 "cluster",
@@ -44,6 +49,7 @@ final class TestConsole {
                 String.valueOf(masters),
                 "--workers",
                 String.valueOf(workers),
+                "--security=" + security,
                 "--slots",
                 String.valueOf(slots));
         assertThat(code).as(console.err()).isZero();

@@ -48,7 +48,7 @@ class UnreachableHolderIT {
 
     @BeforeEach
     void startMaster() {
-        masters = TestConsole.startCluster(Path.of(cluster()), 1, 0, 2);
+        masters = TestConsole.startCluster(Path.of(cluster()), 1, 0, 2, "none");
     }
 
     @AfterEach

@@ -2,13 +2,14 @@ package dev.jangada.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.core.state.TransitionWatcher;
 import dev.jangada.core.state.Transitions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TranscriptTest {
     private static final boolean UPDATE = Boolean.getBoolean("transcripts.update");
 
+    private static final Map<Path, Played> PLAYED = new HashMap<>();
+
+    private record Played(String said, Set<String> edges) {}
+
+    /** Once for both tests. */
+    private static Played play(Path transcript) {
+        return PLAYED.computeIfAbsent(transcript, file -> {
+            Set<String> edges = new LinkedHashSet<>();
+            return new Played(new Story(edge -> edges.add(edge.toString())).play(Transcripts.read(file)), edges);
+        });
+    }
+
     static List<Path> transcripts() {
         return Transcripts.all();
     }
@@ -26,7 +39,7 @@ class TranscriptTest {
     @MethodSource("transcripts")
     void coreSaysWhatTheTranscriptSays(Path file) throws IOException {
         String expected = Transcripts.read(file);
-        String actual = new Story(TransitionWatcher.NONE).play(expected);
+        String actual = play(file).said();
         if (UPDATE) {
             Files.writeString(file, actual);
         }
@@ -39,7 +52,7 @@ class TranscriptTest {
     void transcriptsTakeEveryTransition() {
         Set<String> taken = new LinkedHashSet<>();
         for (Path file : Transcripts.all()) {
-            new Story(edge -> taken.add(edge.toString())).play(Transcripts.read(file));
+            taken.addAll(play(file).edges());
         }
         for (Transitions<?> table : Transitions.all()) {
             for (Transitions.Edge<?> edge : table.edges()) {

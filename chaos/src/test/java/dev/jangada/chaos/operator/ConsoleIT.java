@@ -229,20 +229,20 @@ class ConsoleIT {
     /** {@code -Dgolden.update=true} writes docs/openapi.json anew. */
     @Test
     void everyRouteAnswersAsItsDescriptionSays() throws IOException {
-        String job = cluster.client()
-                .submit(NightJobs.holding(cluster, "described", 1).label("a", "b"))
-                .id();
         String base = OPERATOR.url(cluster.followers().get(0));
-        Operator.soon()
-                .until(() -> OPERATOR.send("GET", base + "/v1/jobs/" + job + "/logs")
-                        .body()
-                        .contains("waits"));
         String text = OPERATOR.send("GET", base + "/v1/openapi.json").body();
         Path committed = Program.PROJECT.resolve("docs/openapi.json");
         if (Boolean.getBoolean("golden.update")) {
             Files.writeString(committed, text);
         }
         assertThat(committed).hasContent(text);
+        String job = cluster.client()
+                .submit(NightJobs.holding(cluster, "described", 1).label("a", "b"))
+                .id();
+        Operator.soon()
+                .until(() -> OPERATOR.send("GET", base + "/v1/jobs/" + job + "/logs")
+                        .body()
+                        .contains("waits"));
         JsonNode api = Operator.JSON.readTree(text);
         api.at("/components/schemas").forEach(schema -> ((ObjectNode) schema).put("additionalProperties", false));
         ((ObjectNode) api.path("paths")).remove("/v1/stream");

@@ -13,6 +13,7 @@ import dev.jangada.client.JobState;
 import dev.jangada.client.RefusedException;
 import dev.jangada.client.rpc.MasterAddresses;
 import dev.jangada.client.rpc.MasterClient;
+import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.Argument;
 import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.JobRequest;
@@ -59,9 +60,9 @@ class LateRequestsIT {
     }
 
     private static ManagedChannel channel(String master) {
-        return NettyChannelBuilder.forTarget(cluster.cluster().masterAddress(master))
-                .usePlaintext()
-                .build();
+        MasterAddresses at = MasterAddresses.parse(cluster.cluster().masterAddress(master));
+        return Transport.open(
+                NettyChannelBuilder.forTarget(at.addresses().get(0).toString()), at.security());
     }
 
     private static ClientGrpc.ClientFutureStub stub(ManagedChannel channel) {

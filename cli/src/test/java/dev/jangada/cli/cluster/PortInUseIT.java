@@ -52,6 +52,7 @@ class PortInUseIT {
                                     directory.resolve("m1").toString(),
                                     "--group",
                                     "m1=" + group + ",m2=" + peer(others, 2) + ",m3=" + peer(others, 3),
+                                    "--security=none",
                                     "--bootstrap"),
                             NodeOptions.NONE))
                     .redirectOutput(log.toFile())
