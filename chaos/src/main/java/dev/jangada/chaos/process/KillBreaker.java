@@ -60,7 +60,9 @@ final class KillBreaker implements Breaker {
         Optional<String> worker = roles.worker(random);
         Optional<ProcessHandle> child = worker.flatMap(cluster::pid)
                 .flatMap(ProcessHandle::of)
-                .flatMap(process -> process.children().findFirst());
+                .flatMap(process -> process.descendants()
+                        .filter(each -> each.info().command().orElse("").endsWith("/java"))
+                        .findFirst());
         return child.map(process -> {
             process.destroyForcibly();
             return new ProcessFault("SIGKILL of an executor of " + worker.orElseThrow(), () -> {});

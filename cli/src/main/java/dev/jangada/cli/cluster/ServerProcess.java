@@ -130,8 +130,9 @@ final class ServerProcess {
 
     /** Asks the process to end, and makes it end when it has not done so in time. Returns whether it had to. */
     static boolean stop(ProcessHandle process, Duration patience) {
+        ProcessHandle last = wrapperOf(process);
         process.destroy();
-        if (hasEnded(process, patience)) {
+        if (hasEnded(last, patience)) {
             return false;
         }
         kill(process);
@@ -143,10 +144,11 @@ final class ServerProcess {
      * whether it had to.
      */
     static boolean stopAtOnce(ProcessHandle process, Duration patience) {
+        ProcessHandle last = wrapperOf(process);
         long deadline = System.nanoTime() + patience.toNanos();
         do {
             process.destroy();
-            if (hasEnded(process, ASK_AGAIN)) {
+            if (hasEnded(last, ASK_AGAIN)) {
                 return false;
             }
         } while (System.nanoTime() < deadline);
@@ -156,8 +158,9 @@ final class ServerProcess {
 
     /** Ends the process with no chance to do anything about it (SIGKILL), and waits until it is gone. */
     static void kill(ProcessHandle process) {
+        ProcessHandle last = wrapperOf(process);
         process.destroyForcibly();
-        hasEnded(process, Duration.ofSeconds(10));
+        hasEnded(last, Duration.ofSeconds(10));
     }
 
     private static boolean hasEnded(ProcessHandle process, Duration patience) {
@@ -206,10 +209,18 @@ final class ServerProcess {
 
     /** Bubblewrap waits for its child and passes no signal on. */
     private static ProcessHandle unwrapped(ProcessHandle process) {
+        return isWrapper(process) ? process.children().findFirst().orElse(process) : process;
+    }
+
+    /** It ends a moment after its child, and until then it would be taken for a server that runs. */
+    private static ProcessHandle wrapperOf(ProcessHandle process) {
+        return process.parent().filter(ServerProcess::isWrapper).orElse(process);
+    }
+
+    private static boolean isWrapper(ProcessHandle process) {
         return process.info()
                 .command()
                 .filter(command -> command.endsWith("/bwrap"))
-                .flatMap(wrapper -> process.children().findFirst())
-                .orElse(process);
+                .isPresent();
     }
 }

@@ -43,6 +43,18 @@ class ServerProcessIT {
         assertThat(process.running()).isEmpty();
     }
 
+    /** Else a restart takes the sandbox for the server, and starts none. */
+    @Test
+    void processHasEndedOnlyOnceItsSandboxHas() throws IOException {
+        Path lingering = Files.copy(Path.of("/bin/sh"), directory.resolve("bwrap"));
+        ServerProcess process = start("exec " + lingering + " -c 'sleep 600 & echo ready; wait; sleep 1; true'");
+        await().until(() -> process.logTail(1).contains("ready"));
+
+        ServerProcess.stop(process.running().orElseThrow(), Duration.ofMinutes(1));
+
+        assertThat(process.running()).isEmpty();
+    }
+
     @Test
     void processThatIgnoresTheRequestToEndIsKilled() {
         ServerProcess process = start("trap '' TERM; echo ready; while :; do sleep 600; done");
