@@ -23,6 +23,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +36,7 @@ public final class FakeLeader implements AutoCloseable {
     /** Selects the answer to a Hello. */
     public enum Mood {
         WELCOMES,
+        WELCOMES_LATE,
         REDIRECTS,
         IS_NOT_READY,
         SAYS_NOTHING
@@ -234,19 +236,10 @@ public final class FakeLeader implements AutoCloseable {
                 return;
             }
             switch (mood) {
-                case WELCOMES -> {
-                    out.onNext(LeaderMessage.newBuilder()
-                            .setTerm(term)
-                            .setWelcome(Welcome.newBuilder()
-                                    .setClusterId(clusterId)
-                                    .setEpoch(hello.getEpoch() == 0 ? epoch : hello.getEpoch())
-                                    .setLeaseMillis(5_000)
-                                    .setHeartbeatMillis(200)
-                                    .setLeaderId(id))
-                            .build());
-                    // Not before the Welcome is sent: a directive that overtakes it is dropped by the worker.
-                    workers.put(hello.getWorker(), out);
-                }
+                case WELCOMES -> welcome(hello);
+                case WELCOMES_LATE ->
+                    CompletableFuture.delayedExecutor(2_200, TimeUnit.MILLISECONDS)
+                            .execute(() -> welcome(hello));
                 case REDIRECTS ->
                     refuse(Errors.detail(ErrorCode.NOT_LEADER, "not me").toBuilder()
                             .setLeaderAddress(leaderAddress)
@@ -256,6 +249,20 @@ public final class FakeLeader implements AutoCloseable {
                     // as a paused process
                 }
             }
+        }
+
+        private void welcome(Hello hello) {
+            out.onNext(LeaderMessage.newBuilder()
+                    .setTerm(term)
+                    .setWelcome(Welcome.newBuilder()
+                            .setClusterId(clusterId)
+                            .setEpoch(hello.getEpoch() == 0 ? epoch : hello.getEpoch())
+                            .setLeaseMillis(5_000)
+                            .setHeartbeatMillis(200)
+                            .setLeaderId(id))
+                    .build());
+            // Not before the Welcome is sent: a directive that overtakes it is dropped by the worker.
+            workers.put(hello.getWorker(), out);
         }
 
         private void refuse(ErrorDetail why) {

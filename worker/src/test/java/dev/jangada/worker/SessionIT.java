@@ -95,6 +95,19 @@ class SessionIT {
     }
 
     @Test
+    void staysWithALeaderThatIsSlowToWelcomeIt() throws Exception {
+        try (FakeLeader leader = FakeLeader.leading("m1", 1).mood(FakeLeader.Mood.WELCOMES_LATE)) {
+            start(leader.address());
+            await().dontCatchUncaughtExceptions()
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> !leader.reports().isEmpty());
+            assertThat(leader.hellos())
+                    .as("a second one is for a starved machine")
+                    .hasSizeLessThanOrEqualTo(2);
+        }
+    }
+
+    @Test
     void runsWhatItIsGivenAndReportsIt() throws Exception {
         try (FakeLeader leader = FakeLeader.leading("m1", 1)) {
             start(leader.address());

@@ -13,6 +13,7 @@ import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.codec.MasterCodec;
 import dev.jangada.master.codec.SpecCodec;
 import dev.jangada.master.leader.Decided;
+import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.leader.LeaderSession;
 import dev.jangada.master.view.WorkerView;
 import dev.jangada.protocol.Errors;
@@ -63,6 +64,9 @@ import java.util.concurrent.CompletableFuture;
 
 /** Serves the requests of clients and operators. Thread-safe. */
 public final class ClientService extends ClientGrpc.ClientImplBase {
+    /** So long after an election, a worker that is not attached may just be on its way. */
+    private static final long FINDING_A_LEADER_MILLIS = 10_000;
+
     private static final int TOKEN_LENGTH = 200;
 
     private final RequestGuard gate;
@@ -227,6 +231,8 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
         Answers.answer(gate, call, () -> {
             LeaderSession leader = gate.leader(request.getHeader());
             WorkerId id = IdCodec.worker(request.getWorker());
+            boolean mayStillCome = !leader.soft().isAttached(id)
+                    && LeaderContext.monotonicMillis() - leader.soft().readyAtMillis() < FINDING_A_LEADER_MILLIS;
             boolean hasEnded = queries.look(
                     leader,
                     at -> at.state()
@@ -234,6 +240,11 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                             .filter(worker ->
                                     worker.state() != WorkerState.ACTIVE && !WorkerView.isResumable(worker, at.soft()))
                             .isPresent());
+            if (hasEnded && mayStillCome) {
+                throw Errors.exception(
+                        ErrorCode.OVERLOADED,
+                        "worker " + id + " has not found the new leader yet: try again in some seconds");
+            }
             if (hasEnded) {
                 throw Errors.exception(
                         ErrorCode.WRONG_STATE,

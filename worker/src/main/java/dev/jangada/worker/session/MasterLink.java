@@ -36,6 +36,7 @@ final class MasterLink {
     private final Listener listener;
     private final Answers answers = new Answers();
     private @Nullable ClientCallStreamObserver<WorkerMessage> requests;
+    private boolean wasLate;
 
     /** Receives the messages of a link; with the link, since an old one may still speak. */
     interface Listener {
@@ -79,6 +80,16 @@ final class MasterLink {
 
     boolean isReady() {
         return requests != null && requests.isReady();
+    }
+
+    /**
+     * True once, if the master has taken the stream: then it is slow, not frozen. A leader that is left after the hello takes the worker for
+     * dead, and fences it soon.
+     */
+    boolean deservesMoreTime() {
+        boolean isFirst = !wasLate;
+        wasLate = true;
+        return isFirst && isReady();
     }
 
     void send(WorkerMessage message) {

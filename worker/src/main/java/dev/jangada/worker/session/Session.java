@@ -236,6 +236,9 @@ public final class Session implements AutoCloseable {
     }
 
     private void connectDue() {
+        if (link != null && !core.isAttached() && now - helloDue >= 0 && link.deservesMoreTime()) {
+            helloDue = now + millis(EAGER_MILLIS);
+        }
         if (link != null && !core.isAttached() && now - helloDue >= 0) {
             lastTrouble = link.address() + " did not answer within " + helloMillis + " ms";
             dropLink();
