@@ -36,7 +36,11 @@ public record Sandbox(List<String> wrapper, String weakness) {
 
     /** One in which the existing files or directories {@code hidden} can't be read, if a trial shows that this system allows it. */
     public static Sandbox hiding(List<Path> hidden) {
-        Sandbox sandbox = tried(program -> wrapper(program, hidden));
+        Sandbox apart = tried(program -> wrapper(program, hidden, true));
+        // Containers cover parts of /proc, and then Linux mounts no new one. From another user namespace, jobs still
+        // reach neither
+        // memory, variables nor files of other processes.
+        Sandbox sandbox = apart.weakness.isEmpty() ? apart : tried(program -> wrapper(program, hidden, false));
         return hidden.stream()
                 .filter(path -> sandbox.weakness.isEmpty() && Files.isWritable(path))
                 .findFirst()
@@ -107,10 +111,12 @@ public record Sandbox(List<String> wrapper, String weakness) {
     }
 
     /** Not with --die-with-parent: that ends the child with the thread that has started it. Executors end with their pipe. */
-    private static List<String> wrapper(Path program, List<Path> hidden) throws IOException {
-        List<String> words =
-                new ArrayList<>(List.of(program.toString(), "--unshare-user", "--unshare-pid", "--new-session"));
-        words.addAll(List.of("--cap-drop", "ALL", "--dev-bind", "/", "/", "--proc", "/proc"));
+    private static List<String> wrapper(Path program, List<Path> hidden, boolean hidesProcesses) throws IOException {
+        List<String> words = new ArrayList<>(List.of(program.toString(), "--unshare-user", "--new-session"));
+        words.addAll(List.of("--cap-drop", "ALL", "--dev-bind", "/", "/"));
+        if (hidesProcesses) {
+            words.addAll(List.of("--unshare-pid", "--proc", "/proc"));
+        }
         if (System.getProperty("user.name").equals("root")) { // who owns the disks' devices
             words.addAll(List.of("--dev", "/dev", "--bind-try", "/dev/shm", "/dev/shm", "--remount-ro", "/dev"));
         }
