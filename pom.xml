@@ -600,7 +600,6 @@
             <include>**/*Test.java</include>
             <include>**/*SimTest.java</include>
           </includes>
-          <forkCount>2</forkCount>
           <forkedProcessTimeoutInSeconds>${test.jvm.timeout.seconds}</forkedProcessTimeoutInSeconds>
           <properties>
             <configurationParameters>

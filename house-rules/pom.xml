@@ -98,6 +98,14 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Only to come after it: the reports of all tests are read here. -->
+    <dependency>
+      <groupId>dev.jangada</groupId>
+      <artifactId>jangada-storage-tests</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

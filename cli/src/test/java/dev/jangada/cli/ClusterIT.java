@@ -131,6 +131,7 @@ class ClusterIT {
     }
 
     @Test
+    @Tag("nightly")
     void lostWorkerCostsOnlyWhatItHeld() throws IOException {
         Path text = text("text2.txt");
         Path gate = directory.resolve("gate2");

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The end of a cluster, or of one worker, while a job runs. */
 @Timeout(180)
 @Tag("processes")
+@Tag("nightly")
 class ClusterStopIT {
     private static final Duration LONG = Duration.ofMinutes(4);
 

@@ -108,6 +108,7 @@ class DataSetsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"wordcount", "inverted-index", "link-graph", "tf-idf", "sort"})
+    @Tag("nightly")
     void jobReadsOfFilesInADataSetWhatItReadsOfTheFiles(String job) throws IOException {
         succeed("data put files ../examples/data/pages --reducers 2");
 
@@ -160,6 +161,7 @@ class DataSetsIT {
     }
 
     @Test
+    @Tag("nightly")
     void jobThatBeginsAgainReadsTheVersionThatItReadAtFirst() throws IOException {
         numbers("left", 2);
         Gate gate = new Gate(directory.resolve("gate"));
@@ -200,6 +202,7 @@ class DataSetsIT {
         "HottestYears, ncdc, hottest 1949 1950, 1949=111 1950=22",
         "LibraryWords, dlib, words the age, the=10 age=2"
     })
+    @Tag("nightly")
     void programsOfThePageForCoursesRunOnTheSamples(String program, String sample, String asked, String expected)
             throws IOException {
         Path source = EXAMPLES.resolve("course/" + program + ".java");

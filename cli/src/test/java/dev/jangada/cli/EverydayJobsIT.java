@@ -140,6 +140,7 @@ class EverydayJobsIT {
     /** The word count of the README on a cluster, and the shortest one in a process of its own. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("nightly")
     void sourceFileIsAProgram(boolean onCluster) throws IOException, InterruptedException {
         Path home =
                 Path.of(System.getProperty("jangada.launcher")).resolve("../..").normalize();
@@ -183,6 +184,7 @@ class EverydayJobsIT {
     }
 
     @Test
+    @Tag("nightly")
     void memoryOfFormerJobsIsFree() throws IOException {
         Path jar = jar(FillsThreads.class, Map.of()); // once: another file would be another jar, with a JVM of its own
         for (int i = 0; i < 3; i++) {

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
 
 /** Inputs that are unusual, or wrong, counted by a real worker. */
 @Timeout(240)
@@ -155,10 +158,18 @@ class InputIT {
         assertThat(countsOf(files, "not-all-empty")).containsOnly(Map.entry("one", 1L));
     }
 
+    /** On some disks it takes minutes to make and delete so many files. */
+    static final class InMemory implements TempDirFactory {
+        @Override
+        public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext test) throws IOException {
+            Path memory = Path.of("/dev/shm");
+            return Files.createTempDirectory(memory.toFile().getUsableSpace() > 1L << 30 ? memory : directory, "many");
+        }
+    }
+
     @Test
     @Tag("scenario:input-many-files")
-    void hundredThousandFiles() throws IOException {
-        Path files = directory.resolve("many");
+    void hundredThousandFiles(@TempDir(factory = InMemory.class) Path files) throws IOException {
         for (int i = 0; i < MANY; i++) {
             if (i % A_DIRECTORY == 0) {
                 Files.createDirectories(files.resolve(String.valueOf(i / A_DIRECTORY)));

@@ -58,6 +58,7 @@ class InterruptIT {
     }
 
     @Test
+    @Tag("nightly")
     void embeddedJobIsCancelledAndNothingIsLeft() throws IOException, InterruptedException {
         String output = directory.resolve("published").toString();
         Process process = start("run", "pause", "--arg", "tasks=100", "--arg", "millis=1000", "--output", output);

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that the output of attempts can be read while they run, after they failed, and after their worker has died. */
 @Timeout(240)
 @Tag("processes")
+@Tag("nightly")
 class JobLogsIT {
     private static final Duration LONG = Duration.ofMinutes(4);
 

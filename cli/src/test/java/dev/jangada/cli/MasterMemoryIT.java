@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Clients submit more than a master's memory holds. */
 @Timeout(300)
 @Tag("processes")
+@Tag("nightly")
 class MasterMemoryIT {
     private static final int JOBS = 312;
     private static final int INPUTS = 75;

@@ -153,12 +153,11 @@ class MisbehaviourIT {
         Path notes = directory.resolve("pids");
         failed(job(input("spawns", "!spawn")).attempts(1).arg("notes", notes.toString()));
 
-        for (String pid : Files.readString(notes).split(" ")) {
-            await().atMost(LONG)
-                    .until(() -> ProcessHandle.of(Long.parseLong(pid))
-                            .filter(ProcessHandle::isAlive)
-                            .isEmpty());
-        }
+        String word = Files.readString(notes);
+        await().atMost(LONG)
+                .until(() -> ProcessHandle.allProcesses()
+                        .noneMatch(process ->
+                                process.info().commandLine().orElse("").contains(word)));
     }
 
     /** Three files that are a task each, all of which run in one JVM when one of them ends it. */
@@ -174,6 +173,7 @@ class MisbehaviourIT {
 
     @Test
     @Tag("scenario:code-exits")
+    @Tag("nightly")
     void culpritThatHaltsIsFoundByRunningAlone() throws IOException {
         JobHandle handle = failed(job(threeTasks("halts", "!halt")).attempts(2).withoutSpeculation());
 
@@ -197,6 +197,7 @@ class MisbehaviourIT {
 
     @Test
     @Tag("scenario:input-poison-record")
+    @Tag("nightly")
     void recordThatEndsTheJvmIsSkippedAndCountedOnce() throws IOException {
         Path input = threeTasks("skips", "!halt");
         JobHandle handle = ended(job(input).skippableRecords(1).withoutSpeculation(), JobState.SUCCEEDED);

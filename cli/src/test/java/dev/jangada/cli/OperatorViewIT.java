@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What an operator sees and does when masters are missing. */
 @Timeout(300)
 @Tag("processes")
+@Tag("nightly")
 class OperatorViewIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
@@ -72,7 +73,6 @@ class OperatorViewIT {
     }
 
     @Test
-    @Tag("nightly")
     void clusterAnswersWhileItIsRestarted() {
         String cluster = directory.resolve("cluster").toString();
         String masters = TestConsole.startCluster(Path.of(cluster), 3, 1, 1);

@@ -33,7 +33,10 @@ class RoutinesIT {
         try {
             assertThat(shell.waitFor()).as("%s", Files.readString(log)).isZero();
         } finally {
+            shell.descendants().forEach(ProcessHandle::destroy);
             shell.destroy();
+            new TestConsole()
+                    .run("cluster", "stop", "--dir", directory.resolve("blue").toString());
         }
         for (String output : List.of("renewed", "upgraded", "replaced", "restored")) {
             assertThat(directory.resolve(output + "/part-r-00000"))

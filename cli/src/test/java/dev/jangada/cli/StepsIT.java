@@ -271,6 +271,7 @@ class StepsIT {
     }
 
     @Test
+    @Tag("nightly")
     void noStepIsRepeatedWhenLeadersAreLostInEveryOtherRound() throws IOException {
         LocalCluster cluster = cluster();
         try (Jangada jangada = Jangada.connect(masters)) {

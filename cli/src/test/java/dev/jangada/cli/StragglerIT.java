@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Attempts that are slow, hang or take too long, on a cluster of processes. */
 @Timeout(300)
 @Tag("processes")
+@Tag("nightly")
 class StragglerIT {
     private static final Duration LONG = Duration.ofMinutes(4);
 
@@ -102,7 +103,7 @@ class StragglerIT {
     private static List<Long> executors(long worker) {
         return ProcessHandle.of(worker)
                 .orElseThrow()
-                .children()
+                .descendants()
                 .map(ProcessHandle::pid)
                 .toList();
     }
@@ -142,7 +143,6 @@ class StragglerIT {
     }
 
     @Test
-    @Tag("nightly")
     @Tag("scenario:worker-slow")
     void workerWithFivePercentOfAProcessorIsOvertaken() throws Exception {
         Path text = text("slow.txt", 1_200_000, "the end");
@@ -166,7 +166,6 @@ class StragglerIT {
     }
 
     @Test
-    @Tag("nightly")
     void executorThatStandsStillIsOvertakenAndItsSlotIsFreeAgain() throws Exception {
         Path text = text("still.txt", 3, "@gate");
         Path gate = directory.resolve("still-gate");
@@ -196,7 +195,6 @@ class StragglerIT {
     }
 
     @Test
-    @Tag("nightly")
     @Tag("scenario:code-loops")
     void codeThatLoopsForEverIsTimedOutAndTriedAgain() throws Exception {
         Path text = text("loop.txt", 3, "@stumble");

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the detection of lost workers, and that others are not taken for lost. */
 @Timeout(240)
+@Tag("nightly")
 class WorkerLossIT {
     private static final Duration LONG = Duration.ofMinutes(4);
     private static final Duration THREE_LEASES = Duration.ofSeconds(15);
@@ -83,7 +84,6 @@ class WorkerLossIT {
     }
 
     @Test
-    @Tag("nightly")
     void nobodyIsMissedWhileEveryProcessorIsBusy() throws IOException {
         int loops = 4 * Runtime.getRuntime().availableProcessors();
         try (Jangada jangada = Jangada.connect(masters)) {

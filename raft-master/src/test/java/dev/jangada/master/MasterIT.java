@@ -39,6 +39,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -193,6 +194,7 @@ class MasterIT {
     }
 
     @Test
+    @Tag("nightly")
     void leadershipMovesWhileTasksRunAndNothingRunsAgain() throws Exception {
         try (TestGroup group = TestGroup.start(3, directory)) {
             NoOpWorker worker = new NoOpWorker("w1", 2, 6, 1, group.addresses());

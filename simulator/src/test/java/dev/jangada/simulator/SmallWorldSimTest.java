@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -36,6 +37,7 @@ class SmallWorldSimTest {
     /** Of two states with the same form, whatever follows from one has the form of what follows from the other. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("nightly")
     void statesOfOneFormGoOnAlike(boolean isDeterministic) {
         compare(SmallWorld.begin(isDeterministic, CRASHES, 0));
         compare(SmallWorld.begin(isDeterministic, 0, TERMS));

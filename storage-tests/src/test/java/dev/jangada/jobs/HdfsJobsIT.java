@@ -84,6 +84,7 @@ class HdfsJobsIT {
     }
 
     @Test
+    @Tag("nightly")
     void withoutAnInstallationOrAServerASentenceSaysSo() throws Exception {
         Commands without = new Commands(
                 directory, Map.of("HADOOP_HOME", directory.resolve("none").toString()));

@@ -98,6 +98,7 @@ class S3JobsIT {
     }
 
     @Test
+    @Tag("nightly")
     void embeddedJobReadsAndWritesBoth() throws Exception {
         String in = directory.resolve("in").toString();
         String counts = directory.resolve("counts").toString();

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A process with the agent; on every JDK that is at hand. */
 @Tag("processes")
+@Tag("nightly")
 class HookAgentIT {
     private static final String STEP = "dev.jangada.chaos.hook.Hooked#step";
     private static final Duration LONG = Duration.ofMinutes(4);

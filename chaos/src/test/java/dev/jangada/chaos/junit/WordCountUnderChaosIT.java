@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("processes")
+@Tag("nightly")
 class WordCountUnderChaosIT {
     @RegisterExtension
     static final JangadaCluster cluster = JangadaCluster.of(3, 2);

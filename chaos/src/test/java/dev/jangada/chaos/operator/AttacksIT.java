@@ -351,6 +351,7 @@ class AttacksIT {
     }
 
     @Test
+    @Tag("nightly")
     void jobFindsNoKeyNoVariableAndNoFileOfAMaster() throws IOException {
         Program.require("bwrap");
         Operator.soon()
@@ -394,6 +395,7 @@ class AttacksIT {
     }
 
     @Test
+    @Tag("nightly")
     void allCertificatesAndTheirAuthorityAreRenewedUnderAJobWhoseLeaderDies() throws IOException {
         Job job = Job.of(NightJobs.Holding.class)
                 .arg("tasks", "12")
@@ -453,6 +455,7 @@ class AttacksIT {
     }
 
     @Test
+    @Tag("nightly")
     void filesThatDoNotFitAreNotUsedAndTheOperatorIsTold() throws Exception {
         Path key = authority().place("worker", "w1").resolve("tls.key");
         String good = Files.readString(key);
@@ -471,6 +474,7 @@ class AttacksIT {
     }
 
     @Test
+    @Tag("nightly")
     void consoleCommandServesOnlyItsOwnPerson() throws Exception {
         String address = "127.0.0.1:" + FreePorts.find(1, cluster.data()).get(0);
         Process gateway = OPERATOR.command("console", "--http-address", address).start();

@@ -94,6 +94,7 @@ class ConsoleIT {
     }
 
     @Test
+    @Tag("nightly")
     void buttonsCancelAJobAndHandLeadershipOver() {
         Browser browser = browser();
         JobHandle job = cluster.client().submit(NightJobs.holding(cluster, "unwanted", 1));
@@ -109,6 +110,7 @@ class ConsoleIT {
 
     /** Time is asserted only with {@code -Dconsole.timed=true}, on a quiet machine; what makes it short always is. */
     @Test
+    @Tag("nightly")
     void hundredThousandAttemptsScrollWithFewRowsInThePage() throws IOException {
         Browser browser = browser();
         String job =
@@ -142,6 +144,7 @@ class ConsoleIT {
     }
 
     @Test
+    @Tag("nightly")
     void streamLogsAndTraceGoOnOverAFailover() throws Exception {
         String job = cluster.client()
                 .submit(NightJobs.holding(cluster, "followed", 1))
@@ -205,6 +208,7 @@ class ConsoleIT {
     }
 
     @Test
+    @Tag("nightly")
     void lastMasterAnswersAndSaysHowOldThatIs() throws IOException {
         String job =
                 cluster.client().run(NightJobs.pause(cluster, "before", 1, 0)).id();
@@ -331,6 +335,7 @@ class ConsoleIT {
     }
 
     @Test
+    @Tag("nightly")
     void supportArchiveHasNeitherArgumentsNorRecords() throws IOException {
         JobHandle failed = cluster.client().submit(NightJobs.prices(cluster, "reported"));
         NightJobs.release(cluster, "hunter2");
@@ -359,6 +364,7 @@ class ConsoleIT {
     }
 
     @Test
+    @Tag("nightly")
     void shellsCompleteCommands() throws IOException {
         Path script = Files.writeString(
                 cluster.data().resolve("completion"),

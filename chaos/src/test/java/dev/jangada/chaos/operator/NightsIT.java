@@ -28,6 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @Tag("processes")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("nightly")
 class NightsIT {
     @RegisterExtension
     static final JangadaCluster cluster = JangadaCluster.of(3, 2)
@@ -118,6 +119,10 @@ class NightsIT {
         cluster.disks().mend();
         // It stays drained under another leader.
         assertThat(OPERATOR.jangada("masters", "transfer").code()).isZero();
+        Operator.soon()
+                .until(() -> OPERATOR.json(cluster.leader(), "/v1/workers")
+                        .at("/workers/0/attached")
+                        .asBoolean());
         browser.confirm("Resume");
         browser.sees("h1", "Worker w1 is active");
     }

@@ -232,6 +232,7 @@ class ClientFaultIT {
 
     @Test
     @Tag("scenario:client-cancel-races-completion")
+    @Tag("nightly")
     void cancelThatRacesTheEndOfAJobWinsWhollyOrNotAtAll() {
         Hook beforeReduce = Hook.pause("dev.jangada.worker.task.ReduceAttempt#run", Place.ENTRY);
         cluster.hook("w1", beforeReduce);

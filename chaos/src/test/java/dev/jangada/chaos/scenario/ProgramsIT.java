@@ -176,7 +176,10 @@ class ProgramsIT {
 
     private static void assertWasDisturbed(JobStatus job) {
         assertThat(job.failovers()).isPositive();
-        assertThat(job.attempts().lost()).isPositive();
+        // A step may be undone for what the worker held before the worker itself is missed.
+        assertThat(job.attempts().lost()
+                        + job.steps().map(JobStatus.Steps::restarts).orElse(0))
+                .isPositive();
     }
 
     /** Sorted, with inputs named as in the references, and fractions as this JVM writes them. */

@@ -8,6 +8,9 @@ import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.Stage;
+import dev.jangada.client.rpc.MasterAddresses;
+import dev.jangada.security.Credentials;
+import dev.jangada.security.Security;
 import dev.jangada.worker.Worker;
 import dev.jangada.worker.WorkerConfiguration;
 import java.nio.file.Path;
@@ -139,12 +142,19 @@ class WorkerFaultIT {
 
     @Test
     @Tag("scenario:worker-two-with-one-id")
+    @Tag("nightly")
     void secondWorkerWithAnIdReplacesTheFirst(@TempDir Path directory) throws Exception {
         JobHandle job = RUNS.startGated("twins");
         long epoch = RUNS.worker(VICTIM).epoch();
+        MasterAddresses masters = MasterAddresses.parse(cluster.masterAddresses());
+        Path keys = cluster.cluster().directory().resolve("security/worker/" + VICTIM);
         WorkerConfiguration twin = WorkerConfiguration.of(
-                        VICTIM, List.of(cluster.masterAddresses().split(",")), directory.resolve("twin"))
-                .inProcess(1);
+                        VICTIM,
+                        masters.addresses().stream().map(Object::toString).toList(),
+                        directory.resolve("twin"))
+                .inProcess(1)
+                .securedBy(
+                        masters.security().equals(Security.NONE) ? Security.NONE : Security.of(Credentials.in(keys)));
         try (Worker second = Worker.start(twin)) {
             cluster.awaitThat(
                     "the second is in, on port " + second.shufflePort(),

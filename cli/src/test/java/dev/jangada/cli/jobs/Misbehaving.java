@@ -72,11 +72,13 @@ public final class Misbehaving implements JobDefinition {
 
     /** A child and a grandchild, which outlive what started them unless somebody ends them. */
     private static void spawn(Path notes) throws IOException {
-        Process child = new ProcessBuilder("sh", "-c", "sleep 600 & echo $!; wait")
+        // They are known by a word of their commands: in a sandbox they have other numbers than outside.
+        String seconds = "600." + System.currentTimeMillis();
+        Process child = new ProcessBuilder("sh", "-c", "sleep $0 & echo $!; wait", seconds)
                 .redirectErrorStream(true)
                 .start();
         String grandchild = child.inputReader().readLine();
-        Files.writeString(notes, child.pid() + " " + grandchild);
+        Files.writeString(notes, seconds);
         throw new IllegalStateException("spawned " + child.pid() + " and " + grandchild);
     }
 }

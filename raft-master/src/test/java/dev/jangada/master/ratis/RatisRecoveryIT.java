@@ -58,6 +58,7 @@ class RatisRecoveryIT {
 
     @Test
     @Tag("scenario:master-behind-purge")
+    @Tag("nightly")
     void followerThatIsFarBehindInstallsASnapshot() throws Exception {
         try (TestGroup group = TestGroup.started(base, 3, SNAPSHOT_OFTEN)) {
             group.register("w0");

@@ -44,12 +44,12 @@ class StaleConnectionIT {
             connectEachToEach(group, relays);
 
             group.masters.forEach(master -> relays.strand(master.id()));
-            await().atMost(TestGroup.PATIENCE)
-                    .until(() -> group.masters.stream()
-                            .noneMatch(master ->
-                                    group.node(master.id()).leadership().leaderReady()));
 
-            group.register("w2");
+            // The time without a leader is not waited for: it is too short to be seen if a connection had just ended of
+            // age.
+            await().atMost(TestGroup.PATIENCE.multipliedBy(3))
+                    .ignoreExceptions()
+                    .untilAsserted(() -> group.register("w2"));
             group.awaitEqualStates();
         }
     }

@@ -222,6 +222,7 @@ class ChildExecutorIT {
     }
 
     @Test
+    @Tag("nightly")
     void suspectThatIsInnocentCommitsAloneAndItsChildEnds() {
         describe("behave");
         executor.start(alone(1));
@@ -231,6 +232,7 @@ class ChildExecutorIT {
     }
 
     @Test
+    @Tag("nightly")
     void suspectCanBeStopped() throws Exception {
         describe("halt-among-others");
         executor.start(alone(0));
@@ -377,6 +379,7 @@ class ChildExecutorIT {
 
     @Test
     @Tag("scenario:code-loops")
+    @Tag("nightly")
     void attemptThatEmitsGivesSignsOfLifeAndOneThatHangsGivesNone() {
         String output = directory.resolve("out").toString();
         executor.describe(TestJobs.describe(
@@ -421,6 +424,7 @@ class ChildExecutorIT {
     }
 
     @Test
+    @Tag("nightly")
     void idleChildEndsAfterAWhileAndTheNextAttemptGetsAnother() throws Exception {
         keepIdle(4, Duration.ofMillis(100));
         describe("behave");
@@ -435,6 +439,7 @@ class ChildExecutorIT {
     }
 
     @Test
+    @Tag("nightly")
     void childWithAnAttemptIsNotIdle() {
         keepIdle(4, Duration.ofMillis(1));
         describe("loop");
@@ -450,6 +455,7 @@ class ChildExecutorIT {
     }
 
     @Test
+    @Tag("nightly")
     void ofTooManyIdleChildrenTheOneThatWasIdleLongestEnds() throws Exception {
         keepIdle(1, Duration.ofMinutes(10));
         runOneMapOf("job-1");

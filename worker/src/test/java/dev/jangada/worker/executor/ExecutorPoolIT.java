@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,6 +103,7 @@ class ExecutorPoolIT {
     }
 
     @Test
+    @Tag("nightly")
     void whatASpareWritesWhileItWarmsUpIsRemoved() {
         keepSpare();
         Path warmth = directory.resolve("warm").resolve("1");
@@ -179,6 +181,7 @@ class ExecutorPoolIT {
     }
 
     @Test
+    @Tag("nightly")
     void aUsedChildThatNobodyWantsEnds() throws Exception {
         restart(new ChildExecutor.Idleness(4, A_LOOK, A_LOOK, A_LOOK, 0));
         ProcessHandle first = childOfJob(builtIn("job-1", "behave"));
@@ -187,6 +190,7 @@ class ExecutorPoolIT {
     }
 
     @Test
+    @Tag("nightly")
     void theLastUsedChildStaysWhileItsWorkerHasNoWork() throws Exception {
         restart(new ChildExecutor.Idleness(4, A_LOOK, A_LOOK, Duration.ofDays(1), 0));
         ProcessHandle first = busyChildOf(builtIn("job-1", "behave"));
@@ -202,6 +206,7 @@ class ExecutorPoolIT {
     }
 
     @Test
+    @Tag("nightly")
     void aUsedChildEndsSoonerWhenItsWorkerWorksForOthers() throws Exception {
         restart(new ChildExecutor.Idleness(4, Duration.ofDays(1), A_LOOK, Duration.ofDays(1), 0));
         ProcessHandle used = childOfJob(builtIn("job-1", "behave"));
@@ -213,6 +218,7 @@ class ExecutorPoolIT {
     }
 
     @Test
+    @Tag("nightly")
     void aUsedChildGivesMemoryBackWhileItWaits() throws Exception {
         ProcessHandle child = childOfJob(builtIn("job-1", "fill"));
         assumeTrue(Files.exists(Path.of("/proc/self/status")), "only Linux says how much memory a process has");
