@@ -3,6 +3,8 @@ package dev.jangada.master.ratis;
 import dev.jangada.master.replication.Fatal;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -20,9 +22,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Looks after the replica from a thread of its own: samples when the leader was last heard, ends a leadership that the
- * raft library has dropped without a word, connects anew to masters from which nothing comes, warns of a full disk and
- * of a standstill, and ends the process when the library has closed the replica, which it does on a failing disk while everything else in the
- * process goes on as if nothing had happened.
+ * raft library has dropped without a word or that never gets ready, connects anew to masters from which nothing comes,
+ * warns of a full disk and of a standstill, and ends the process when the library has closed the replica, which it does
+ * on a failing disk while everything else in the process goes on as if nothing had happened.
  */
 final class DivisionWatch {
     private static final Logger LOG = LoggerFactory.getLogger(DivisionWatch.class);
@@ -33,6 +35,9 @@ final class DivisionWatch {
     private static final int TICKS_UNTIL_CLOSED = 60;
 
     private static final int TICKS_AFTER_CLOSE = 4;
+
+    /** A snapshot that takes longer to install is told of, too, though nothing is wrong. */
+    private static final Duration APPLY_PATIENCE = Duration.ofSeconds(30);
 
     private final RaftServer server;
     private final RaftServer.Division division;
@@ -47,7 +52,9 @@ final class DivisionWatch {
     private final ScheduledExecutorService thread;
     private final ExecutorService connecting;
     private final ReconnectPolicy reconnects;
-    private final ApplyStallDetector standstill = new ApplyStallDetector(System.nanoTime());
+    private final StallDetector applying = new StallDetector(APPLY_PATIENCE, System.nanoTime());
+    private final StallDetector gettingReady;
+    private final LeadershipTransfer transfer;
     private int ticks;
     private int ticksSinceDeath;
     private int ticksSinceClose;
@@ -58,12 +65,16 @@ final class DivisionWatch {
             RaftServer.Division division,
             LeadershipTracker tracker,
             LeaderSigns signs,
+            LeadershipTransfer transfer,
             Removal removal,
             RatisConfiguration configuration) {
         this.server = server;
         this.division = division;
         this.tracker = tracker;
         this.signs = signs;
+        this.transfer = transfer;
+        this.gettingReady =
+                new StallDetector(configuration.tuning().reconnects().leaderless(), System.nanoTime());
         this.dismissed = removal.dismissed();
         this.data = removal.data();
         this.master = configuration.self().id();
@@ -109,6 +120,7 @@ final class DivisionWatch {
         signs.sample(info.getRoleInfoProto(), info.getLeaderId() != null, tracker.readyTerm() != 0, System.nanoTime());
         tracker.reconcile(info.isLeader(), info.getCurrentTerm());
         reconnect(info);
+        stepDownIfNeverReady(info);
         warnOfStandstill(info);
         if (ticks++ % TICKS_BETWEEN_DISK_CHECKS == 0) {
             long free = directory.toFile().getUsableSpace();
@@ -136,13 +148,28 @@ final class DivisionWatch {
         }
     }
 
+    /** Decision 71. The last entry of a leader that is not ready is the first of its term. */
+    private void stepDownIfNeverReady(DivisionInfo info) {
+        long[] next = info.getFollowerNextIndices(); // null unless it leads
+        long last = division.getRaftLog().getNextIndex() - 1;
+        boolean shouldBeReady =
+                next != null && tracker.readyTerm() == 0 && Arrays.stream(next).allMatch(index -> index >= last);
+        if (gettingReady.isStalled(info.getLastAppliedIndex(), shouldBeReady, System.nanoTime())) {
+            LOG.warn(
+                    "giving up leadership, since the term's first entry is not committed master={} term={}",
+                    master,
+                    info.getCurrentTerm());
+            transfer.stepDown();
+        }
+    }
+
     private void warnOfStandstill(DivisionInfo info) {
         long applied = info.getLastAppliedIndex();
         long committed = division.getCommitInfos().stream()
                 .mapToLong(CommitInfoProto::getCommitIndex)
                 .max()
                 .orElse(applied);
-        if (standstill.isToBeTold(applied, committed, System.nanoTime())) {
+        if (applying.isStalled(applied, committed > applied, System.nanoTime())) {
             LOG.error(
                     "this master applies nothing although more is committed: start it again, and if that does not help,"
                             + " replace it (jangada masters replace): master={} appliedIndex={} committedIndex={}",

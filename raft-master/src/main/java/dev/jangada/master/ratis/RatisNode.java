@@ -153,6 +153,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
                 division,
                 tracker,
                 signs,
+                transfer,
                 new DivisionWatch.Removal(machine::isDismissed, directory),
                 configuration);
         watch.start();

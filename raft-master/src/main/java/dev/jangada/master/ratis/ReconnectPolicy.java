@@ -24,7 +24,8 @@ final class ReconnectPolicy {
      * When to connect anew.
      *
      * @param silence how long a leader bears that a follower does not answer
-     * @param leaderless how long a master knows of no leader before it connects anew to all
+     * @param leaderless how long a master knows of no leader before it connects anew to all, and how long a leader may
+     *     fail to get ready
      * @param pause from one attempt to the next
      */
     record Times(Duration silence, Duration leaderless, Duration pause) {

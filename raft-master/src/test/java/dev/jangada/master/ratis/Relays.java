@@ -31,6 +31,11 @@ final class Relays implements AutoCloseable {
         relay(master).strand();
     }
 
+    /** Closes all present connections to a master; new ones work. */
+    void cut(String master) {
+        relay(master).cut();
+    }
+
     /** How many connections to a master there were so far. */
     int accepted(String master) {
         return relay(master).accepted();
@@ -99,6 +104,14 @@ final class Relays implements AutoCloseable {
         synchronized void close() {
             try {
                 server.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            cut();
+        }
+
+        synchronized void cut() {
+            try {
                 for (Pair pair : pairs) {
                     pair.close();
                 }

@@ -7,6 +7,8 @@ import dev.jangada.master.replication.Leadership.MasterAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +17,9 @@ class StaleConnectionIT {
     private static final RaftTuning HASTY = RaftTuning.cluster()
             .withReconnects(new ReconnectPolicy.Times(
                     Duration.ofSeconds(1), Duration.ofMillis(1_500), Duration.ofMillis(1_500)));
+
+    /** Ratis's hook between a follower's append and its answer. */
+    private static final String APPENDED = "RaftServerImpl.appendEntries.logComplete";
 
     @TempDir
     Path base;
@@ -50,6 +55,34 @@ class StaleConnectionIT {
             await().atMost(TestGroup.PATIENCE.multipliedBy(3))
                     .ignoreExceptions()
                     .untilAsserted(() -> group.register("w2"));
+            group.awaitEqualStates();
+        }
+    }
+
+    /** Ratis sends the entry only once, and learns from no heartbeat that it has arrived. Decision 71. */
+    @Test
+    void leaderThatMissedTheAnswerToItsFirstEntryMakesRoomForAnother() throws Exception {
+        try (Relays relays = new Relays();
+                TestGroup group = TestGroup.behind(relays, base, 3, HASTY)) {
+            group.register("w1");
+            group.awaitEqualStates();
+            RatisNode old = group.leader();
+            long before = old.lastIndex();
+            AtomicBoolean isCut = new AtomicBoolean();
+            CodeInjectionForTesting.put(APPENDED, (follower, leader, none) -> {
+                if (group.node(follower.toString()).lastIndex() > before && !isCut.getAndSet(true)) {
+                    relays.cut(follower.toString());
+                }
+                return false;
+            });
+            try {
+                group.crash(old.leadership().self());
+
+                group.register("w2");
+            } finally {
+                CodeInjectionForTesting.remove(APPENDED);
+            }
+            assertThat(isCut).isTrue();
             group.awaitEqualStates();
         }
     }

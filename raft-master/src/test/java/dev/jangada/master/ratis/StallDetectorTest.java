@@ -2,16 +2,17 @@ package dev.jangada.master.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class ApplyStallDetectorTest {
+class StallDetectorTest {
     private static final long BEGIN = Long.MAX_VALUE - 1_000_000; // the clock may wrap around
 
-    private final ApplyStallDetector standstill = new ApplyStallDetector(BEGIN);
+    private final StallDetector standstill = new StallDetector(Duration.ofSeconds(30), BEGIN);
 
     private boolean look(long applied, long committed, long millis) {
-        return standstill.isToBeTold(applied, committed, BEGIN + TimeUnit.MILLISECONDS.toNanos(millis));
+        return standstill.isStalled(applied, committed > applied, BEGIN + TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
     @Test
