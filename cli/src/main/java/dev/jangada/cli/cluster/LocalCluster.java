@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -285,13 +286,15 @@ public final class LocalCluster {
                 .collect(Collectors.toSet());
         long deadline = System.nanoTime() + patience.toNanos();
         try (MasterClient client = new MasterClient(MasterAddresses.parse(masters()), ASK_PATIENCE)) {
-            while (!hasAll(client, workers) || !areSeen(expected)) {
+            for (Optional<String> lack = lack(client, workers, expected);
+                    lack.isPresent();
+                    lack = lack(client, workers, expected)) {
                 for (String name : expected) {
                     checkRuns(process(name));
                 }
                 if (System.nanoTime() > deadline) {
-                    throw new LocalClusterException("the cluster is not ready after " + patience.toSeconds()
-                            + " s; see the logs in " + directory.resolve("logs"));
+                    throw new LocalClusterException("the cluster is not ready after " + patience.toSeconds() + " s: "
+                            + lack.get() + "; see the logs in " + directory.resolve("logs"));
                 }
                 TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
             }
@@ -313,33 +316,40 @@ public final class LocalCluster {
         }
     }
 
-    private static boolean hasAll(MasterClient client, Set<String> workers) {
+    /** What is not as it should be yet, for people. */
+    private Optional<String> lack(MasterClient client, Set<String> workers, List<String> expected) {
+        Set<String> absent = new TreeSet<>(workers);
         try {
-            return client.workers().stream()
+            client.workers().stream()
                     .filter(worker ->
                             worker.getAttached() && (worker.getState().equals("ACTIVE") || worker.getResumable()))
-                    .map(WorkerInfo::getId)
-                    .collect(Collectors.toSet())
-                    .containsAll(workers);
+                    .forEach(worker -> absent.remove(worker.getId()));
         } catch (JangadaException e) {
             if (e.retryable()) {
-                return false;
+                return Optional.of("no master leads");
             }
             throw e;
         }
+        return absent.isEmpty() ? unseen(expected) : Optional.of("the leader lacks " + String.join(", ", absent));
     }
 
-    /** Whether each running master sees each of these as a leader or follower that has applied something. */
-    private boolean areSeen(List<String> expected) {
-        Set<String> masters = plan.masters().stream()
+    /** The first running master that does not see each of these as a leader or follower that has applied something. */
+    private Optional<String> unseen(List<String> expected) {
+        List<String> masters = plan.masters().stream()
                 .map(MasterNode::id)
                 .filter(expected::contains)
-                .collect(Collectors.toSet());
-        return masters.isEmpty()
-                || plan.masters().stream()
-                        .filter(master -> process(master.id()).running().isPresent())
-                        .allMatch(master ->
-                                working(security().masters(master.api())).containsAll(masters));
+                .toList();
+        return plan.masters().stream()
+                .filter(master ->
+                        !masters.isEmpty() && process(master.id()).running().isPresent())
+                .flatMap(master -> {
+                    Set<String> seen = working(security().masters(master.api()));
+                    return masters.stream()
+                            .filter(id -> !seen.contains(id))
+                            .map(id -> master.id()
+                                    + (seen.isEmpty() ? " does not answer" : " does not see " + id + " at work"));
+                })
+                .findFirst();
     }
 
     private static Set<String> working(String address) {
