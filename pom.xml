@@ -88,6 +88,7 @@
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
     <dependency-plugin.version>3.11.0</dependency-plugin.version>
     <deploy-plugin.version>3.1.4</deploy-plugin.version>
+    <exec-plugin.version>3.6.4</exec-plugin.version>
     <install-plugin.version>3.1.4</install-plugin.version>
     <jar-plugin.version>3.5.1</jar-plugin.version>
     <protobuf-plugin.version>3.10.3</protobuf-plugin.version>
@@ -100,9 +101,12 @@
     <test.timeout>10 m</test.timeout>
     <test.jvm.timeout.seconds>2400</test.jvm.timeout.seconds>
     <!-- Options of the JVMs of tests, and of what they start: these live for seconds, and the second compiler costs more
-         than it gives; alone, the first one gets room for less code than the planted bugs need. The plugins take them from
-         here. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</argLine>
+         than it gives; alone, the first one gets room for less code than the planted bugs need. What javac has just written
+         need not be verified. The plugins take them from here. -->
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm>
+    <argLine>${test.jvm} -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
+    <!-- Of executors. -Pnightly leaves them as users have them. -->
+    <test.executor.jvm>-XX:TieredStopAtLevel=1</test.executor.jvm>
     <!-- What starts other processes of this program in tests; empty: as the test's own JVM was. -->
     <test.launcher></test.launcher>
     <!-- Else -DskipTests leaves out FooTest only. -->
@@ -572,6 +576,11 @@
           <version>${surefire-plugin.version}</version>
         </plugin>
         <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>${exec-plugin.version}</version>
+        </plugin>
+        <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
           <version>${spotless-plugin.version}</version>
@@ -637,7 +646,8 @@
           </properties>
           <!-- In a POSIX locale a JVM cannot name files beyond ASCII. -->
           <environmentVariables>
-            <JANGADA_JAVA_OPTS>${argLine}</JANGADA_JAVA_OPTS>
+            <JANGADA_JAVA_OPTS>${test.jvm}</JANGADA_JAVA_OPTS>
+            <JANGADA_EXECUTOR_OPTIONS>${test.executor.jvm}</JANGADA_EXECUTOR_OPTIONS>
             <!-- Clusters of tests live for seconds: what is warmed up for later takes from them now. -->
             <JANGADA_SPARE_EXECUTORS>0</JANGADA_SPARE_EXECUTORS>
             <JANGADA_SECURITY>${test.security}</JANGADA_SECURITY>
@@ -692,6 +702,7 @@
         <excludedGroups></excludedGroups>
         <test.security>certificates</test.security>
         <test.sandbox>auto</test.sandbox>
+        <test.executor.jvm>-XX:+TieredCompilation</test.executor.jvm>
       </properties>
     </profile>
     <!-- The rules of the house, on unless -Dhouse.skip=true asks for a quick compile. -->

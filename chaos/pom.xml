@@ -15,6 +15,7 @@
   <properties>
     <!-- It starts in half the time, as for users. -->
     <test.launcher>${maven.multiModuleProjectDirectory}/bin/jangada</test.launcher>
+    <test.processes>3</test.processes>
   </properties>
 
   <dependencies>

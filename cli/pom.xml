@@ -179,6 +179,26 @@
           </archive>
         </configuration>
       </plugin>
+      <!-- The launcher's first use makes the archive of classes: now, and not while the first test waits for its cluster. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>archive-classes</id>
+            <!-- After the jar, and before the tests of integration. -->
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${skipITs}</skip>
+              <executable>${test.launcher}</executable>
+              <commandlineArgs>--version</commandlineArgs>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

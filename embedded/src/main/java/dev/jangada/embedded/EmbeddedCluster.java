@@ -6,8 +6,6 @@ import dev.jangada.master.Master;
 import dev.jangada.master.MasterConfiguration;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
-import dev.jangada.security.CertificateAuthority;
-import dev.jangada.security.Credentials;
 import dev.jangada.security.Security;
 import dev.jangada.storage.ProcessLocks;
 import dev.jangada.worker.Worker;
@@ -20,7 +18,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -147,10 +144,9 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
     private synchronized void startParts() throws MasterStartException, WorkerStartException {
         ProcessLocks.clusterStarted(id);
         String address = "127.0.0.1:" + freePort();
-        masters = new MasterAddresses(MasterAddresses.parse(address).addresses(), security("user/trainer/operate"));
-        Security ofWorker = security("worker/w1");
+        masters = new MasterAddresses(MasterAddresses.parse(address).addresses(), security);
         CompletableFuture<Worker> worker = new CompletableFuture<>();
-        Thread starter = new Thread(() -> startWorker(address, ofWorker, worker), "embedded-worker-start");
+        Thread starter = new Thread(() -> startWorker(address, worker), "embedded-worker-start");
         starter.setDaemon(true);
         starter.start();
         try {
@@ -174,11 +170,10 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
     }
 
     private MasterConfiguration masterAt(String apiAddress) {
-        MasterConfiguration usual =
-                MasterConfiguration.embedded(directory.resolve("m1"), security("master/m1"), this::masterFailed);
+        MasterConfiguration usual = MasterConfiguration.embedded(directory.resolve("m1"), security, this::masterFailed);
         return new MasterConfiguration(
                 id,
-                new MasterAddress(usual.self().id(), usual.self().raftAddress(), apiAddress, consoleAddress()),
+                new MasterAddress(usual.self().id(), usual.self().raftAddress(), apiAddress, ""),
                 List.of(),
                 usual.directory(),
                 usual.mode(),
@@ -193,23 +188,18 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
                 "");
     }
 
-    /** None, but for the run that makes an archive of all classes which masters load at their start. */
-    private static String consoleAddress() {
-        return Boolean.getBoolean("jangada.embedded.console") ? "127.0.0.1:" + freePort() : "";
-    }
-
     private void masterFailed(int exitCode, String message, @Nullable Throwable cause) {
         if (!abandoned) {
             LOG.error("the embedded master has failed ({}): {}", exitCode, message, cause);
         }
     }
 
-    private void startWorker(String masterAddress, Security ofWorker, CompletableFuture<Worker> started) {
+    private void startWorker(String masterAddress, CompletableFuture<Worker> started) {
         try {
             int slots = Math.max(1, Runtime.getRuntime().availableProcessors());
             started.complete(Worker.start(WorkerConfiguration.of("w1", List.of(masterAddress), directory.resolve("w1"))
                     .inProcess(slots)
-                    .securedBy(ofWorker)));
+                    .securedBy(security)));
         } catch (WorkerStartException | RuntimeException | Error e) {
             started.completeExceptionally(e);
         }
@@ -330,20 +320,5 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
                 }
             }
         }
-    }
-
-    /** The launcher's training run has certificates, so that the archive of classes has those of TLS. */
-    private Security security(String holder) {
-        if (!Boolean.getBoolean("jangada.embedded.console")) {
-            return security;
-        }
-        CertificateAuthority ca = new CertificateAuthority(directory.resolve("security"));
-        return Security.of(Credentials.in((ca.exists() ? ca : ca.create("training"))
-                        .issue(
-                                holder,
-                                List.of(),
-                                Duration.ofDays(1),
-                                ca.directory().resolve(holder)))
-                .checked());
     }
 }

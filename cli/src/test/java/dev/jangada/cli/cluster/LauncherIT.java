@@ -1,16 +1,19 @@
 package dev.jangada.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code bin/jangada} in an installation, with a java that only says how it was called. */
@@ -32,7 +35,10 @@ class LauncherIT {
                 #!/bin/bash
                 echo "$@"
                 for word; do
-                    case $word in -XX:ArchiveClassesAtExit=*) echo "masters: $JANGADA_MASTERS" >"${word#*=}" ;; esac
+                    case $word in -XX:ArchiveClassesAtExit=*)
+                        while [ -e "${0%/*}/busy" ]; do sleep 0.05; done
+                        echo "masters: $JANGADA_MASTERS" >"${word#*=}" ;;
+                    esac
                 done
                 """);
         assertThat(java.toFile().setExecutable(true)).isTrue();
@@ -62,6 +68,18 @@ class LauncherIT {
     void theFirstStartMakesAnArchiveAndLeavesTheClusterOfTheUserAlone() throws Exception {
         assertThat(listJobs()).contains("-XX:SharedArchiveFile=" + archive).endsWith(" jobs list\n");
         assertThat(archive).hasContent("masters: ");
+    }
+
+    @Test
+    @Timeout(60)
+    void aServerDoesNotWaitForTheArchive() throws Exception {
+        Path busy = Files.createFile(home.resolve("jdk/bin/busy"));
+
+        assertThat(start("", "master", "--id", "m1")).endsWith(" master --id m1\n");
+
+        Files.delete(busy);
+        await().atMost(Duration.ofSeconds(50))
+                .until(() -> Files.exists(archive) && Files.notExists(Path.of(archive + ".lock")));
     }
 
     @Test
