@@ -46,7 +46,8 @@ final class SocketOwners implements Proxies.Callers {
         String remote = ":%04X".formatted(proxyPort);
         for (Path table : TABLES) {
             try (Stream<String> lines = Files.lines(table)) {
-                Optional<String> inode = lines.map(line -> line.strip().split("\\s+"))
+                Optional<String> inode = lines.filter(line -> line.contains(local))
+                        .map(line -> line.strip().split("\\s+"))
                         .filter(row -> row.length > INODE && row[LOCAL].endsWith(local) && row[REMOTE].endsWith(remote))
                         .map(row -> row[INODE])
                         .findFirst();

@@ -10,8 +10,12 @@ final class LinkRules {
     private final Map<Link, LinkRule> rules = new ConcurrentHashMap<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-    LinkRule of(Link link) {
-        return rules.getOrDefault(link, LinkRule.PASS);
+    LinkRule of(LazyLink link) {
+        return isEmpty() ? LinkRule.PASS : rules.getOrDefault(link.get(), LinkRule.PASS);
+    }
+
+    boolean isEmpty() {
+        return rules.isEmpty();
     }
 
     void set(Map<Link, LinkRule> changes) {

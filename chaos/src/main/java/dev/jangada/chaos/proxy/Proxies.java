@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The proxies of a cluster: each listens where a node is said to be and passes on to where it is. Thread-safe; one event
- * loop does all the work, and one thread finds out who connects. A connection that one side has closed for sending is closed
+ * loop does all the work, and one thread finds out who connects while there are rules. A connection that one side has closed for sending is closed
  * for both: the protocols of Jangada have no use for half of one.
  */
 public final class Proxies implements AutoCloseable {
@@ -98,13 +98,21 @@ public final class Proxies implements AutoCloseable {
     private void accept(String node, String host, Channel caller) {
         int port = ((InetSocketAddress) caller.localAddress()).getPort();
         int callerPort = ((InetSocketAddress) caller.remoteAddress()).getPort();
+        LazyLink link = new LazyLink(() -> new Link(callers.name(callerPort, port), node));
+        Runnable connect = () -> connect(link, new InetSocketAddress(host, port), caller);
+        if (rules.isEmpty()) {
+            connect.run();
+            return;
+        }
         asking.execute(() -> {
-            Link link = new Link(callers.name(callerPort, port), node);
-            caller.eventLoop().execute(() -> connect(link, new InetSocketAddress(host, port), caller));
+            if (caller.isOpen()) {
+                var unused = link.get();
+                caller.eventLoop().execute(connect);
+            }
         });
     }
 
-    private void connect(Link link, InetSocketAddress address, Channel caller) {
+    private void connect(LazyLink link, InetSocketAddress address, Channel caller) {
         if (isReset(link)) {
             Pump.reset(caller);
             return;
@@ -127,12 +135,12 @@ public final class Proxies implements AutoCloseable {
         });
     }
 
-    private boolean isReset(Link link) {
+    private boolean isReset(LazyLink link) {
         return rules.of(link).kind() == LinkRule.Kind.RESET
                 || rules.of(link.reversed()).kind() == LinkRule.Kind.RESET;
     }
 
-    private void join(Link link, Channel caller, Channel node) {
+    private void join(LazyLink link, Channel caller, Channel node) {
         Pump there = new Pump(link, rules, caller, node);
         Pump back = new Pump(link.reversed(), rules, node, caller);
         pumps.add(there);
@@ -161,6 +169,7 @@ public final class Proxies implements AutoCloseable {
 
     /** Gives links other rules; the rest keep theirs. */
     public void set(Map<Link, LinkRule> changes) {
+        pumps.forEach(Pump::identify);
         rules.set(changes);
     }
 
@@ -174,7 +183,7 @@ public final class Proxies implements AutoCloseable {
                 changes.put(link.reversed(), rule);
             }
         }
-        rules.set(changes);
+        set(changes);
     }
 
     /** Lets everything pass. */

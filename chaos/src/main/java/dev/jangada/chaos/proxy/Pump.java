@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 final class Pump extends ChannelInboundHandlerAdapter {
     private static final int MOST_UNDER_WAY = 1 << 20;
 
-    private final Link link;
+    private final LazyLink link;
     private final LinkRules rules;
     private final Channel from;
     private final Channel to;
@@ -21,11 +21,16 @@ final class Pump extends ChannelInboundHandlerAdapter {
     private int bytesUnderWay;
     private boolean hasLost;
 
-    Pump(Link link, LinkRules rules, Channel from, Channel to) {
+    Pump(LazyLink link, LinkRules rules, Channel from, Channel to) {
         this.link = link;
         this.rules = rules;
         this.from = from;
         this.to = to;
+    }
+
+    /** Finds out who is at its ends; from any thread, so that the event loop need not. */
+    void identify() {
+        var unused = link.get();
     }
 
     /** Follows the rule as it is now. */

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -28,7 +29,11 @@ class ProxiesIT {
     private static final Link THERE = new Link("caller", "echo");
     private static final int SHORT_MILLIS = 200;
 
-    private final Proxies proxies = new Proxies((callerPort, proxyPort) -> "caller");
+    private final AtomicInteger lookups = new AtomicInteger();
+    private final Proxies proxies = new Proxies((callerPort, proxyPort) -> {
+        lookups.incrementAndGet();
+        return "caller";
+    });
     private final List<Socket> accepted = new CopyOnWriteArrayList<>();
     private final ServerSocket server;
     private final int port;
@@ -88,6 +93,21 @@ class ProxiesIT {
         socket.setSoTimeout(SHORT_MILLIS);
         assertThatThrownBy(() -> socket.getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
         socket.setSoTimeout(10_000);
+    }
+
+    /** Beside a flood of connections on the same machine, lookups made workers wait for longer than their lease. */
+    @Test
+    void aCallerIsLookedUpOnlyOnceThereIsARule() throws IOException {
+        try (Socket socket = connect()) {
+            assertThat(ask(socket, 1)).isEqualTo(1);
+            assertThat(lookups).hasValue(0);
+
+            proxies.set(Map.of(THERE, LinkRule.HOLD));
+            socket.getOutputStream().write(2);
+
+            assertSilent(socket);
+            assertThat(lookups).hasValue(1);
+        }
     }
 
     @Test

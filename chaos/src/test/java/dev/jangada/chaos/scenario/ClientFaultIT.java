@@ -291,7 +291,11 @@ class ClientFaultIT {
         RUNS.awaitSame("watched", job);
         assertThat(watched.join().state()).isEqualTo(JobState.SUCCEEDED);
         assertThat(watched.join().failovers()).isGreaterThanOrEqualTo(5);
-        assertThat(seen).extracting(JobStatus::progress).isSorted();
+        assertThat(seen).extracting(status -> status.attempts().started()).isSorted();
+        // On a starved machine the worker may be fenced, and then progress does go back.
+        assertThat(seen.stream().takeWhile(status -> status.attempts().lost() == 0))
+                .extracting(JobStatus::progress)
+                .isSorted();
         assertThat(seen).extracting(JobStatus::failovers).isSorted();
         assertThat(seen).last().matches(JobStatus::isTerminal);
     }
