@@ -43,7 +43,9 @@ record TextColumn(Type<Object> type, boolean isLine, int columns) {
     void render(byte[] encoded, int offset, int length, ByteSink out) throws OutputException {
         int start = out.length();
         int wanted = columns;
-        if (isLine && (Object) type instanceof RecordType<?> record) {
+        if ((Object) type == Type.TEXT) { // a JVM that has warmed up with many types would not inline the call below
+            out.write(encoded, offset, length);
+        } else if (isLine && (Object) type instanceof RecordType<?> record) {
             wanted = record.renderColumns(encoded, offset, length, out);
         } else {
             type.render(encoded, offset, length, out);
