@@ -82,6 +82,13 @@
     <house.lint.newer/>
     <!-- NullAway's view of generics needs JDK 22 or newer: -Dhouse.jspecify-mode=true there. -->
     <house.jspecify-mode>false</house.jspecify-mode>
+    <!--
+      Off in Error Prone:
+        MissingSummary  a method whose Javadoc is one @return line says enough
+        StringSplitter  proposes a library that we do not use
+      Generated protobuf code is exempt, and its packages count as unannotated for NullAway.
+    -->
+    <house.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.jangada -XepOpt:NullAway:UnannotatedSubPackages=dev\.jangada\.protocol\.v[0-9]+ -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:JSpecifyMode=${house.jspecify-mode}</house.errorprone>
 
     <!-- Plugins. -->
     <clean-plugin.version>3.5.0</clean-plugin.version>
@@ -119,6 +126,8 @@
     <test.sandbox>none</test.sandbox>
     <!-- JVMs that run FooIT side by side: most of the time they wait. -->
     <test.processes>2</test.processes>
+    <!-- The same on every machine. -->
+    <failsafe.runOrder>alphabetical</failsafe.runOrder>
   </properties>
 
   <dependencyManagement>
@@ -735,13 +744,6 @@
                   <arg>1000</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <!--
-                    Off in Error Prone:
-                      MissingSummary  a method whose Javadoc is one @return line says enough
-                      StringSplitter  proposes a library that we do not use
-                    Generated protobuf code is exempt, and its packages count as unannotated for NullAway.
-                  -->
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.jangada -XepOpt:NullAway:UnannotatedSubPackages=dev\.jangada\.protocol\.v[0-9]+ -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:JSpecifyMode=${house.jspecify-mode}</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>
@@ -756,6 +758,25 @@
                   </path>
                 </annotationProcessorPaths>
               </configuration>
+              <executions>
+                <execution>
+                  <id>default-compile</id>
+                  <configuration>
+                    <compilerArgs combine.children="append">
+                      <arg>${house.errorprone}</arg>
+                    </compilerArgs>
+                  </configuration>
+                </execution>
+                <!-- Tests are held to its errors and to NullAway; its warnings take as long again. -->
+                <execution>
+                  <id>default-testCompile</id>
+                  <configuration>
+                    <compilerArgs combine.children="append">
+                      <arg>${house.errorprone} -XepDisableAllWarnings</arg>
+                    </compilerArgs>
+                  </configuration>
+                </execution>
+              </executions>
             </plugin>
           </plugins>
         </pluginManagement>

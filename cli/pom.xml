@@ -16,6 +16,8 @@
     <!-- It starts in half the time, as for users. -->
     <test.launcher>${maven.multiModuleProjectDirectory}/bin/jangada</test.launcher>
     <test.processes>3</test.processes>
+    <!-- It happens to leave short tests for the end, when no other can begin beside them. -->
+    <failsafe.runOrder>reversealphabetical</failsafe.runOrder>
   </properties>
 
   <dependencies>

@@ -1,5 +1,6 @@
 package dev.jangada.simulator;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -9,9 +10,9 @@ public final class MisledTrial implements Trial.Look {
     public MisledTrial() {}
 
     @Override
-    public String apply(Long runs, Set<String> except) {
-        for (long seed = 1; seed <= runs; seed++) {
-            Optional<Violation> found = MisledLeader.run(seed);
+    public String apply(List<Long> seeds, Set<String> except) {
+        for (long seed : seeds) {
+            Optional<Violation> found = seed == SAVED ? Optional.empty() : MisledLeader.run(seed);
             String check = found.map(violation -> violation.check().name()).orElse("");
             if (!check.isEmpty() && !except.contains(check)) {
                 return check + " " + seed + " " + found.orElseThrow().getMessage();

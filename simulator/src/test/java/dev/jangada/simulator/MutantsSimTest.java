@@ -9,8 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -27,8 +30,8 @@ class MutantsSimTest {
     private static final long SCHEDULES = 120;
     private static final long FULL_WALKS = 240;
     private static final long FULL_SCHEDULES = 240;
-    /** What the simulator caught much sooner than the misled leader when the table was written: it looks at these first, to save time. */
-    private static final Set<String> LEFT_TO_SIMULATOR = MutantTable.leftToSimulator(PAGE);
+    private static final Map<String, Long> WALK_SEEDS = MutantTable.firstSeeds(PAGE, MisledTrial.class);
+    private static final Map<String, Long> SCHEDULE_SEEDS = MutantTable.firstSeeds(PAGE, SimulatorTrial.class);
 
     @Test
     void everyMutantIsCaught() throws IOException {
@@ -59,7 +62,7 @@ class MutantsSimTest {
 
     @Test
     void nothingIsCaughtWhereNothingIsPlanted() {
-        assertThat(new MisledTrial().apply(WALKS / 2, Set.of())).isEmpty();
+        assertThat(new MisledTrial().apply(Trial.seeds(WALKS / 2), Set.of())).isEmpty();
     }
 
     @Test
@@ -119,15 +122,24 @@ class MutantsSimTest {
 
     private static Optional<Trial.Catch> caught(List<Mutant> mutants, Set<String> except) throws IOException {
         MutantLoader planted = new Trial(mutants, ROOT).plant();
-        boolean isLeftToSimulator = mutants.stream()
-                .allMatch(mutant -> LEFT_TO_SIMULATOR.contains(mutant.name())
-                        || mutant.name().startsWith("worker-"));
-        Optional<Trial.Catch> first = isLeftToSimulator
-                ? Trial.look(planted, SimulatorTrial.class, SCHEDULES, except)
-                : Trial.look(planted, MisledTrial.class, WALKS, except);
-        return first.or(() -> isLeftToSimulator
-                ? Trial.look(planted, MisledTrial.class, WALKS, except)
-                : Trial.look(planted, SimulatorTrial.class, SCHEDULES, except));
+        List<Long> walks = known(mutants, WALK_SEEDS);
+        List<Long> schedules = known(mutants, SCHEDULE_SEEDS);
+        Supplier<Optional<Trial.Catch>> byLeader =
+                () -> Trial.look(planted, MisledTrial.class, Trial.seeds(WALKS), except);
+        Supplier<Optional<Trial.Catch>> bySimulator =
+                () -> Trial.look(planted, SimulatorTrial.class, Trial.seeds(SCHEDULES), except);
+        boolean isLeftToSimulator = walks.isEmpty() && !schedules.isEmpty();
+        // First the seeds that caught it when the table was written: most still do.
+        return Trial.look(planted, MisledTrial.class, walks, except)
+                .or(() -> Trial.look(planted, SimulatorTrial.class, schedules, except))
+                .or(isLeftToSimulator ? bySimulator : byLeader)
+                .or(isLeftToSimulator ? byLeader : bySimulator);
+    }
+
+    private static List<Long> known(List<Mutant> mutants, Map<String, Long> seeds) {
+        return mutants.stream()
+                .flatMap(mutant -> Stream.ofNullable(seeds.get(mutant.name())))
+                .toList();
     }
 
     /** What catches a masked mutant together with its mask, and never that one alone. */

@@ -2,28 +2,41 @@ package dev.jangada.simulator;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import java.util.Collection;
+import java.util.List;
 import java.util.Set;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
-/** Runs the schedules that have once failed, and then as many others as it may. */
+/** Runs schedules of the simulator. */
 public final class SimulatorTrial implements Trial.Look {
+    private static final Collection<Schedule> SAVED_SCHEDULES =
+            RegressionSimTest.saved().values();
+
     /** Loaded by name. */
     public SimulatorTrial() {}
 
     @Override
-    public String apply(Long schedules, Set<String> except) {
+    public String apply(List<Long> seeds, Set<String> except) {
         ((Logger) LoggerFactory.getLogger("dev.jangada")).setLevel(Level.OFF);
         Campaign campaign = new Campaign(0);
-        Stream<Schedule> drawn =
-                LongStream.rangeClosed(1, schedules).mapToObj(seed -> ScheduleMaker.draw(seed, Schedule.Mode.of(seed)));
-        return Stream.concat(RegressionSimTest.saved().values().stream(), drawn)
+        return seeds.stream()
+                .flatMap(SimulatorTrial::schedules)
                 .flatMap(schedule -> campaign.run(schedule).stream())
                 .filter(failure -> !except.contains(failure.violation().check().name()))
                 .map(failure -> failure.violation().check().name() + " "
                         + failure.schedule().seed())
                 .findFirst()
                 .orElse("");
+    }
+
+    /** What was saved with this seed, and what it draws today. */
+    private static Stream<Schedule> schedules(long seed) {
+        Stream<Schedule> saved = SAVED_SCHEDULES.stream();
+        return seed == SAVED
+                ? saved
+                : Stream.concat(
+                        saved.filter(schedule -> schedule.seed() == seed),
+                        Stream.of(ScheduleMaker.draw(seed, Schedule.Mode.of(seed))));
     }
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.stream.LongStream;
 
 /**
  * Plants mutants and has somebody look for them.
@@ -49,16 +50,21 @@ record Trial(List<Mutant> mutants, Path root) {
 
     /** Looks with {@code how}, a trial of this package, for at most {@code runs} runs. */
     static Optional<Catch> look(ClassLoader planted, Class<? extends Look> how, long runs) {
-        return look(planted, how, runs, Set.of());
+        return look(planted, how, seeds(runs), Set.of());
     }
 
-    /** The same, and goes on where a check of {@code except} is the one that does not hold. */
-    static Optional<Catch> look(ClassLoader planted, Class<? extends Look> how, long runs, Set<String> except) {
+    /** The seeds of so many runs: those of saved schedules, which only the simulator has, and 1 and so on. */
+    static List<Long> seeds(long runs) {
+        return LongStream.rangeClosed(Look.SAVED, runs).boxed().toList();
+    }
+
+    /** The same with these seeds, and goes on where a check of {@code except} is the one that does not hold. */
+    static Optional<Catch> look(ClassLoader planted, Class<? extends Look> how, List<Long> seeds, Set<String> except) {
         try {
             @SuppressWarnings("unchecked")
-            BiFunction<Long, Set<String>, String> trial = (BiFunction<Long, Set<String>, String>)
+            BiFunction<List<Long>, Set<String>, String> trial = (BiFunction<List<Long>, Set<String>, String>)
                     planted.loadClass(how.getName()).getConstructor().newInstance();
-            String found = trial.apply(runs, except);
+            String found = trial.apply(seeds, except);
             if (found.isEmpty()) {
                 return Optional.empty();
             }
@@ -70,8 +76,11 @@ record Trial(List<Mutant> mutants, Path root) {
     }
 
     /**
-     * Looks for a bug in so many runs, in whatever class loader it is loaded by: gives the check that failed first and its
+     * Looks for a bug with some seeds, in whatever class loader it is loaded by: gives the check that failed first and its
      * seed, or nothing. Checks that it is given are passed over.
      */
-    interface Look extends BiFunction<Long, Set<String>, String> {}
+    interface Look extends BiFunction<List<Long>, Set<String>, String> {
+        /** Stands for the seeds of all saved schedules. */
+        long SAVED = 0;
+    }
 }

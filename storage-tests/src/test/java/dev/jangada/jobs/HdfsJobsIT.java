@@ -62,10 +62,16 @@ class HdfsJobsIT {
                 .hasSize(2)
                 .isEqualTo(Commands.parts(Path.of(here, "counts")));
         commands.succeed("output", "verify", there + "/counts");
+    }
 
+    @Test
+    @Tag("nightly")
+    void placesThatExistAreMissingOrOverlapAreRefused() throws Exception {
+        String[] count = {"run", "wordcount", there + "/in", "--output", there + "/first"};
+        commands.succeed(count);
         assertThat(commands.run(count)).isEqualTo(FAILED);
-        assertThat(commands.said()).contains(there + "/counts exists");
-        commands.succeed("run", "sort", there + "/in/f2", "--output", there + "/counts", "--overwrite");
+        assertThat(commands.said()).contains(there + "/first exists");
+        commands.succeed("run", "sort", there + "/in/f2", "--output", there + "/first", "--overwrite");
         assertThat(commands.run("run", "wordcount", there + "/none", "--output", there + "/more"))
                 .isEqualTo(FAILED);
         assertThat(commands.said()).contains(there + "/none does not exist");
@@ -78,7 +84,7 @@ class HdfsJobsIT {
         assertThat(String.join("", Commands.parts(Path.of(here, "once")).values()))
                 .as("one file by two names of its host")
                 .hasSameSizeAs(Files.readString(Path.of(here, "in/f0")));
-        assertThat(commands.run("run", "sort", other + "/counts", "--output", there + "/counts", "--overwrite"))
+        assertThat(commands.run("run", "sort", other + "/first", "--output", there + "/first", "--overwrite"))
                 .isEqualTo(FAILED);
         assertThat(commands.said()).contains("overlap");
     }

@@ -29,6 +29,7 @@ import org.slf4j.LoggerFactory;
 final class DivisionWatch {
     private static final Logger LOG = LoggerFactory.getLogger(DivisionWatch.class);
     private static final long TICK_MILLIS = 50;
+    private static final int TICKS_BETWEEN_STALL_CHECKS = 5;
     private static final int TICKS_BETWEEN_DISK_CHECKS = 200;
 
     /** The raft library first closes the replica, which takes time, and then says if the master was removed. */
@@ -119,9 +120,11 @@ final class DivisionWatch {
         }
         signs.sample(info.getRoleInfoProto(), info.getLeaderId() != null, tracker.readyTerm() != 0, System.nanoTime());
         tracker.reconcile(info.isLeader(), info.getCurrentTerm());
-        reconnect(info);
-        stepDownIfNeverReady(info);
-        warnOfStandstill(info);
+        if (ticks % TICKS_BETWEEN_STALL_CHECKS == 0) {
+            reconnect(info);
+            stepDownIfNeverReady(info);
+            warnOfStandstill(info);
+        }
         if (ticks++ % TICKS_BETWEEN_DISK_CHECKS == 0) {
             long free = directory.toFile().getUsableSpace();
             if (free < freeSpaceMin) {

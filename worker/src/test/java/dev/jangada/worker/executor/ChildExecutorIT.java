@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ChildExecutorIT {
 
     static final long HEAP = 64L << 20;
+    static final List<String> SHORT_LIVED = List.of("-XX:TieredStopAtLevel=1");
 
     @TempDir
     private Path directory;
@@ -41,7 +42,7 @@ class ChildExecutorIT {
     private ChildExecutor executor = executor(Path.of("."), listener);
 
     private static ChildExecutor executor(Path directory, RecordingListener listener) {
-        return executor(directory, listener, ChildLaunch.likeThisProcess(HEAP, List.of()));
+        return executor(directory, listener, ChildLaunch.likeThisProcess(HEAP, SHORT_LIVED));
     }
 
     private static ChildExecutor executor(Path directory, RecordingListener listener, ChildLaunch launch) {
@@ -50,7 +51,7 @@ class ChildExecutorIT {
 
     private void keepIdle(int most, Duration time) {
         executor.close();
-        ChildLaunch launch = ChildLaunch.likeThisProcess(HEAP, List.of());
+        ChildLaunch launch = ChildLaunch.likeThisProcess(HEAP, SHORT_LIVED);
         executor = executor(directory, listener, launch, new ChildExecutor.Idleness(most, time, time, time, 0));
     }
 

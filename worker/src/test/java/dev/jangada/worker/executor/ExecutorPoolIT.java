@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -36,7 +35,7 @@ class ExecutorPoolIT {
     private ChildExecutor executor = start(Path.of("."), ChildExecutor.Idleness.usual(0));
 
     private ChildExecutor start(Path at, ChildExecutor.Idleness idleness) {
-        ChildLaunch launch = ChildLaunch.likeThisProcess(ChildExecutorIT.HEAP, List.of());
+        ChildLaunch launch = ChildLaunch.likeThisProcess(ChildExecutorIT.HEAP, ChildExecutorIT.SHORT_LIVED);
         return ChildExecutorIT.executor(at, listener, launch, idleness);
     }
 
