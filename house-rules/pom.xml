@@ -114,6 +114,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <skip>${house.skip}</skip>
+          <!-- It is the last module, and has both processors. -->
+          <forkCount>2</forkCount>
         </configuration>
       </plugin>
     </plugins>

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 /** Describes the health of a cluster as its clients see it. Thread-safe. */
 public final class Health {
     private static final Duration ASK_PATIENCE = Duration.ofMillis(1_500);
-    private static final long POLL_MILLIS = 100;
+    private static final long POLL_MILLIS = 250;
     private static final Set<String> AT_WORK = Set.of("LEADER", "FOLLOWER");
 
     private final String addresses;

@@ -42,7 +42,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Function;
@@ -66,6 +65,7 @@ class AttacksIT {
                     options -> options.withVariable("JANGADA_SANDBOX", "auto").withVariable("WORKER_SECRET", "1"));
 
     private static final Operator OPERATOR = new Operator(cluster);
+    private static final Attacks ATTACKS = new Attacks(cluster, OPERATOR);
 
     private static CertificateAuthority authority() {
         return new CertificateAuthority(cluster.cluster().directory().resolve("security"));
@@ -98,56 +98,24 @@ class AttacksIT {
         return ran.out();
     }
 
-    private static double counted(String reason) {
-        return cluster.masters().stream()
-                .flatMap(master -> OPERATOR.send("GET", OPERATOR.url(master) + "/metrics")
-                        .body()
-                        .lines())
-                .filter(line -> line.contains("refused_calls_total{reason=\"" + reason))
-                .mapToDouble(line -> Double.parseDouble(line.split(" ")[1]))
-                .sum();
-    }
-
-    private static DynamicTest attack(String name, String reason, String sentence, Callable<String> attack) {
-        return DynamicTest.dynamicTest(name, () -> {
-            String leader = cluster.leader();
-            double before = counted(reason);
-            String said = attack.call();
-            System.out.println("attack: " + name + " -> "
-                    + (sentence.isEmpty() ? "(it hangs up)" : said.replaceAll("[^ -~]+", " ")));
-            assertThat(said).contains(sentence);
-            Operator.soon().until(() -> counted(reason) > before);
-            Operator.soon()
-                    .untilAsserted(() -> assertThat(OPERATOR.json(leader, "/v1/events?kind=call_refused")
-                                    .toString())
-                            .contains("(" + reason + ")"));
-        });
-    }
-
     @TestFactory
     Stream<DynamicTest> eachAttackIsRefusedWhileAJobGoesOn() {
-        // It has all slots, so that the jobs of an attacker stay live.
-        JobHandle beside = cluster.client().submit(NightJobs.holding(cluster, "beside", 4));
-        Operator.soon().until(() -> beside.status().attempts().live() == 4);
-        DynamicTest end = DynamicTest.dynamicTest("the job beside them succeeds", () -> {
-            NightJobs.release(cluster, "beside");
-            assertThat(beside.await().attempts().failed()).isZero();
-        });
-        return Stream.of(
-                        byCertificate(),
-                        byRole(beside.id()),
-                        atDataPort(beside.id()),
-                        atOtherPorts(beside.id()),
-                        byNumbers(),
-                        List.of(end))
-                .flatMap(List::stream);
+        return ATTACKS.beside(
+                "beside", job -> Stream.of(byCertificate(), byRole(job), atDataPort(job), atOtherPorts(job)));
+    }
+
+    /** They take the processors from all other tests; by day the bounds have fast tests and transcripts. */
+    @TestFactory
+    @Tag("nightly")
+    Stream<DynamicTest> floodsAreRefusedWhileAJobGoesOn() {
+        return ATTACKS.beside("flooded", job -> Stream.of(byNumbers()));
     }
 
     private static List<DynamicTest> byCertificate() {
         Path ana = person("ana/submit");
         return List.of(
-                attack("no certificate", "unauthenticated", "this cluster wants a certificate", () -> listJobs("")),
-                attack("a foreign CA", "unauthenticated", "user/eve is from a CA that master/", () -> {
+                ATTACKS.of("no certificate", "unauthenticated", "this cluster wants a certificate", () -> listJobs("")),
+                ATTACKS.of("a foreign CA", "unauthenticated", "user/eve is from a CA that master/", () -> {
                     Path eve = issue(
                             new CertificateAuthority(cluster.data().resolve("foreign"))
                                     .create(Credentials.in(ana).identity().domain()),
@@ -156,12 +124,12 @@ class AttacksIT {
                     Files.copy(ana.resolve("ca.crt"), eve.resolve("ca.crt"), StandardCopyOption.REPLACE_EXISTING);
                     return listJobs(eve + "@");
                 }),
-                attack(
+                ATTACKS.of(
                         "an expired one",
                         "unauthenticated",
                         "user/old expired at",
                         () -> listJobs(issue(authority(), "user/old/operate", 0) + "@")),
-                attack("a revoked one", "unauthenticated", "user/gone is revoked", () -> {
+                ATTACKS.of("a revoked one", "unauthenticated", "user/gone is revoked", () -> {
                     Path gone = authority()
                             .issue(
                                     "user/gone/operate",
@@ -188,27 +156,27 @@ class AttacksIT {
                 Authorization.ON_BEHALF,
                 "1 " + Credentials.in(person("boss/operate")).identity().uri());
         return List.of(
-                attack(
+                ATTACKS.of(
                         "a worker's as a client",
                         "forbidden",
                         "worker/w2 has the role worker",
                         () -> listJobs(w2 + "@")),
-                attack(
+                ATTACKS.of(
                         "a person's as a worker",
                         "forbidden",
                         "may not call Worker/Session",
                         () -> Intruder.hello(leader().api(), ana, "ana")),
-                attack(
+                ATTACKS.of(
                         "a second w1",
                         "forbidden",
                         "worker/w2 is not that of worker w1",
                         () -> Intruder.hello(leader().api(), w2, "w1")),
-                attack(
+                ATTACKS.of(
                         "in another's name",
                         "forbidden",
                         "user/ana has the role submit",
                         () -> Intruder.call(leader().api(), ana, "jangada.v1.Client/Revoke", pretence)),
-                attack("another's job", "forbidden", "is not a job of ana", () -> {
+                ATTACKS.of("another's job", "forbidden", "is not a job of ana", () -> {
                     String masters = "--masters=" + ana + "@" + leader().api();
                     assertThat(OPERATOR.jangada("jobs", "list", "-o", "json", masters)
                                     .out())
@@ -225,19 +193,19 @@ class AttacksIT {
                 Credentials.of(Credentials.in(authority().place("worker", "w2")).pass(job));
         OutputStream nowhere = OutputStream.nullOutputStream();
         return List.of(
-                attack("a replay at the data port", "unauthenticated", "", () -> {
+                ATTACKS.of("a replay at the data port", "unauthenticated", "", () -> {
                     ByteArrayOutputStream recording = new ByteArrayOutputStream();
                     assertThat(Intruder.fetch(data, pass, job, recording))
                             .as("it is let in, and its request is read")
                             .contains("another cluster");
                     return Intruder.send(data, recording.toByteArray());
                 }),
-                attack(
+                ATTACKS.of(
                         "another job's output",
                         "forbidden",
                         "is for no other job",
                         () -> Intruder.fetch(data, pass, job + "0", nowhere)),
-                attack(
+                ATTACKS.of(
                         "a pass that a person has signed",
                         "unauthenticated",
                         "is not from a worker",
@@ -251,7 +219,7 @@ class AttacksIT {
 
     private static List<DynamicTest> atOtherPorts(String job) {
         return List.of(
-                attack(
+                ATTACKS.of(
                         "Ratis's admin calls",
                         "raft",
                         "only masters talk to each other",
@@ -260,7 +228,7 @@ class AttacksIT {
                                 authority().place("master", "m1"),
                                 "ratis.grpc.AdminProtocolService/groupManagement",
                                 new Metadata())),
-                attack(
+                ATTACKS.of(
                         "a person's vote",
                         "raft",
                         "may not call raft/",
@@ -269,7 +237,7 @@ class AttacksIT {
                                 person("boss/operate"),
                                 "ratis.grpc.RaftServerProtocolService/requestVote",
                                 new Metadata())),
-                attack(
+                ATTACKS.of(
                         "a foreign page",
                         "foreign_page",
                         "may not call this cluster",
@@ -281,17 +249,17 @@ class AttacksIT {
                                         "X-Jangada-Request",
                                         "1")
                                 .body()),
-                attack(
+                ATTACKS.of(
                         "a foreign page that submits",
                         "unauthenticated",
                         "wants a certificate",
                         () -> http(leader().api(), "POST /jangada.v1.Client/SubmitJob", "localhost")),
-                attack(
+                ATTACKS.of(
                         "a rebound host name",
                         "foreign_page",
                         "is no name of this console",
                         () -> http(leader().http(), "GET /v1/jobs", "evil.example")),
-                attack(
+                ATTACKS.of(
                         "no login",
                         "unauthenticated",
                         "nobody is logged in",
@@ -307,7 +275,7 @@ class AttacksIT {
 
     private static List<DynamicTest> byNumbers() {
         return List.of(
-                attack(
+                ATTACKS.of(
                         "10,000 connections",
                         "connections",
                         "too many connections",
@@ -318,7 +286,7 @@ class AttacksIT {
                                 () -> assertThat(
                                                 OPERATOR.jangada("jobs", "list").code())
                                         .isZero())),
-                attack("1,000 jobs at the state's limit", "limit", "mallory", () -> {
+                ATTACKS.of("1,000 jobs at the state's limit", "limit", "mallory", () -> {
                     Queue<String> taken = new ConcurrentLinkedQueue<>();
                     Queue<String> said = new ConcurrentLinkedQueue<>();
                     JobRequest request = JobRequest.newBuilder()
