@@ -103,7 +103,8 @@ public record ChildLaunch(
 
     /** The command line. */
     List<String> command(int slots, Path logs) {
-        List<String> command = new ArrayList<>(sandbox.wrapper());
+        List<String> wrapper = sandbox.wrapper();
+        List<String> command = new ArrayList<>(wrapper);
         boolean movesPipes = Files.isExecutable(SHELL) && Files.isDirectory(DESCRIPTORS);
         if (movesPipes) {
             command.addAll(List.of(SHELL.toString(), "-c", MOVE_PIPES, "executor"));
@@ -143,7 +144,7 @@ public record ChildLaunch(
         command.add("-Dsun.net.inetaddr.ttl=1");
         command.add("-Dnetworkaddress.cache.ttl=1");
         command.add("-Djava.util.concurrent.ForkJoinPool.common.threadFactory=" + CommonPoolThreads.class.getName());
-        if (!sandbox.wrapper().isEmpty()) {
+        if (!wrapper.isEmpty()) {
             command.add("-D" + MountView.PROPERTY + "=" + MountView.name());
         }
         command.addAll(options);

@@ -12,30 +12,45 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Keeps executors from the worker's key, from other directories that are named, and from all other processes, by bubblewrap. Everything
- * else they see as the worker does, for jobs name their own inputs and outputs.
- *
- * @param wrapper comes before an executor's command; empty if there is no sandbox
- * @param weakness why there is none, or how jobs get around it, with the remedy; else empty
+ * else they see as the worker does, for jobs name their own inputs and outputs. Thread-safe.
  */
-public record Sandbox(List<String> wrapper, String weakness) {
+public final class Sandbox {
     /** None was asked for. */
     public static final Sandbox NONE = none("start it without --sandbox none or --executor in-process");
 
     private static final long TRIAL_SECONDS = 20;
 
-    public Sandbox {
-        wrapper = List.copyOf(wrapper);
+    private final Supplier<List<String>> wrapper;
+    private final String weakness;
+
+    private Sandbox(Supplier<List<String>> wrapper, String weakness) {
+        this.wrapper = wrapper;
+        this.weakness = weakness;
     }
 
     private static Sandbox none(String why) {
-        return new Sandbox(List.of(), why);
+        return new Sandbox(List::of, why);
+    }
+
+    /** The words before an executor's command, for the files that exist now; none if there is no sandbox. */
+    public List<String> wrapper() {
+        return wrapper.get();
+    }
+
+    /** Why there is none, or how jobs get around it, with the remedy; else empty. */
+    public String weakness() {
+        return weakness;
     }
 
     /** One in which the existing files or directories {@code hidden} can't be read, if a trial shows that this system allows it. */
-    public static Sandbox hiding(List<Path> hidden) {
+    public static Sandbox hiding(List<Path> named) {
+        // Once: later a job may have bent a link.
+        List<Path> hidden = named.stream().map(Sandbox::real).toList();
         Sandbox apart = tried(program -> wrapper(program, hidden, true));
         // Containers cover parts of /proc, and then Linux mounts no new one. From another user namespace, jobs still
         // reach neither
@@ -64,22 +79,26 @@ public record Sandbox(List<String> wrapper, String weakness) {
             }
             words.addAll(bind("--ro-bind", cluster));
             words.addAll(bind("--bind", own));
-            words.addAll(List.of("--tmpfs", keys.toRealPath().toString()));
+            words.addAll(List.of("--tmpfs", real(keys).toString()));
             words.addAll(bind("--ro-bind", ownKeys));
-            words.addAll(List.of("--remount-ro", keys.toRealPath().toString(), "--"));
+            words.addAll(List.of("--remount-ro", real(keys).toString(), "--"));
             return words;
         });
     }
 
-    private static List<String> bind(String how, Path path) throws IOException {
-        return List.of(how, path.toRealPath().toString(), path.toRealPath().toString());
+    private static List<String> bind(String how, Path path) {
+        return List.of(how, real(path).toString(), real(path).toString());
     }
 
-    private interface Wrapping {
-        List<String> by(Path program) throws IOException;
+    private static Path real(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException e) {
+            return path.toAbsolutePath(); // it is not there, or not for this user
+        }
     }
 
-    private static Sandbox tried(Wrapping wrapping) {
+    private static Sandbox tried(Function<Path, List<String>> wrapping) {
         Optional<Path> program = Stream.of(
                         System.getenv().getOrDefault("PATH", "").split(":"))
                 .map(directory -> Path.of(directory, "bwrap").toAbsolutePath())
@@ -89,9 +108,9 @@ public record Sandbox(List<String> wrapper, String weakness) {
             return none("install bubblewrap, which Linux has, and start the worker again");
         }
         try {
-            List<String> wrapper = wrapping.by(program.get());
+            Supplier<List<String>> wrapper = () -> wrapping.apply(program.get());
             Process trial = new ProcessBuilder(
-                            Stream.concat(wrapper.stream(), Stream.of("true")).toList())
+                            Stream.concat(wrapper.get().stream(), Stream.of("true")).toList())
                     .redirectErrorStream(true)
                     .start();
             if (!trial.waitFor(TRIAL_SECONDS, TimeUnit.SECONDS)) {
@@ -111,7 +130,7 @@ public record Sandbox(List<String> wrapper, String weakness) {
     }
 
     /** Not with --die-with-parent: that ends the child with the thread that has started it. Executors end with their pipe. */
-    private static List<String> wrapper(Path program, List<Path> hidden, boolean hidesProcesses) throws IOException {
+    private static List<String> wrapper(Path program, List<Path> hidden, boolean hidesProcesses) {
         List<String> words = new ArrayList<>(List.of(program.toString(), "--unshare-user", "--new-session"));
         words.addAll(List.of("--cap-drop", "ALL", "--dev-bind", "/", "/"));
         if (hidesProcesses) {
@@ -126,9 +145,10 @@ public record Sandbox(List<String> wrapper, String weakness) {
             mounts.put(code, List.of("--ro-bind", code.toString()));
         }
         // Not just empty: a job would count no words there, and succeed.
-        for (Path path : hidden) {
+        // What is gone needs no hiding, such as the directory of a master that was replaced.
+        for (Path path : hidden.stream().filter(each -> !Files.notExists(each)).toList()) {
             mounts.put(
-                    path.toRealPath(),
+                    path,
                     Files.isDirectory(path)
                             ? List.of("--perms", "0000", "--tmpfs")
                             : List.of("--ro-bind", "/dev/null"));

@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import java.io.IOException;
 
 class SandboxIT {
     private static final String BURGLAR =
@@ -53,6 +54,26 @@ class SandboxIT {
         Process worker = new ProcessBuilder(command).redirectErrorStream(true).start();
 
         assertThat(worker.inputReader(StandardCharsets.UTF_8).lines()).containsExactly("ran");
+    }
+
+    /** Else bubblewrap makes it anew to mount something there, or fails where it may not, and with it every job. */
+    @Test
+    void aHiddenDirectoryMayGoAndComeBack(@TempDir Path parent) throws Exception {
+        Path master = Files.createDirectory(parent.resolve("m3"));
+        Sandbox sandbox = Sandbox.hiding(List.of(master));
+
+        Files.delete(master);
+        assertThat(said(sandbox, "echo", "ran")).isEqualTo("ran\n");
+        assertThat(master).doesNotExist();
+
+        Path log = Files.writeString(Files.createDirectory(master).resolve("log"), "secret");
+        assertThat(said(sandbox, "cat", log.toString())).isEmpty();
+    }
+
+    private static String said(Sandbox sandbox, String... words) throws IOException {
+        List<String> command = new ArrayList<>(sandbox.wrapper());
+        command.addAll(List.of(words));
+        return new String(new ProcessBuilder(command).start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
     @Test
