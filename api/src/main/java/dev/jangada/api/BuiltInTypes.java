@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The types behind the constants of {@link Type} and behind {@link Type#of}. */
@@ -221,6 +222,10 @@ final class BuiltInTypes {
 
     /** Encoded so that unsigned order is numeric order. */
     private static final class Doubles extends ColumnType<Double> {
+        /** Java also takes blanks, and what only its source code has: {@code 1d}, {@code 0x1p3}. */
+        private static final Pattern DECIMAL =
+                Pattern.compile("[+-]?(NaN|Infinity|([0-9]++(\\.[0-9]*+)?|\\.[0-9]++)([eE][+-]?[0-9]++)?)");
+
         Doubles() {
             super("DOUBLE", Double.BYTES);
         }
@@ -256,14 +261,15 @@ final class BuiltInTypes {
             if (!Double.isNaN(number)) {
                 return number;
             }
-            try {
-                if (!column.isEmpty() && column.byteAt(0) > ' ' && column.byteAt(column.length() - 1) > ' ') {
-                    return Double.parseDouble(column.toString()); // which would leave out blanks
-                }
-            } catch (NumberFormatException e) {
-                // as for blanks
+            String text = column.toString();
+            if (!DECIMAL.matcher(text).matches()) {
+                throw new IllegalArgumentException("is not a number");
             }
-            throw new IllegalArgumentException("is not a number");
+            number = Double.parseDouble(text);
+            if (Double.isInfinite(number) && !text.endsWith("Infinity")) {
+                throw new IllegalArgumentException("is too large for a double");
+            }
+            return number;
         }
     }
 

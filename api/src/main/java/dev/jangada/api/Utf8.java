@@ -297,7 +297,7 @@ public final class Utf8 implements Comparable<Utf8> {
         return Arrays.copyOfRange(bytes(), offset, offset + length);
     }
 
-    /** Decodes as UTF-8; malformed bytes become U+FFFD. */
+    /** Decodes as UTF-8; malformed bytes become U+FFFD, so texts that differ only in those become equal. */
     @Override
     public String toString() {
         return new String(bytes(), offset, length, StandardCharsets.UTF_8);

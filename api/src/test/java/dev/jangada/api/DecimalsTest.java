@@ -2,6 +2,7 @@ package dev.jangada.api;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -93,5 +94,21 @@ class DecimalsTest {
             })
     void othersAreLeftToIt(String text) {
         assertThat(read(text)).isNaN();
+    }
+
+    private static double column(String text) {
+        return ((ColumnType<Double>) Type.DOUBLE).parse(Utf8.of(text));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1d", "2f", "0x1p3", "1e999", " 1", "1 ", "", ".", "e5"})
+    void columnThatIsNoDecimalNumberIsRefused(String text) {
+        assertThatIllegalArgumentException().isThrownBy(() -> column(text));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-Infinity", "NaN", "4.9E-324", "+.5e300", "1.", "0.12345678901234567890123"})
+    void columnThatJavaWritesIsRead(String text) {
+        assertThat(Double.valueOf(column(text))).isEqualTo(Double.valueOf(text));
     }
 }

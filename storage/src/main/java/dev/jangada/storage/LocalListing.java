@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Finds the files of one input. Used once, by one thread. */
 final class LocalListing {
@@ -107,6 +108,8 @@ final class LocalListing {
         for (Path child : LocalPaths.children(path)) {
             if (segment.matches(child.getFileName()) && (last || LocalPaths.leadsToDirectory(child))) {
                 expand(child, segments, index + 1);
+            } else if (last && child.endsWith(OutputArea.MANIFEST)) {
+                checkWhole(child, part -> segment.matches(path.relativize(part).getName(0)));
             }
         }
     }
@@ -176,7 +179,7 @@ final class LocalListing {
     }
 
     /** The output of a job that was copied or deleted in part would be read as a smaller input. */
-    private void checkWhole(Path manifest) throws IOException {
+    private void checkWhole(Path manifest, Predicate<Path> isMeant) throws IOException {
         List<PartSummary> parts;
         try {
             parts = ManifestJson.read(manifest).parts();
@@ -185,10 +188,18 @@ final class LocalListing {
         }
         for (PartSummary part : parts) {
             Path file = manifest.resolveSibling(part.name());
+            if (!isMeant.test(file)) {
+                continue;
+            }
+            String remedy = ": restore it, or delete " + display(manifest) + " to read what is left.";
             if (!LocalPaths.present(file)) {
-                throw StorageException.permanent("The input " + displayAs + " lacks " + display(file)
-                        + ", which a job wrote there: restore it, or delete " + display(manifest)
-                        + " to read what is left.");
+                throw StorageException.permanent(
+                        "The input " + displayAs + " lacks " + display(file) + ", which a job wrote there" + remedy);
+            }
+            long length = Files.size(file);
+            if (length != part.bytes()) {
+                throw StorageException.permanent("The input " + display(file) + " has " + length
+                        + " bytes, and a job wrote " + part.bytes() + " there" + remedy);
             }
         }
     }
@@ -273,7 +284,7 @@ final class LocalListing {
             } else if (attributes.isRegularFile() && !skipped(file)) {
                 add(file, attributes);
             } else if (file.endsWith(OutputArea.MANIFEST)) {
-                checkWhole(file);
+                checkWhole(file, part -> true);
             }
             return FileVisitResult.CONTINUE;
         }

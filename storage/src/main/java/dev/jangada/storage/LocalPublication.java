@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -188,6 +189,7 @@ final class LocalPublication {
 
     /** Makes {@code final} the output, in place of what may be replaced. */
     private void swap() throws IOException {
+        keepPermissions();
         moveOldAside();
         Durable.renameIfPresent(staging.replaceable(), staging.sealed());
         Durable.syncDirectory(staging.directory());
@@ -196,6 +198,22 @@ final class LocalPublication {
         checkVacant(places.output());
         Durable.rename(staging.complete(), places.output());
         observer.after(PublishStep.RENAMED);
+    }
+
+    /** Who could not enter the directory that is replaced must not enter the new one. */
+    private void keepPermissions() throws IOException {
+        Path output = places.output();
+        if (!output.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            return;
+        }
+        try {
+            Set<PosixFilePermission> old = Files.getPosixFilePermissions(output);
+            if (Files.isDirectory(output) && !old.equals(Files.getPosixFilePermissions(staging.complete()))) {
+                Files.setPosixFilePermissions(staging.complete(), old);
+            }
+        } catch (NoSuchFileException e) {
+            // Nothing is replaced, or another publisher of this job was faster.
+        }
     }
 
     /** Moves the old output into the staging directory, if the job may replace it and nobody has done so. */

@@ -43,6 +43,11 @@ class LocalListingTest {
         file("in/out/part-r-00000", "");
 
         assertThatThrownBy(() -> names("in", "in")).hasMessageContaining("lacks in/out/part-r-00001");
+        assertThatThrownBy(() -> names("in/out/part-*", "in/out/part-*"))
+                .hasMessageContaining("lacks in/out/part-r-00001");
+        assertThat(names("in/out/*0", "in/out/*0")).hasSize(1);
+        file("in/out/part-r-00001", "other");
+        assertThatThrownBy(() -> names("in", "in")).hasMessageContaining("has 5 bytes, and a job wrote 0 there");
         file("in/out/part-r-00001", "");
         assertThat(names("in", "in")).hasSize(2);
     }

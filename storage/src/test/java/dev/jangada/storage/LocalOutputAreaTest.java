@@ -8,8 +8,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -156,6 +158,17 @@ class LocalOutputAreaTest {
         area.publish(manifest(write(area, 0, 1, "x\n")));
 
         assertThat(names(output)).contains("_SUCCESS");
+    }
+
+    @Test
+    void directoryThatIsReplacedStaysPrivate() throws IOException {
+        Set<PosixFilePermission> ownerOnly = PosixFilePermissions.fromString("rwx------");
+        Files.setPosixFilePermissions(Files.createDirectories(output), ownerOnly);
+        area.prepare(true);
+
+        area.publish(manifest(write(area, 0, 1, "x\n")));
+
+        assertThat(Files.getPosixFilePermissions(output)).isEqualTo(ownerOnly);
     }
 
     @Test

@@ -13,10 +13,14 @@ import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.storage.AbsolutePaths;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves the inputs and the output of a job to places that mean the same on every worker. Used by one thread. */
 final class JobPlaces {
+    private static final Pattern OF_ONE_PROCESS =
+            Pattern.compile("(file:)?/+(dev/+(fd|stdin|stdout|stderr)|proc/+(self|thread-self))(/.*)?");
+
     private final Job job;
     private final JobGraph graph;
     private final Supplier<Home> usualHome;
@@ -85,7 +89,12 @@ final class JobPlaces {
 
     private String resolve(String place, boolean appends) {
         if (!place.startsWith(DataSetNames.PREFIX)) {
-            return AbsolutePaths.of(place);
+            String absolute = AbsolutePaths.of(place);
+            refuseIf(
+                    OF_ONE_PROCESS.matcher(absolute).matches(),
+                    "can't use " + place + ", which is another file in each process: name the file itself, or copy"
+                            + " what a pipe gives into one");
+            return absolute;
         }
         if (home == null) {
             home = job.home().orElseGet(usualHome);

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -97,6 +98,16 @@ class JobSubmissionTest {
             job = job.input("/in/" + "n".repeat(2_500) + i);
         }
         assertInvalid(job, Fault.REQUEST, "900 inputs, and their names are too long together: name the directory");
+    }
+
+    /** An executor read its own fifth file, which was the JDK's, and succeeded. */
+    @Test
+    void placesThatDifferFromProcessToProcessAreRefused() {
+        for (String place : List.of("/dev/fd/5", "/dev/stdin", "file:///proc/self/cwd/x", "/proc/./thread-self/fd/3")) {
+            assertInvalid(
+                    Job.of(Copy.class).input(place).output("/out"), Fault.REQUEST, "another file in each process");
+            assertInvalid(Job.of(Copy.class).input("/in").output(place), Fault.REQUEST, "another file in each process");
+        }
     }
 
     /** The definition is checked here, without the masters, so both have to name the same number. */

@@ -15,6 +15,7 @@ record ForeignFormat(String name, String remedy, Predicate<Magic> begins) {
 
     private static final String AS_TEXT = "write it as CSV or JSON lines with the program that made it";
 
+    private static final String LEAVE_OUT = "leave it out, by a pattern such as 'DIR/*.txt'";
     private static final List<ForeignFormat> ALL = List.of(
             new ForeignFormat(
                     "a zip archive",
@@ -23,7 +24,8 @@ record ForeignFormat(String name, String remedy, Predicate<Magic> begins) {
             new ForeignFormat(
                     "a tar archive",
                     "unpack it with tar -xf",
-                    magic -> magic.has(257, "ustar") && magic.hasControls(0, 257)),
+                    magic -> (magic.has(257, "ustar") && magic.hasControls(0, 257))
+                            || (magic.has(99, "\0" + "000") && magic.has(107, "\0"))), // the name's end and the mode
             new ForeignFormat(
                     "a 7z archive", "unpack it with 7z x", magic -> magic.startsWith("7z\u00bc\u00af'\u001c")),
             new ForeignFormat("a rar archive", "unpack it with unrar x", magic -> magic.startsWith("Rar!\u001a\7")),
@@ -45,6 +47,16 @@ record ForeignFormat(String name, String remedy, Predicate<Magic> begins) {
                     "an Office document",
                     "save it as text or CSV",
                     magic -> magic.startsWith("\u00d0\u00cf\u0011\u00e0\u00a1\u00b1\u001a\u00e1")),
+            new ForeignFormat(
+                    "a picture",
+                    LEAVE_OUT,
+                    magic -> magic.startsWith("\u0089PNG")
+                            || magic.startsWith("\u00ff\u00d8\u00ff")
+                            || (magic.startsWith("GIF8") && magic.hasControls(6, 16))),
+            new ForeignFormat(
+                    "a program",
+                    LEAVE_OUT,
+                    magic -> magic.startsWith("\u007fELF") || magic.startsWith("\u00ca\u00fe\u00ba\u00be")),
             new ForeignFormat("a PDF document", "get its text with pdftotext", magic -> magic.startsWith("%PDF-1.")),
             new ForeignFormat(
                     "compressed in a way that is not supported",

@@ -85,6 +85,21 @@ class FileDecoderTest {
         }
     }
 
+    /** zstd-jni 1.5.7-9 took a frame that began within its buffer for finished. */
+    @ParameterizedTest
+    @EnumSource(Compression.class)
+    void aLaterStreamIsNoticedWhereverItWasCutOff(Compression compression) throws IOException {
+        byte[] packed = pack(compression, "one two\nthree\n".getBytes(ISO_8859_1));
+
+        for (int length = 1; length < packed.length; length++) {
+            byte[] cut = Arrays.copyOf(packed, packed.length + length);
+            System.arraycopy(packed, 0, cut, packed.length, length);
+            assertThatExceptionOfType(InputException.class)
+                    .as("%d of %d bytes of the second stream", length, packed.length)
+                    .isThrownBy(() -> read(Content.LINES, cut));
+        }
+    }
+
     @ParameterizedTest
     @EnumSource(Compression.class)
     void aDamagedByteIsNoticed(Compression compression) throws IOException {
@@ -116,6 +131,10 @@ class FileDecoderTest {
         "'ORC\b\u0003\u0010', an ORC file",
         "'Obj\u0001\u0004\u0014avro.codec', an Avro file",
         "'SEQ\u0006\u0019org.apache.hadoop.io.Text', a Hadoop SequenceFile",
+        "'\u0089PNG', a picture",
+        "'\u00ff\u00d8\u00ff\u00e0', a picture",
+        "'\u007fELF\u0002', a program",
+        "'\u00ca\u00fe\u00ba\u00be', a program",
         "'%PDF-1.7', a PDF document",
         "'SQLite format 3\u0000', an SQLite database",
         "']\u0000\u0000\u0080', compressed in a way that is not supported",
@@ -133,6 +152,14 @@ class FileDecoderTest {
                 "looks like " + charset);
         refuse("\u3053\u3093\u306b\u3061\u306f\n\u4e16\u754c\n".getBytes(charset), "looks like " + charset);
         refuse("price\t10 \u20ac\nna\u00efve\n".getBytes(charset), "looks like " + charset + " without a mark");
+    }
+
+    @Test
+    void aTarArchiveFromBeforeUstarIsNoLines() throws IOException, InputException {
+        refuse(
+                ("a.txt" + "\0".repeat(95) + "0000644\0" + "0000000\0".repeat(2) + "\0".repeat(388))
+                        .getBytes(ISO_8859_1),
+                "a tar archive");
     }
 
     private static void refuse(byte[] file, String what) throws IOException, InputException {
