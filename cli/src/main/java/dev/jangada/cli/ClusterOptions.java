@@ -63,6 +63,7 @@ final class ClusterOptions {
     MasterAddresses required(Console console) {
         return masters(console)
                 .orElseThrow(() -> CommandException.usage(
-                        "which cluster? Add --masters HOST:PORT,... or set " + Jangada.MASTERS_VARIABLE));
+                        "which cluster? Add --masters with your profile (without security: HOST:PORT,...), or set "
+                                + Jangada.MASTERS_VARIABLE));
     }
 }

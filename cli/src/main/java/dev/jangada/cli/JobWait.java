@@ -1,6 +1,7 @@
 package dev.jangada.cli;
 
 import dev.jangada.client.Jangada;
+import dev.jangada.client.JangadaException;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.WaitTimedOutException;
 import dev.jangada.client.rpc.JobWatch;
@@ -9,14 +10,20 @@ import dev.jangada.client.rpc.StatusDecoder;
 import dev.jangada.protocol.v1.JobInfo;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** Waits for one job in the foreground and reports its end. */
 final class JobWait {
+    /** Of a job that has had no attempt by then, it says what that waits for. */
+    private static final int BEGIN_SECONDS = 5;
+
     private final Console console;
     private final MasterClient client;
     private final String job;
     private final Optional<String> commandSuffix;
     private boolean mustSettle;
+    private volatile boolean isWaiting;
 
     /**
      * Waits for nothing yet.
@@ -39,13 +46,20 @@ final class JobWait {
     /** Waits, reports, and returns the exit code. */
     int await(Optional<Duration> limit, OutputForm form, boolean verbose) {
         ProgressView progress = ProgressView.of(console);
+        if (commandSuffix.isPresent()) {
+            CompletableFuture.delayedExecutor(BEGIN_SECONDS, TimeUnit.SECONDS).execute(this::sayWhyNothingBegins);
+        }
         try {
             JobInfo end = client.watch(
                     job,
                     new JobWatch.Terms(
                             limit,
                             Jangada.WAIT_PATIENCE,
-                            info -> progress.onStatus(StatusDecoder.job(info)),
+                            info -> {
+                                JobStatus status = StatusDecoder.job(info);
+                                isWaiting = status.attempts().started() == 0 && !status.isTerminal();
+                                progress.onStatus(status);
+                            },
                             progress::onNotice));
             progress.finish();
             return InterruptHook.isEnding() ? ExitCode.INTERRUPTED : report(end, form, verbose);
@@ -54,7 +68,18 @@ final class JobWait {
             console.say(e.getMessage() + commandSuffix.map(this::howToGoOn).orElse(""));
             return ExitCode.TIMED_OUT;
         } finally {
+            isWaiting = false;
             progress.finish();
+        }
+    }
+
+    private void sayWhyNothingBegins() {
+        try {
+            if (isWaiting) {
+                client.explain(job).getWaitingList().forEach(console::say);
+            }
+        } catch (JangadaException | IllegalStateException e) {
+            // The wait meets the same, or is over.
         }
     }
 

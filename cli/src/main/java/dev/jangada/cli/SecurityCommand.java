@@ -7,6 +7,7 @@ import dev.jangada.protocol.v1.RevokeRequest;
 import dev.jangada.security.CertificateAuthority;
 import dev.jangada.security.Credentials;
 import dev.jangada.security.CredentialsException;
+import dev.jangada.security.Identity;
 import dev.jangada.security.PemFiles;
 import dev.jangada.security.Security;
 import java.nio.file.Files;
@@ -136,6 +137,9 @@ final class SecurityCommand {
             throw CommandException.usage("only a master has a --host: others are known by their names");
         }
         String holder = kind + "/" + name + (kind.equals("user") ? "/" + Objects.toString(terms.role, "submit") : "");
+        Optional<Identity> before = done(() -> authority.open().issued(kind, name))
+                .filter(old ->
+                        authority.open().holders().contains(authority.open().place(kind, name)));
         Path made = done(() -> {
             Optional<String> masters = Optional.ofNullable(terms.masters)
                     .map(text -> new MasterAddresses(MasterAddresses.parse(text).addresses(), Security.NONE) + "\n");
@@ -145,6 +149,10 @@ final class SecurityCommand {
             return to;
         });
         console.out().println(made);
+        before.filter(old -> old.role() != Credentials.in(made).identity().role())
+                .ifPresent(old -> console.say("copies of the certificate before keep the role "
+                        + old.role().word() + ": to end that, 'jangada security revoke user " + name
+                        + "', and then issue this one again"));
         if (kind.equals("user") && !Files.exists(made.resolve(MasterAddresses.FILE))) {
             console.say("it names no masters: use it as " + made + "@HOST:PORT,..., or issue it with --masters");
         }
@@ -216,6 +224,14 @@ final class SecurityCommand {
                     @Nullable
                     Path ca,
             @Mixin ClusterOptions options) {
+        if (ca != null
+                && done(() -> new CertificateAuthority(ca).issued(kind, name)).isEmpty()) {
+            throw new CommandException(
+                    ExitCode.FAILED,
+                    "nothing was revoked: " + ca + " keeps no certificate of " + kind + "/" + name + "; check the name"
+                            + " and the CA ('jangada security show " + ca
+                            + "'), or leave out --ca for one kept elsewhere");
+        }
         try (MasterClient client = options.client(console)) {
             client.ask(
                     ClientGrpc.getRevokeMethod(),
@@ -232,7 +248,14 @@ final class SecurityCommand {
                     kind + "/" + name + " is revoked"
                             + (isNoted
                                     ? ", and will not be renewed"
-                                    : ", but no CA here keeps it: if one does, repeat this with --ca DIR, or 'security renew' issues it again"));
+                                    : ", but no CA here keeps it: check the name, and repeat this with --ca DIR, or 'security renew' and 'rotate' issue it again"));
+            if (client.masters()
+                    .security()
+                    .credentials()
+                    .filter(own -> own.identity().toString().equals(kind + "/" + name))
+                    .isPresent()) {
+                console.say("that is you: to get in again, 'jangada security issue user " + name + " --role operate'");
+            }
         }
     }
 }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -126,6 +127,17 @@ public record CertificateAuthority(Path directory) {
             }
             return holders;
         });
+    }
+
+    /** Whom the certificate names that it keeps for a holder; empty if it keeps none. */
+    public Optional<Identity> issued(String kind, String name) {
+        Path certificate = place(kind, name).resolve(PemFiles.CHAIN);
+        try {
+            return Optional.of(Identity.claimedBy(
+                    Certificates.parse(Files.readAllBytes(certificate)).get(0)));
+        } catch (IOException | CertificateException e) {
+            return Optional.empty(); // a damaged one may be issued anew
+        }
     }
 
     /** Notes that a holder is revoked, so that it is not renewed until it is issued anew. Returns false if there is none here, or no CA. */

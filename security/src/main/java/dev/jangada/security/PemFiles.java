@@ -27,7 +27,7 @@ public record PemFiles(String authorities, String chain, String key) {
         } catch (IOException e) {
             throw new CredentialsException(
                     file + (e instanceof AccessDeniedException ? " may not be read by this user" : " is not there")
-                            + ": name a directory that 'jangada security' has made",
+                            + ": name a directory that 'jangada security issue' has made, such as CA/user/NAME",
                     e);
         }
     }

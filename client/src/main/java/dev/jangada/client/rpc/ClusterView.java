@@ -2,6 +2,7 @@ package dev.jangada.client.rpc;
 
 import dev.jangada.protocol.v1.RequestHeader;
 import dev.jangada.protocol.v1.ResponseHeader;
+import dev.jangada.security.Security;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,10 @@ final class ClusterView {
         this.configured = masters;
         this.masters = new LinkedHashSet<>(masters.addresses());
         this.traceId = traceId;
+    }
+
+    Security security() {
+        return configured.security();
     }
 
     /** The header of the next request. */

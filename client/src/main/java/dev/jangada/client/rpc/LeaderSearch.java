@@ -3,6 +3,9 @@ package dev.jangada.client.rpc;
 import dev.jangada.client.InterruptedCallException;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.NoLeaderException;
+import dev.jangada.client.RefusedException;
+import dev.jangada.security.Credentials;
+import dev.jangada.security.CredentialsException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -122,7 +125,14 @@ final class LeaderSearch {
         pauseMillis = Math.min(LONGEST_PAUSE_MILLIS, pauseMillis * 2);
     }
 
-    private NoLeaderException giveUp() {
+    private JangadaException giveUp() {
+        try {
+            // Not before, for it takes a command a tenth of a second.
+            view.security().credentials().ifPresent(Credentials::checked);
+        } catch (CredentialsException e) {
+            return new RefusedException(
+                    RefusedException.Reason.NOT_ALLOWED, e.getMessage() + ": copy the whole profile anew", e);
+        }
         StringBuilder text = new StringBuilder("no leader could be reached within ")
                 .append(Math.max(1, patience.toMillis()) / 1000.0)
                 .append(" s:");

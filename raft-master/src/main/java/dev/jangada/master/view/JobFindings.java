@@ -159,12 +159,12 @@ final class JobFindings {
     }
 
     private String failover(HistoryEntry entry, JobHistoryEvent.LeaderChanged change) {
-        String before =
-                leaderBefore(entry.term()).map(leader -> "from " + leader + " ").orElse("");
-        StringBuilder text = new StringBuilder("Leader changed ")
-                .append(before)
-                .append("to ")
-                .append(change.leader())
+        String before = leaderBefore(entry.term()).orElse("");
+        StringBuilder text = new StringBuilder(
+                        before.equals(change.leader())
+                                ? "Leader " + before + " was elected again"
+                                : "Leader changed " + (before.isEmpty() ? "" : "from " + before + " ") + "to "
+                                        + change.leader())
                 .append(" in term ")
                 .append(entry.term())
                 .append(" at ")

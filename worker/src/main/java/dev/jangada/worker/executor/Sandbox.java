@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Keeps executors from the worker's key, from other directories that are named, and from all other processes, by bubblewrap. Everything
@@ -109,8 +109,8 @@ public final class Sandbox {
         }
         try {
             Supplier<List<String>> wrapper = () -> wrapping.apply(program.get());
-            Process trial = new ProcessBuilder(
-                            Stream.concat(wrapper.get().stream(), Stream.of("true")).toList())
+            Process trial = new ProcessBuilder(Stream.concat(wrapper.get().stream(), Stream.of("true"))
+                            .toList())
                     .redirectErrorStream(true)
                     .start();
             if (!trial.waitFor(TRIAL_SECONDS, TimeUnit.SECONDS)) {
