@@ -53,10 +53,17 @@ final class MastersCommand {
                 .filter(master -> master.getKnownFormat() < latest)
                 .map(MasterInfo::getId)
                 .toList();
-        return agreed == latest || older.isEmpty()
-                ? Optional.empty()
-                : Optional.of("the upgrade is not finished: " + String.join(", ", older)
-                        + " of an older version or not heard; until then the rules of the older version hold");
+        if (agreed == latest || older.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean areSilent = masters.stream()
+                .filter(master -> older.contains(master.getId()))
+                .allMatch(master -> master.getRole().equals("UNREACHABLE"));
+        return Optional.of((areSilent
+                        ? "the version of " + String.join(", ", older) + " is not known yet"
+                        : "the upgrade is not finished: " + String.join(", ", older)
+                                + " of an older version or not heard")
+                + "; until then the rules of the older version hold");
     }
 
     private void show(MastersStatus status) {

@@ -16,6 +16,7 @@ import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.MetadataUtils;
+import io.netty.channel.ChannelOption;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.IdentityCipherSuiteFilter;
@@ -39,10 +40,14 @@ public final class Transport {
             "this cluster wants a certificate: name a profile as --masters, which 'jangada cluster start' prints or"
                     + " 'jangada security issue user NAME' makes; a server needs --security DIR";
 
+    /** Netty's 30 s would keep a channel at the address of a container that is gone; this allows for one lost packet. */
+    private static final int CONNECT_MILLIS = 2_000;
+
     private Transport() {}
 
     /** The channel of {@code builder}; with certificates it talks only to a master of this cluster. */
     public static ManagedChannel open(NettyChannelBuilder builder, Security security) {
+        builder.withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS);
         if (security.credentials().isEmpty()) {
             Metadata secret = new Metadata();
             secret.put(SECRET, security.secret());

@@ -13,7 +13,6 @@ import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
-import io.netty.channel.ChannelOption;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class MasterLink {
 
-    private static final int CONNECT_MILLIS = 1_000;
     /** How long a connection may be silent before it is tried; masters permit no less than 2 s. */
     private static final int KEEPALIVE_MILLIS = 2_500;
 
@@ -64,7 +62,6 @@ final class MasterLink {
                         .disableRetry()
                         .keepAliveTime(KEEPALIVE_MILLIS, TimeUnit.MILLISECONDS)
                         .keepAliveTimeout(KEEPALIVE_ANSWER_MILLIS, TimeUnit.MILLISECONDS)
-                        .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
                         .maxInboundMessageSize(MOST_MESSAGE_BYTES),
                 security);
     }
