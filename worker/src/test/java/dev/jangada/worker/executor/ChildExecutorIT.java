@@ -20,6 +20,8 @@ import dev.jangada.worker.task.TaskSite;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -89,8 +91,13 @@ class ChildExecutorIT {
                 .attempt(attempt);
     }
 
+    /** The oldest first, which the order of their numbers is not once these have gone round. */
     static List<ProcessHandle> children() {
-        return ProcessHandle.current().children().toList();
+        return ProcessHandle.current()
+                .children()
+                .sorted(Comparator.comparing(
+                        child -> child.info().startInstant().orElse(Instant.MIN)))
+                .toList();
     }
 
     /** A worker of its own, which starts a child and waits to be killed. */
