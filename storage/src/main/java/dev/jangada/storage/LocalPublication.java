@@ -8,6 +8,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -207,7 +208,8 @@ final class LocalPublication {
             return;
         }
         try {
-            Set<PosixFilePermission> old = Files.getPosixFilePermissions(output);
+            Set<PosixFilePermission> old = PosixFilePermissions.fromString("rwx------"); // or it could not be renamed
+            old.addAll(Files.getPosixFilePermissions(output));
             if (Files.isDirectory(output) && !old.equals(Files.getPosixFilePermissions(staging.complete()))) {
                 Files.setPosixFilePermissions(staging.complete(), old);
             }
