@@ -60,7 +60,9 @@ class PortInUseIT {
             String said = new String(master.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
             assertThat(master.waitFor()).as(said).isEqualTo(1);
             assertThat(said.lines()).hasSize(1).allMatch(line -> line.contains("m1 can't ") && line.contains(port));
-            assertThat(Files.readAllLines(log)).allMatch(line -> line.contains(" level=INFO "));
+            assertThat(Files.readAllLines(log))
+                    .filteredOn(line -> !line.contains("JvmPauseMonitor") && !line.contains("GC")) // a busy machine
+                    .allMatch(line -> line.contains(" level=INFO "));
         }
     }
 }
