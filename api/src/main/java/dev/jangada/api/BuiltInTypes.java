@@ -145,9 +145,6 @@ final class BuiltInTypes {
     }
 
     private static final class Strings extends ColumnType<String> {
-        /** What stands for bytes that are not UTF-8. */
-        private static final char REPLACEMENT = '\ufffd';
-
         Strings() {
             super("STRING", ANY_LENGTH);
         }
@@ -170,8 +167,8 @@ final class BuiltInTypes {
         /** Names that differ in what is not UTF-8 would become one. */
         @Override
         String parse(Utf8 column) {
-            String text = column.toString();
-            if (text.indexOf(REPLACEMENT) >= 0 && !Utf8.of(text).equals(column)) {
+            String text = column.toString(StandardCharsets.UTF_8);
+            if (text.indexOf(StrayBytes.REPLACEMENT) >= 0 && !Utf8.of(text).equals(column)) {
                 throw new IllegalArgumentException(
                         "is not UTF-8 (convert the file, or make the component a Utf8, which takes any bytes)");
             }

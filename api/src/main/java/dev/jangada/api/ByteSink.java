@@ -121,15 +121,26 @@ public final class ByteSink {
             char c = text.charAt(i);
             if (Character.isSurrogate(c)) {
                 if (i + 1 == text.length() || !Character.isSurrogatePair(c, text.charAt(i + 1))) {
-                    throw new IllegalArgumentException("the string has half a character (\\u" + Integer.toHexString(c)
-                            + ") at index " + i
-                            + ", which can't be written: where it is cut, cut it between characters,"
-                            + " as text.offsetByCodePoints finds them");
+                    throw halfACharacter(c, i);
                 }
                 i++;
             }
         }
         return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Nobody can tell a stray byte from the second half of some characters. */
+    private static IllegalArgumentException halfACharacter(char half, int index) {
+        String cut = "cut it between characters, as text.offsetByCodePoints finds them";
+        int stray = StrayBytes.byteOf(half);
+        if (stray < 0) {
+            return new IllegalArgumentException("the string has half a character (\\u" + Integer.toHexString(half)
+                    + ") at index " + index + ", which can't be written: where it is cut, " + cut);
+        }
+        return new IllegalArgumentException("the string was made of text that is not UTF-8 (byte 0x"
+                + Integer.toHexString(stray) + " at index " + index + "): keep the Utf8, name the charset, as in"
+                + " line.toString(ISO_8859_1), or convert the file with iconv"
+                + (index == 0 ? "; if you have cut the string there, " + cut : ""));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.jangada.api;
 
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.regex.Pattern;
@@ -196,7 +197,8 @@ public final class Utf8 implements Comparable<Utf8> {
     }
 
     private NumberFormatException notANumber() {
-        return new NumberFormatException("not a whole number of 64 bits: '" + PrintableText.ofLine(toString()) + "'");
+        return new NumberFormatException(
+                "not a whole number of 64 bits: '" + PrintableText.ofLine(toString(StandardCharsets.UTF_8)) + "'");
     }
 
     /** Whether the bytes begin with those of another view. */
@@ -251,7 +253,7 @@ public final class Utf8 implements Comparable<Utf8> {
      * @throws JobDefinitionException when that is not enough either
      */
     public boolean find(Pattern pattern) {
-        CharSequence text = isAscii() ? new Tokens.Ascii(bytes(), offset, length) : toString();
+        CharSequence text = isAscii() ? new Tokens.Ascii(bytes(), offset, length) : toString(StandardCharsets.UTF_8);
         try {
             return pattern.matcher(text).find();
         } catch (StackOverflowError e) {
@@ -297,10 +299,19 @@ public final class Utf8 implements Comparable<Utf8> {
         return Arrays.copyOfRange(bytes(), offset, offset + length);
     }
 
-    /** Decodes as UTF-8; malformed bytes become U+FFFD, so texts that differ only in those become equal. */
+    /**
+     * Decodes as UTF-8. A byte that is not UTF-8 becomes the lone surrogate U+DC00 plus its value (as in Python's PEP 383), so texts that
+     * differ stay different, and a job fails that emits or writes the part of the string that has one.
+     */
     @Override
     public String toString() {
-        return new String(bytes(), offset, length, StandardCharsets.UTF_8);
+        String text = toString(StandardCharsets.UTF_8);
+        return text.indexOf(StrayBytes.REPLACEMENT) < 0 ? text : StrayBytes.decode(bytes(), offset, length);
+    }
+
+    /** Decodes text in a charset. What is not valid there becomes U+FFFD, so texts that differ only in that become equal. */
+    public String toString(Charset charset) {
+        return new String(bytes(), offset, length, charset);
     }
 
     @Override

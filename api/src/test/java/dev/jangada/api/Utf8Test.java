@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -106,6 +109,22 @@ class Utf8Test {
         assertThatThrownBy(() -> view.slice(2, 1)).isInstanceOf(IndexOutOfBoundsException.class);
         assertThatThrownBy(() -> Utf8.wrap(bytes, 2, 2)).isInstanceOf(IndexOutOfBoundsException.class);
         assertThatThrownBy(() -> view.slice(1).byteAt(2)).isInstanceOf(IndexOutOfBoundsException.class);
+    }
+
+    @Test
+    void textsThatDifferAreDifferentStrings() {
+        byte[] alphabet = HexFormat.of().parseHex("61c3a9e2ed80a0bdbfeff09f");
+        Map<String, Utf8> seen = new HashMap<>();
+        Random random = new Random(1);
+        for (int i = 0; i < 20_000; i++) {
+            byte[] bytes = new byte[random.nextInt(6)];
+            for (int k = 0; k < bytes.length; k++) {
+                bytes[k] = alphabet[random.nextInt(alphabet.length)];
+            }
+            Utf8 text = Utf8.wrap(bytes);
+            assertThat(seen.computeIfAbsent(text.toString(), any -> text)).isEqualTo(text);
+        }
+        assertThat(Utf8.of("\ufffd \ud83d\udca9")).hasToString("\ufffd \ud83d\udca9");
     }
 
     @Test

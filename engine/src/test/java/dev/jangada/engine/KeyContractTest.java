@@ -3,15 +3,18 @@ package dev.jangada.engine;
 import static dev.jangada.api.Type.BYTES;
 import static dev.jangada.api.Type.LONG;
 import static dev.jangada.api.Type.STRING;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.Type;
+import dev.jangada.api.Utf8;
 import dev.jangada.engine.task.JobContractException;
 import dev.jangada.engine.task.UserCodeException;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,6 +93,26 @@ class KeyContractTest {
                 .writeText());
 
         assertThat(storage.output().lines()).containsExactlyInAnyOrder("ann\t60", "bob\t60");
+    }
+
+    @Test
+    void stringsOfTextThatIsNotUtf8NeverBecomeOneKey() throws Exception {
+        storage.with("f", "M\u00fcller de\nM\u00f6ller de\n".getBytes(ISO_8859_1));
+
+        assertThatExceptionOfType(UserCodeException.class)
+                .isThrownBy(() -> count(line -> line.toString().split(" ", -1)[0]))
+                .withMessageContainingAll("not UTF-8 (byte 0xfc at index 1)", "line.toString(ISO_8859_1)");
+        count(line -> line.toString(ISO_8859_1).split(" ", -1)[0]);
+        assertThat(storage.output().lines()).hasSize(2);
+        count(line -> line.toString().split(" ", -1)[1]);
+        assertThat(storage.output()).isEqualTo("de\t2\n");
+    }
+
+    private void count(Function<Utf8, String> key) throws Exception {
+        run(job -> job.readText()
+                .map(STRING, LONG, (line, out) -> out.emit(key.apply(line), 1))
+                .sum()
+                .writeText());
     }
 
     @Test

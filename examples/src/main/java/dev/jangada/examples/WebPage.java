@@ -38,7 +38,7 @@ record WebPage(String url, int status, String html, List<String> links) {
     /** The URL that a link in a page leads to, without what stands after {@code #}; empty if that is not on the web. */
     static Optional<String> resolve(String page, String link) {
         try {
-            URI url = URI.create(page).resolve(link.strip().replace(" ", "%20")).normalize();
+            URI url = URI.create(page).resolve(escaped(link.strip())).normalize();
             String scheme = String.valueOf(url.getScheme()).toLowerCase(Locale.ROOT);
             if (url.getHost() == null || !(scheme.equals("http") || scheme.equals("https"))) {
                 return Optional.empty();
@@ -49,6 +49,19 @@ record WebPage(String url, int status, String html, List<String> links) {
         } catch (IllegalArgumentException e) {
             return Optional.empty(); // It is no URL, as many links are.
         }
+    }
+
+    /** Blanks, and the bytes that {@code Utf8.toString()} has found not to be UTF-8, as browsers send them. */
+    private static String escaped(String link) {
+        StringBuilder escaped = new StringBuilder(link.length());
+        link.codePoints().forEach(point -> {
+            if (point == ' ' || Character.getType(point) == Character.SURROGATE) {
+                escaped.append(String.format(Locale.ROOT, "%%%02X", point & 0xff));
+            } else {
+                escaped.appendCodePoint(point);
+            }
+        });
+        return escaped.toString();
     }
 
     /** The host of a URL, with its port if that is named. */

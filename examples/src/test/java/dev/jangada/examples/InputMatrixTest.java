@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.luben.zstd.ZstdOutputStream;
 import dev.jangada.api.JobDefinition;
@@ -124,6 +125,7 @@ class InputMatrixTest {
         String crlf = text.replace("\n", "\r\n");
         String unfinished = text.substring(0, text.length() - 1);
         String binary = noise(1, 1500);
+        String marked = "\uFEFF" + TEXT;
         return List.of(
                 new Form("plain", "in.gz", text, text),
                 new Form("gzip", "in.txt", packed(TEXT, GzipCompressorOutputStream::new), text),
@@ -132,6 +134,12 @@ class InputMatrixTest {
                 new Form("xz", "in.txt", packed(TEXT, XZCompressorOutputStream::new), text),
                 new Form("lz4", "in.txt", packed(TEXT, FramedLZ4CompressorOutputStream::new), text),
                 new Form("UTF-8 mark", "in.txt", bytes("\uFEFF" + TEXT, UTF_8), text),
+                new Form("joined, each with a mark", "in.txt", bytes(marked + marked + "\uFEFF", UTF_8), text + text),
+                new Form(
+                        "gzip of those",
+                        "in.txt",
+                        packed(marked + marked, GzipCompressorOutputStream::new),
+                        text + text),
                 new Form("UTF-16", "in.txt", bytes("\uFEFF" + TEXT, UTF_16LE), text),
                 new Form("CRLF", "in.txt", crlf, crlf),
                 new Form("no last newline", "in.txt", unfinished, unfinished),
@@ -169,6 +177,25 @@ class InputMatrixTest {
             assertThat(new String(run.bytes(), ISO_8859_1))
                     .as("splits of %d bytes", splitBytes)
                     .isEqualTo(job.expected().apply(form.content()));
+        }
+    }
+
+    static Stream<Arguments> packedCells() throws IOException {
+        List<String> names = List.of("gzip", "bzip2", "zstd", "xz", "lz4");
+        return cells().filter(cell -> names.contains(cell.get()[0].toString()));
+    }
+
+    /** As {@code cat access.log*} makes it of rotated logs. */
+    @ParameterizedTest(name = "{0}: {1}")
+    @MethodSource("packedCells")
+    void textThatGoesOnPackedIsRefused(Form form, Job job) throws Exception {
+        Files.writeString(directory.resolve("all"), form.content() + form.bytes(), ISO_8859_1);
+        for (long splitBytes : new long[] {0, 499, form.content().length()}) {
+            EngineRun run = new EngineRun(Files.createTempDirectory(directory, "run"), 1, splitBytes);
+
+            assertThatThrownBy(() -> run.run(job.definition(), job.arguments(), directory, "all"))
+                    .hasMessageContaining("all goes on as " + form + " at byte offset "
+                            + form.content().length());
         }
     }
 

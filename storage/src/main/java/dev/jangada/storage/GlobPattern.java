@@ -45,6 +45,19 @@ public record GlobPattern(String base, List<Segment> segments) {
             boolean named = text.charAt(0) == name.toString().charAt(0);
             return (named || !hidden(name)) && matcher.matches(name);
         }
+
+        /**
+         * Refuses a name that is spelled like this segment and does not match it, as {@code g[1]}, which stands for {@code g1}.
+         *
+         * @throws StorageException since nobody can tell which is meant
+         */
+        public void checkDiffersFrom(Path name, String displayAs) throws StorageException {
+            if (matcher != null && text.equals(name.toString()) && !matcher.matches(name)) {
+                throw StorageException.permanent("The input " + displayAs + " is a pattern in which " + text
+                        + " stands for other names, though there is one like it; to read that, write "
+                        + text.replaceAll("[*?\\[\\]{}\\\\]", "\\\\$0") + ".");
+            }
+        }
     }
 
     /** Whether a path has a wildcard. */

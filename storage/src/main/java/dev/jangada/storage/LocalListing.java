@@ -106,6 +106,7 @@ final class LocalListing {
         }
         boolean last = index + 1 == segments.size();
         for (Path child : LocalPaths.children(path)) {
+            segment.checkDiffersFrom(child.getFileName(), displayAs);
             if (segment.matches(child.getFileName()) && (last || LocalPaths.leadsToDirectory(child))) {
                 expand(child, segments, index + 1);
             } else if (last && child.endsWith(OutputArea.MANIFEST)) {

@@ -138,6 +138,16 @@ class LocalListingTest {
     }
 
     @Test
+    void directoryNamedLikePartOfAGlobIsNotPassedOver() throws IOException {
+        file("g[1]/a.txt", "");
+        file("g1/b.txt", "");
+
+        assertThatThrownBy(() -> names("g[1]/*", "g[1]/*")).hasMessageContaining("write g\\[1\\].");
+        assertThat(names("g\\[1\\]/*", "g\\[1\\]/*")).containsExactly("g[1]/a.txt");
+        assertThat(names("g[0-9]/*", "g[0-9]/*")).containsExactly("g1/b.txt");
+    }
+
+    @Test
     void fileNamedLikeAGlobIsThatFile() throws IOException {
         file("a[1].txt", "");
         file("a1.txt", "");

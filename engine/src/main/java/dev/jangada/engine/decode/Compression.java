@@ -21,7 +21,9 @@ enum Compression {
     GZIP("gzip") {
         @Override
         boolean begins(Magic magic) {
-            return magic.startsWith("\u001f\u008b\b") && (magic.at(3) < 0 || (magic.at(3) & 0xe0) == 0);
+            return magic.startsWith("\u001f\u008b")
+                    && (magic.at(2) < 0 || magic.at(2) == '\b')
+                    && (magic.at(3) < 0 || (magic.at(3) & 0xe0) == 0);
         }
 
         @Override

@@ -17,6 +17,9 @@ public final class FileDecoder {
     /** How many first bytes are looked at. */
     public static final int HEAD = Magic.BYTES;
 
+    /** How many of them tell a compression. */
+    public static final int COMPRESSION_HEAD = 10;
+
     private static final int BUFFER = 64 << 10;
 
     private final Content content;
@@ -44,6 +47,13 @@ public final class FileDecoder {
         Compression compression = Compression.of(magic);
         Charset charset = compression == null ? charset(content, displayName, magic) : null;
         return new FileDecoder(content, displayName, compression, charset);
+    }
+
+    /** The name of the compression whose stream begins at {@code bytes[from]}, or null; fewer than four bytes are none. */
+    public static @Nullable String compressionAt(byte[] bytes, int from, int to) {
+        Magic magic = new Magic(Arrays.copyOfRange(bytes, from, Math.min(to, from + COMPRESSION_HEAD)));
+        Compression compression = magic.length() < Integer.BYTES ? null : Compression.of(magic);
+        return compression == null ? null : compression.tool();
     }
 
     /** Whether the file is read as it is, and may be cut anywhere. */

@@ -63,10 +63,18 @@ record ForeignFormat(String name, String remedy, Predicate<Magic> begins) {
                     "unpack it, or pack it with gzip or zstd",
                     magic -> magic.startsWith("\u001f\u009d") // compress
                             || magic.startsWith("]\0\0") // lzma before it was xz
+                            || isZlib(magic)
                             || magic.startsWith("LZIP\1")
                             || magic.startsWith("\u0002!L\u0018") // lz4 before it had frames
                             || magic.startsWith("\u0089LZO\0")
                             || magic.startsWith("\u00ff\u0006\0\0sNaPpY")));
+
+    /** As Hadoop's {@code .deflate} files are (RFC 1950). Text may begin with two of these four pairs of bytes. */
+    private static boolean isZlib(Magic magic) {
+        return magic.startsWith("x\u009c")
+                || magic.startsWith("x\1")
+                || ((magic.startsWith("x^") || magic.startsWith("x\u00da")) && magic.hasControls(2, Magic.BYTES));
+    }
 
     /** What a file is that is no text, or null. */
     static @Nullable ForeignFormat of(Magic magic) {

@@ -1,7 +1,5 @@
 package dev.jangada.engine.decode;
 
-import java.nio.charset.StandardCharsets;
-
 /** Compares the first bytes of a file with what its kind begins with. */
 final class Magic {
 
@@ -25,9 +23,8 @@ final class Magic {
 
     /** Whether these bytes, each written as a character, are at a place. */
     boolean has(int index, String latin1) {
-        byte[] wanted = latin1.getBytes(StandardCharsets.ISO_8859_1);
-        for (int i = 0; i < wanted.length; i++) {
-            if (at(index + i) != (wanted[i] & 0xff)) {
+        for (int i = 0; i < latin1.length(); i++) {
+            if (at(index + i) != latin1.charAt(i)) {
                 return false;
             }
         }

@@ -49,6 +49,8 @@ final class FileInput implements Closeable {
 
     private int limit;
     private long position;
+    /** Whether what is read are lines; a file's first bytes may be anything. */
+    private boolean isLines;
 
     FileInput(List<FileRange> ranges, Content content, Storage storage, CancellationCheck cancellation) {
         this.ranges = new RangeOpener(ranges, storage);
@@ -82,8 +84,13 @@ final class FileInput implements Closeable {
         checkUnchanged(file);
         end = range.end();
         moveTo(range.offset());
+        isLines = false;
         if (range.offset() == 0 && range.length() > 0) {
             begin(file, range);
+        }
+        isLines = content == Content.LINES;
+        if (isLines) {
+            PackedWithin.refuse(this, start);
         }
         return true;
     }
@@ -112,14 +119,21 @@ final class FileInput implements Closeable {
             decoded = new DecodedFile(decoder, new FileStream(head, opened), whole.displayName());
             require(MARK.length + 1);
         }
-        if (content != Content.RECORDS
-                && limit - start >= MARK.length
-                && Arrays.equals(bytes, start, start + MARK.length, MARK, 0, MARK.length)) {
+        if (content != Content.RECORDS && markLength() > 0) {
             drop(MARK.length);
             end = start == limit
                     ? end
                     : Math.max(end, position + 1); // The first line belongs to the file's first range.
         }
+    }
+
+    /** How many bytes at the start of the window are the mark of UTF-8: three or none. */
+    int markLength() {
+        boolean isMark = limit - start >= MARK.length
+                && bytes[start] == MARK[0]
+                && bytes[start + 1] == MARK[1]
+                && bytes[start + 2] == MARK[2];
+        return isMark ? MARK.length : 0;
     }
 
     /** Where the range ends: what starts there or later belongs to others, and a file that ends before is not whole. */
@@ -196,8 +210,14 @@ final class FileInput implements Closeable {
         int read = decoded == null
                 ? file.read(position + (limit - start), bytes, limit, most)
                 : readDecoded(file, decoded, most);
-        limit += Math.max(0, read);
-        return read > 0;
+        if (read <= 0) {
+            return false;
+        }
+        limit += read;
+        if (isLines) {
+            PackedWithin.refuse(this, limit - read);
+        }
+        return true;
     }
 
     private int readDecoded(ReadableFile opened, DecodedFile content, int most) throws IOException, TaskException {

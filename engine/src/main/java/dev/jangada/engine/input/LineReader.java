@@ -93,11 +93,13 @@ class LineReader extends RecordReader {
         if (found < 0 && input.position() + consumed < input.end()) {
             throw input.endedEarly();
         }
-        if (consumed == 0) {
+        int mark = input.markLength(); // of a file that was joined to the one before
+        if (consumed == mark) {
+            consumed = 0;
             return false;
         }
-        line = Utf8.wrap(input.bytes(), input.start(), length);
-        offset = input.position();
+        line = Utf8.wrap(input.bytes(), input.start() + mark, length - mark);
+        offset = input.position() + mark;
         number++;
         bytesRead += consumed;
         return true;

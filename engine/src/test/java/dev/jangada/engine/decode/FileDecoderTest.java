@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.Random;
+import java.util.zip.Deflater;
+import java.util.zip.DeflaterOutputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
 import org.apache.commons.compress.compressors.lz4.FramedLZ4CompressorOutputStream;
@@ -77,7 +79,8 @@ class FileDecoderTest {
     void aSmallFileIsNoticedWhereverItWasCutOff(Compression compression) throws IOException {
         byte[] packed = pack(compression, "one two\nthree\n".getBytes(ISO_8859_1));
 
-        for (int length = 10; length < packed.length; length++) {
+        int telling = compression == Compression.GZIP ? 2 : FileDecoder.COMPRESSION_HEAD;
+        for (int length = telling; length < packed.length; length++) {
             byte[] cut = Arrays.copyOf(packed, length);
             assertThatExceptionOfType(InputException.class)
                     .as("%d of %d bytes", length, packed.length)
@@ -152,6 +155,18 @@ class FileDecoderTest {
                 "looks like " + charset);
         refuse("\u3053\u3093\u306b\u3061\u306f\n\u4e16\u754c\n".getBytes(charset), "looks like " + charset);
         refuse("price\t10 \u20ac\nna\u00efve\n".getBytes(charset), "looks like " + charset + " without a mark");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 6, 9})
+    void zlibIsNoLines(int level) throws IOException, InputException {
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        try (OutputStream out = new DeflaterOutputStream(file, new Deflater(level))) {
+            out.write("one two\nthree\n".getBytes(ISO_8859_1));
+        }
+
+        refuse(file.toByteArray(), "compressed in a way that is not supported");
+        assertThat(read(Content.LINES, "x^2\n".getBytes(ISO_8859_1))).hasSize(4);
     }
 
     @Test

@@ -112,12 +112,25 @@ final class S3Listing {
             throws StorageException {
         for (S3Object object : objects.list(place, prefix)) {
             List<String> names = names(object.key(), base);
+            checkUnambiguous(segments, names);
             int matching = matching(segments, 0, names, 0);
             if (matching >= 0) {
                 take(object, names, matching, displayBase, base);
             }
         }
         return key -> key.startsWith(prefix) && matching(segments, 0, names(key, base), 0) >= 0;
+    }
+
+    /** Follows a key as far as it matches, up to the first {@code **}. */
+    private void checkUnambiguous(List<GlobPattern.Segment> segments, List<String> names) throws StorageException {
+        for (int i = 0; i < Math.min(segments.size(), names.size()); i++) {
+            GlobPattern.Segment segment = segments.get(i);
+            Path name = Path.of(names.get(i));
+            segment.checkDiffersFrom(name, displayAs);
+            if (segment.deep() || !segment.matches(name)) {
+                return;
+            }
+        }
     }
 
     private static List<String> names(String key, String base) {

@@ -34,6 +34,8 @@ class S3ReadingIT {
                 "in/.f",
                 "in/é +%20&[1].txt",
                 "in2/g.txt",
+                "g[1]/a",
+                "g1/b",
                 "hidden/_x",
                 "done/_SUCCESS",
                 "begun/_claim",
@@ -64,6 +66,7 @@ class S3ReadingIT {
         assertThat(list("in/**/*.txt"))
                 .containsExactly("in/a.txt", "in/deep/c.txt", "in/deep/er/d.txt", "in/é +%20&[1].txt");
         assertThat(list("in/d*")).containsExactly("in/deep/c.txt", "in/deep/er/d.txt");
+        assertThat(list("g\\[1\\]/*")).containsExactly("g[1]/a");
         assertThat(list("i?2")).containsExactly("in2/g.txt");
         assertThat(list("in/é +%20&[1].txt")).hasSize(1);
         assertThat(list("in/_hidden")).containsExactly("in/_hidden/e.txt");
@@ -76,6 +79,7 @@ class S3ReadingIT {
     void whatIsNotThereIsRefusedByName() {
         assertRefused("s3://bucket/none", "s3://bucket/none", "does not exist");
         assertRefused("s3://bucket/none/*.txt", "does not exist");
+        assertRefused("s3://bucket/g[1]/*", "write g\\[1\\].");
         assertRefused("s3://bucket/hidden", "dot or an underscore");
         assertRefused("s3://no-bucket/in", "there is no bucket no-bucket");
         assertRefused("s3://bucket/begun", "no job has published yet", "s3://bucket/begun/");
