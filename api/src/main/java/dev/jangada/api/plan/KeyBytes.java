@@ -40,6 +40,14 @@ public final class KeyBytes {
         return ~((-1L >>> (4 * bytes)) >>> (4 * bytes));
     }
 
+    /**
+     * All ones if a is less than b as unsigned numbers, or else 0, without a branch: the borrow of a - b (Warren, Hacker's
+     * Delight, 2-12).
+     */
+    public static long onesIfLess(long a, long b) {
+        return ((~a & b) | ((~a | b) & (a - b))) >> (Long.SIZE - 1);
+    }
+
     /** How many bytes of a key a {@link #sortWord} covers. */
     public static final int SORT_BYTES = Long.BYTES - 1;
 

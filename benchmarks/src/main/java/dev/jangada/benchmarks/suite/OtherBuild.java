@@ -28,6 +28,12 @@ final class OtherBuild implements AutoCloseable {
                         new JangadaContestant("other build, embedded", programs.get(), Optional.empty()));
     }
 
+    List<ProcessHandle> workers() throws IOException {
+        return cluster.isEmpty()
+                ? List.of()
+                : List.of(cluster.get().process("w1"), cluster.get().process("w2"));
+    }
+
     @Override
     public void close() throws IOException, InterruptedException {
         if (cluster.isPresent()) {

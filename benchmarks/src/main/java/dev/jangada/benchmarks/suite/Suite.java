@@ -81,7 +81,9 @@ public final class Suite {
         try (BenchmarkCluster cluster = BenchmarkCluster.start(at.resolve("cluster"), slots);
                 OtherBuild other = new OtherBuild(setup.otherBuild(), at.resolve("other-build"), slots);
                 BenchmarkCluster undivided = BenchmarkCluster.start(at.resolve("one-master"), oneMaster);
-                WorkerMemory memory = new WorkerMemory(List.of(cluster.process("w1"), cluster.process("w2")))) {
+                WorkerMemory memory = new WorkerMemory(List.of(cluster.process("w1"), cluster.process("w2")));
+                // Being looked at holds a process up: the other build is to pay the same.
+                WorkerMemory ofOther = new WorkerMemory(other.workers())) {
             List<Contestant> contestants = new ArrayList<>();
             contestants.add(new JangadaContestant(CLUSTER, setup.programs(), Optional.of(cluster.masters())));
             contestants.add(
@@ -99,6 +101,9 @@ public final class Suite {
                 if (setup.workloads().isEmpty() || setup.workloads().contains(workload.name())) {
                     measure(workload, inputs.path(workload.input()), contestants);
                     say("%-28s a worker and its JVMs took at most %d MiB", workload.title(), memory.takeMegabytes());
+                    if (setup.otherBuild().isPresent()) {
+                        say("%-28s in the other build %d MiB", workload.title(), ofOther.takeMegabytes());
+                    }
                 }
             }
         }

@@ -51,12 +51,31 @@ public final class KeyRanges {
     /** The partition of an encoded key. */
     public int partition(byte[] bytes, int offset, int length) {
         long word = KeyBytes.word(bytes, offset, length);
+        int less = boundsBelow(word);
+        return less < words.length && words[less] == word ? amongEqualWords(less, bytes, offset, length) : less;
+    }
+
+    /**
+     * How many bounds have a lesser first word. No branch depends on the key: the processor would guess every second one wrong
+     * (Khuong and Morin, Array layouts for comparison-based searching, 2017).
+     */
+    private int boundsBelow(long word) {
         int low = 0;
+        for (int candidates = words.length + 1; candidates > 1; ) {
+            int half = candidates >>> 1;
+            low += half & (int) KeyBytes.onesIfLess(words[low + half - 1], word);
+            candidates -= half;
+        }
+        return low;
+    }
+
+    /** The partition of a key whose first word is that of the bound at {@code first}, and of none before. */
+    private int amongEqualWords(int first, byte[] bytes, int offset, int length) {
+        int low = first;
         int high = words.length;
         while (low < high) {
             int middle = (low + high) >>> 1;
-            int order = Long.compareUnsigned(words[middle], word);
-            if (order < 0 || (order == 0 && isAtMost(bounds.get(middle), bytes, offset, length))) {
+            if (words[middle] == words[first] && isAtMost(bounds.get(middle), bytes, offset, length)) {
                 low = middle + 1;
             } else {
                 high = middle;

@@ -1,5 +1,6 @@
 package dev.jangada.engine.run;
 
+import dev.jangada.api.plan.KeyBytes;
 import dev.jangada.engine.task.TaskException;
 import java.io.IOException;
 import java.util.List;
@@ -86,7 +87,7 @@ public final class MergeCursor extends RecordCursor {
         for (int node = (changed + inputs.length) >>> 1; node > 0; node >>>= 1) {
             int other = tree[node];
             long otherWord = words[node];
-            long swap = word == otherWord ? (beats(other, winner) ? -1 : 0) : onesIfLess(otherWord, word);
+            long swap = word == otherWord ? (beats(other, winner) ? -1 : 0) : KeyBytes.onesIfLess(otherWord, word);
             long wordChange = (word ^ otherWord) & swap;
             int winnerChange = (winner ^ other) & (int) swap;
             words[node] = otherWord ^ wordChange;
@@ -95,11 +96,6 @@ public final class MergeCursor extends RecordCursor {
             winner ^= winnerChange;
         }
         tree[0] = winner;
-    }
-
-    /** All ones if a is less than b as unsigned numbers, or else 0: the borrow of a - b (Warren, Hacker's Delight). */
-    private static long onesIfLess(long a, long b) {
-        return ((~a & b) | ((~a | b) & (a - b))) >> (Long.SIZE - 1);
     }
 
     private boolean beats(int a, int b) {
