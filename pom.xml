@@ -89,6 +89,8 @@
       Generated protobuf code is exempt, and its packages count as unannotated for NullAway.
     -->
     <house.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.jangada -XepOpt:NullAway:UnannotatedSubPackages=dev\.jangada\.protocol\.v[0-9]+ -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:JSpecifyMode=${house.jspecify-mode}</house.errorprone>
+    <!-- Tests meet it in -Pnightly only: it is loaded anew for each module, which takes longer than most tests. -->
+    <house.errorprone.tests>-proc:none</house.errorprone.tests>
 
     <!-- Plugins. -->
     <clean-plugin.version>3.5.0</clean-plugin.version>
@@ -709,6 +711,7 @@
       <id>nightly</id>
       <properties>
         <excludedGroups></excludedGroups>
+        <house.errorprone.tests>${house.errorprone} -XepDisableAllWarnings</house.errorprone.tests>
         <test.security>certificates</test.security>
         <test.sandbox>auto</test.sandbox>
         <test.executor.jvm>-XX:+TieredCompilation</test.executor.jvm>
@@ -767,12 +770,11 @@
                     </compilerArgs>
                   </configuration>
                 </execution>
-                <!-- Tests are held to its errors and to NullAway; its warnings take as long again. -->
                 <execution>
                   <id>default-testCompile</id>
                   <configuration>
                     <compilerArgs combine.children="append">
-                      <arg>${house.errorprone} -XepDisableAllWarnings</arg>
+                      <arg>${house.errorprone.tests}</arg>
                     </compilerArgs>
                   </configuration>
                 </execution>

@@ -12,6 +12,11 @@
   <name>Jangada Engine</name>
   <description>The data path, without network</description>
 
+  <properties>
+    <!-- Most modules wait for this one, and a core would be idle. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.jangada</groupId>
