@@ -102,6 +102,12 @@ class KeyContractTest {
         assertThatExceptionOfType(UserCodeException.class)
                 .isThrownBy(() -> count(line -> line.toString().split(" ", -1)[0]))
                 .withMessageContainingAll("not UTF-8 (byte 0xfc at index 1)", "line.toString(ISO_8859_1)");
+        assertThatExceptionOfType(JobContractException.class)
+                .isThrownBy(() -> run(job -> job.readText()
+                        .map(STRING, LONG, (line, out) -> out.context().count(line.toString(), 1))
+                        .sum()
+                        .writeText()))
+                .withMessageContaining("not UTF-8");
         count(line -> line.toString(ISO_8859_1).split(" ", -1)[0]);
         assertThat(storage.output().lines()).hasSize(2);
         count(line -> line.toString().split(" ", -1)[1]);

@@ -95,7 +95,7 @@ class InputMatrixTest {
 
     private static String text() {
         Random random = new Random(13);
-        StringBuilder text = new StringBuilder();
+        StringBuilder text = new StringBuilder("ab ");
         for (int i = 0; i < 300; i++) {
             text.append("ab\u00e9".charAt(random.nextInt(3)))
                     .append("xyz".substring(random.nextInt(3)))
@@ -134,7 +134,11 @@ class InputMatrixTest {
                 new Form("xz", "in.txt", packed(TEXT, XZCompressorOutputStream::new), text),
                 new Form("lz4", "in.txt", packed(TEXT, FramedLZ4CompressorOutputStream::new), text),
                 new Form("UTF-8 mark", "in.txt", bytes("\uFEFF" + TEXT, UTF_8), text),
-                new Form("joined, each with a mark", "in.txt", bytes(marked + marked + "\uFEFF", UTF_8), text + text),
+                new Form(
+                        "joined, each with a mark",
+                        "in.txt",
+                        bytes(marked + "\uFEFF" + marked + "\uFEFF", UTF_8),
+                        text + text),
                 new Form(
                         "gzip of those",
                         "in.txt",
@@ -181,21 +185,22 @@ class InputMatrixTest {
     }
 
     static Stream<Arguments> packedCells() throws IOException {
-        List<String> names = List.of("gzip", "bzip2", "zstd", "xz", "lz4");
+        List<String> names = List.of("gzip", "bzip2", "zstd", "xz", "lz4", "UTF-16");
         return cells().filter(cell -> names.contains(cell.get()[0].toString()));
     }
 
     /** As {@code cat access.log*} makes it of rotated logs. */
     @ParameterizedTest(name = "{0}: {1}")
     @MethodSource("packedCells")
-    void textThatGoesOnPackedIsRefused(Form form, Job job) throws Exception {
-        Files.writeString(directory.resolve("all"), form.content() + form.bytes(), ISO_8859_1);
-        for (long splitBytes : new long[] {0, 499, form.content().length()}) {
-            EngineRun run = new EngineRun(Files.createTempDirectory(directory, "run"), 1, splitBytes);
+    void textThatGoesOnInAnotherFormIsRefused(Form form, Job job) throws Exception {
+        for (String first : List.of(form.content(), form.content().strip(), "short\n")) {
+            Files.writeString(directory.resolve("all"), first + form.bytes(), ISO_8859_1);
+            for (long splitBytes : new long[] {0, Math.max(499, first.length())}) {
+                EngineRun run = new EngineRun(Files.createTempDirectory(directory, "run"), 1, splitBytes);
 
-            assertThatThrownBy(() -> run.run(job.definition(), job.arguments(), directory, "all"))
-                    .hasMessageContaining("all goes on as " + form + " at byte offset "
-                            + form.content().length());
+                assertThatThrownBy(() -> run.run(job.definition(), job.arguments(), directory, "all"))
+                        .hasMessageContaining("all goes on as " + form + " at byte offset " + first.length());
+            }
         }
     }
 

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
@@ -77,8 +78,23 @@ public record GlobPattern(String base, List<Segment> segments) {
      * @throws StorageException if it is none
      */
     public static GlobPattern parse(String pattern, String displayAs) throws StorageException {
+        return parse(pattern, displayAs, directory -> false);
+    }
+
+    /**
+     * The same, where directories that exist stand for themselves though they have wildcards in their names, as the working directory may.
+     *
+     * @param isDirectory is asked for beginnings of the pattern that end in a slash
+     */
+    static GlobPattern parse(String pattern, String displayAs, Predicate<String> isDirectory) throws StorageException {
         List<Segment> segments = new ArrayList<>();
         String base = base(pattern);
+        for (int end = pattern.indexOf('/', base.length()) + 1;
+                end > 0 && isDirectory.test(pattern.substring(0, end));
+                end = pattern.indexOf('/', base.length()) + 1) {
+            String rest = pattern.substring(end);
+            base = pattern.substring(0, end) + (isGlob(rest) ? base(rest) : "");
+        }
         for (String text : pattern.substring(base.length()).split("/+")) {
             if (!text.isEmpty() && !text.equals(".")) {
                 segments.add(segment(text, displayAs));

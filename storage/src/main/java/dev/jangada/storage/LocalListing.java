@@ -79,12 +79,26 @@ final class LocalListing {
     }
 
     private void expandGlob() throws IOException {
-        GlobPattern glob = GlobPattern.parse(paths.withoutScheme(pattern), displayAs);
+        GlobPattern glob = glob(paths, pattern, displayAs);
         base = paths.absolute(glob.base().isEmpty() ? "." : glob.base(), displayAs);
-        displayBase = GlobPattern.base(displayAs);
+        String rest = paths.withoutScheme(pattern).substring(glob.base().length());
+        displayBase = displayAs.endsWith(rest)
+                ? displayAs.substring(0, displayAs.length() - rest.length())
+                : GlobPattern.base(displayAs);
         if (LocalPaths.leadsToDirectory(base)) {
             expand(base, glob.segments(), 0);
         }
+    }
+
+    /** A pattern with a wildcard, as the directories that exist make it. */
+    static GlobPattern glob(PathResolver paths, String pattern, String displayAs) throws StorageException {
+        return GlobPattern.parse(paths.withoutScheme(pattern), displayAs, directory -> {
+            try {
+                return LocalPaths.leadsToDirectory(paths.absolute(directory, displayAs));
+            } catch (IOException e) {
+                return false; // As a pattern it is refused by name.
+            }
+        });
     }
 
     /** Takes whatever the segments from {@code index} on match in or below a path. */

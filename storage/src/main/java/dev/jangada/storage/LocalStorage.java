@@ -68,7 +68,7 @@ final class LocalStorage implements Storage {
             Path source = LocalPaths.canonical(literal);
             return target.startsWith(source) || source.startsWith(target);
         }
-        GlobPattern glob = GlobPattern.parse(paths.withoutScheme(input), input);
+        GlobPattern glob = LocalListing.glob(paths, input, input);
         Path base = LocalPaths.canonical(paths.absolute(glob.base().isEmpty() ? "." : glob.base(), input));
         if (base.startsWith(target)) {
             return true;

@@ -141,9 +141,12 @@ class LocalListingTest {
     void directoryNamedLikePartOfAGlobIsNotPassedOver() throws IOException {
         file("g[1]/a.txt", "");
         file("g1/b.txt", "");
+        file("g[1]/in/x{/c.txt", "");
 
-        assertThatThrownBy(() -> names("g[1]/*", "g[1]/*")).hasMessageContaining("write g\\[1\\].");
-        assertThat(names("g\\[1\\]/*", "g\\[1\\]/*")).containsExactly("g[1]/a.txt");
+        assertThat(names("g[1]/*.txt", "g[1]/*.txt")).containsExactly("g[1]/a.txt");
+        assertThat(names("g[1]/in/x{/*", "*")).as("in such a working directory").containsExactly("c.txt");
+        assertThatThrownBy(() -> names("**/g[1]/*", "**/g[1]/*")).hasMessageContaining("write g\\[1\\].");
+        assertThat(names("g\\[1\\]/*.txt", "g\\[1\\]/*.txt")).containsExactly("g[1]/a.txt");
         assertThat(names("g[0-9]/*", "g[0-9]/*")).containsExactly("g1/b.txt");
     }
 

@@ -56,7 +56,8 @@ public final class DecodedFile implements Closeable {
             }
             throw new InputException("file " + displayName + " is " + decoder.format()
                     + " by its first bytes, but it is damaged, cut off or followed by something else: reading failed after "
-                    + position + " bytes of its content with '" + reason(e) + "'; replace the file");
+                    + position + " bytes of its content with '" + reason(e)
+                    + "'; replace the file, or give the job the files that were joined");
         }
     }
 

@@ -18,9 +18,11 @@ public final class FileDecoder {
     public static final int HEAD = Magic.BYTES;
 
     /** How many of them tell a compression. */
-    public static final int COMPRESSION_HEAD = 10;
+    public static final int SHORT_HEAD = 10;
 
     private static final int BUFFER = 64 << 10;
+    /** Of the magic numbers of each {@link Compression}, and of the marks of UTF-16. */
+    private static final boolean[] SECOND_BYTES = table("\u008bZ7\u00b5*\"\u00fe\u00ff");
 
     private final Content content;
     private final String displayName;
@@ -49,11 +51,23 @@ public final class FileDecoder {
         return new FileDecoder(content, displayName, compression, charset);
     }
 
-    /** The name of the compression whose stream begins at {@code bytes[from]}, or null; fewer than four bytes are none. */
-    public static @Nullable String compressionAt(byte[] bytes, int from, int to) {
-        Magic magic = new Magic(Arrays.copyOfRange(bytes, from, Math.min(to, from + COMPRESSION_HEAD)));
-        Compression compression = magic.length() < Integer.BYTES ? null : Compression.of(magic);
-        return compression == null ? null : compression.tool();
+    /** The compression or wide encoding of a file that surely begins at {@code bytes[from]}, or null. Cheap where none does. */
+    public static @Nullable String formatAt(byte[] bytes, int from, int to) {
+        if (to - from < Integer.BYTES || !SECOND_BYTES[bytes[from + 1] & 0xff]) {
+            return null;
+        }
+        Magic magic = new Magic(Arrays.copyOfRange(bytes, from, Math.min(to, from + SHORT_HEAD)));
+        Compression compression = Compression.of(magic);
+        if (compression != null) {
+            return compression.tool();
+        }
+        return WideText.beginsAt(magic, 0) ? "UTF-16" : null;
+    }
+
+    private static boolean[] table(String latin1) {
+        boolean[] table = new boolean[1 << Byte.SIZE];
+        latin1.chars().forEach(each -> table[each] = true);
+        return table;
     }
 
     /** Whether the file is read as it is, and may be cut anywhere. */

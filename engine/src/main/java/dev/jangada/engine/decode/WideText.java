@@ -36,6 +36,11 @@ final class WideText {
      * and a few others: no other text has such bytes, and always at the same one of two places.
      */
     static @Nullable Charset unmarked(Magic magic) {
+        for (int at = 1; at < magic.length(); at++) {
+            if (beginsAt(magic, at)) {
+                return null; // Files were joined, and the reader says so.
+            }
+        }
         int pairs = magic.length() / 2;
         int little = 0;
         int big = 0;
@@ -56,6 +61,17 @@ final class WideText {
             return null;
         }
         return little > big ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_16BE;
+    }
+
+    /** Whether a mark of UTF-16 is at a place, with two characters of Latin-1 behind it. */
+    static boolean beginsAt(Magic magic, int at) {
+        boolean isLittle = magic.has(at, "\u00ff\u00fe");
+        if (!isLittle && !magic.has(at, "\u00fe\u00ff")) {
+            return false;
+        }
+        int low = at + (isLittle ? 2 : 3);
+        int high = at + (isLittle ? 3 : 2);
+        return magic.at(high) == 0 && magic.at(high + 2) == 0 && isText(magic.at(low)) && isText(magic.at(low + 2));
     }
 
     private static boolean isText(int character) {

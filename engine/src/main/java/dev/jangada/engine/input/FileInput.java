@@ -90,7 +90,7 @@ final class FileInput implements Closeable {
         }
         isLines = content == Content.LINES;
         if (isLines) {
-            PackedWithin.refuse(this, start);
+            JoinedFiles.refuse(this, start);
         }
         return true;
     }
@@ -127,13 +127,16 @@ final class FileInput implements Closeable {
         }
     }
 
-    /** How many bytes at the start of the window are the mark of UTF-8: three or none. */
+    /** How many bytes at the start of the window are marks of UTF-8: an empty file that was joined to others is one. */
     int markLength() {
-        boolean isMark = limit - start >= MARK.length
-                && bytes[start] == MARK[0]
-                && bytes[start + 1] == MARK[1]
-                && bytes[start + 2] == MARK[2];
-        return isMark ? MARK.length : 0;
+        int at = start;
+        while (limit - at >= MARK.length
+                && bytes[at] == MARK[0]
+                && bytes[at + 1] == MARK[1]
+                && bytes[at + 2] == MARK[2]) {
+            at += MARK.length;
+        }
+        return at - start;
     }
 
     /** Where the range ends: what starts there or later belongs to others, and a file that ends before is not whole. */
@@ -215,7 +218,7 @@ final class FileInput implements Closeable {
         }
         limit += read;
         if (isLines) {
-            PackedWithin.refuse(this, limit - read);
+            JoinedFiles.refuse(this, limit - read);
         }
         return true;
     }

@@ -1,5 +1,6 @@
 package dev.jangada.engine.task;
 
+import dev.jangada.api.Utf8;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -45,6 +46,7 @@ public final class CounterTally {
             throw new IllegalArgumentException("the name of a counter has 1 to " + LONGEST_NAME + " characters, not "
                     + name.length() + ": '" + name.substring(0, Math.min(20, name.length())) + "...'");
         }
+        Utf8.of(name); // refuses lone surrogates, which messages would make all alike
         if (user.size() == MOST_NAMES) {
             throw new IllegalArgumentException(
                     "counter '" + name + "' is one too many: a job counts under at most " + MOST_NAMES + " names");

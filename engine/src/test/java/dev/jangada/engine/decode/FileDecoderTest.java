@@ -79,7 +79,7 @@ class FileDecoderTest {
     void aSmallFileIsNoticedWhereverItWasCutOff(Compression compression) throws IOException {
         byte[] packed = pack(compression, "one two\nthree\n".getBytes(ISO_8859_1));
 
-        int telling = compression == Compression.GZIP ? 2 : FileDecoder.COMPRESSION_HEAD;
+        int telling = compression == Compression.GZIP ? 2 : FileDecoder.SHORT_HEAD;
         for (int length = telling; length < packed.length; length++) {
             byte[] cut = Arrays.copyOf(packed, length);
             assertThatExceptionOfType(InputException.class)
