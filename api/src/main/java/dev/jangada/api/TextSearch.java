@@ -90,15 +90,8 @@ public final class TextSearch implements Condition<Utf8> {
         int last = to - wanted.length;
         int at = from;
         int lastEight = Math.min(last, bytes.length - Math.max(rare, second) - Long.BYTES);
-        while (at <= lastEight) {
-            long first = (long) LONG.get(bytes, at + rare) ^ rareEight;
-            long word = first | ((long) LONG.get(bytes, at + second) ^ secondEight);
-            long zero = (word - EACH) & ~word & HIGH;
-            if (zero == 0) {
-                at += Long.BYTES;
-                continue;
-            }
-            int place = at + (Long.numberOfTrailingZeros(zero) >>> 3);
+        for (at = skip(bytes, at, lastEight + 1); at <= lastEight; at = skip(bytes, at, lastEight + 1)) {
+            int place = at + (Long.numberOfTrailingZeros(candidates(bytes, at)) >>> 3);
             if (place > last) {
                 return -1;
             }
@@ -113,6 +106,22 @@ public final class TextSearch implements Condition<Utf8> {
             }
         }
         return -1;
+    }
+
+    /** Passes over eights of places at which the text does not begin. A loop of its own, whose turns HotSpot can count. */
+    private int skip(byte[] bytes, int from, int end) {
+        int at = from;
+        while (at < end && candidates(bytes, at) == 0) {
+            at += Long.BYTES;
+        }
+        return at;
+    }
+
+    /** The lowest bit that is set is in the byte of the first of eight places at which both rare bytes fit. */
+    private long candidates(byte[] bytes, int at) {
+        long first = (long) LONG.get(bytes, at + rare) ^ rareEight;
+        long word = first | ((long) LONG.get(bytes, at + second) ^ secondEight);
+        return (word - EACH) & ~word & HIGH;
     }
 
     private boolean isAt(byte[] bytes, int place) {

@@ -45,7 +45,7 @@ final class JoinedFiles {
     private static boolean isText(byte[] bytes, int from, int to) {
         long zeros = 0;
         int at = from;
-        for (; at + Long.BYTES <= to; at += Long.BYTES) {
+        for (int end = to - (Long.BYTES - 1); at < end; at += Long.BYTES) { // see Newlines.count
             long word = (long) LONG.get(bytes, at) & ~BACKSPACES;
             zeros |= (word - LOW) & ~word;
         }

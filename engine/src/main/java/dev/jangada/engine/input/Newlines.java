@@ -51,7 +51,8 @@ public final class Newlines {
         long eight = wanted * LOW;
         long count = 0;
         int at = from;
-        for (; at + Long.BYTES <= to; at += Long.BYTES) {
+        // Not "at + 8 <= to", which may overflow: HotSpot unrolls and vectorises only loops whose turns it can count.
+        for (int end = to - (Long.BYTES - 1); at < end; at += Long.BYTES) {
             long word = (long) LONG.get(bytes, at) ^ eight;
             // Exact for every byte, unlike the test above: the high bit is set where the low seven are not all zero.
             long notZero = (((word & ~HIGH) + ~HIGH) | word) & HIGH;
