@@ -87,12 +87,13 @@ class AttacksIT {
         return Jangada.connect(profile + "@" + leader().api());
     }
 
+    /** On a starved machine the patience of a command may end before its first handshake. */
+    private static Program answered(String... words) {
+        return Operator.soon().until(() -> OPERATOR.jangada(words), ended -> ended.code() != ExitCode.NO_LEADER);
+    }
+
     private static String listJobs(String profile) {
-        // On a starved machine its patience may end before its first handshake.
-        Program ran = Operator.soon()
-                .until(
-                        () -> OPERATOR.jangada("jobs", "list", "--masters", profile + leader().api()),
-                        ended -> ended.code() != ExitCode.NO_LEADER);
+        Program ran = answered("jobs", "list", "--masters", profile + leader().api());
         assertThat(ran.code()).as(ran.out()).isEqualTo(1);
         assertThat(ran.out().lines()).hasSize(1);
         return ran.out();
@@ -178,12 +179,11 @@ class AttacksIT {
                         () -> Intruder.call(leader().api(), ana, "jangada.v1.Client/Revoke", pretence)),
                 ATTACKS.of("another's job", "forbidden", "is not a job of ana", () -> {
                     String masters = "--masters=" + ana + "@" + leader().api();
-                    assertThat(OPERATOR.jangada("jobs", "list", "-o", "json", masters)
-                                    .out())
+                    assertThat(answered("jobs", "list", "-o", "json", masters).out())
                             .contains(job)
                             .doesNotContain("beside.gate");
-                    assertThat(OPERATOR.jangada("logs", job, masters).out()).contains("is not a job of ana");
-                    return OPERATOR.jangada("jobs", "cancel", job, masters).out();
+                    assertThat(answered("logs", job, masters).out()).contains("is not a job of ana");
+                    return answered("jobs", "cancel", job, masters).out();
                 }));
     }
 

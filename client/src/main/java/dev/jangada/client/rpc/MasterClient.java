@@ -146,11 +146,15 @@ public final class MasterClient implements AutoCloseable {
         try {
             return ask(method, request);
         } catch (NoLeaderException e) {
-            A known = lastKnown(unary(method, request), MessageHeaders::of).orElseThrow(() -> e);
+            LastKnown<A> known = lastKnown(unary(method, request), MessageHeaders::of);
+            // A slow start looks like a missing leader, and only a leader's refusal is final.
+            boolean mayBeLed = known.answer()
+                    .map(answer -> !MessageHeaders.of(answer).getLeaderId().isEmpty())
+                    .orElse(known.isRefused());
             try {
-                return MessageHeaders.of(known).getLeaderId().isEmpty() ? known : ask(method, request);
+                return mayBeLed ? ask(method, request) : known.answer().orElseThrow(() -> e);
             } catch (NoLeaderException again) {
-                return known;
+                return known.answer().orElseThrow(() -> again);
             }
         }
     }
@@ -160,10 +164,13 @@ public final class MasterClient implements AutoCloseable {
                 stub.getChannel(), method, stub.getCallOptions(), MessageHeaders.with(request, header));
     }
 
-    /** The latest of what the masters know that answer. */
-    private <T> Optional<T> lastKnown(Call<T> call, Function<T, ResponseHeader> headerOf) {
+    /** The latest of what the masters know that answer, and whether one of them said no. */
+    private record LastKnown<T>(Optional<T> answer, boolean isRefused) {}
+
+    private <T> LastKnown<T> lastKnown(Call<T> call, Function<T, ResponseHeader> headerOf) {
         RequestHeader header = view.header().toBuilder().setAnyMaster(true).build();
         List<T> answers = new ArrayList<>();
+        boolean isRefused = false;
         for (HostPort master : view.masters()) {
             try {
                 answers.add(call.on(
@@ -172,10 +179,12 @@ public final class MasterClient implements AutoCloseable {
                         header));
             } catch (StatusRuntimeException e) {
                 // It does not run, or has not heard of the job yet: another may know.
+                isRefused |= Failure.of(e).refusal().isPresent();
             }
         }
-        return answers.stream()
-                .max(Comparator.comparingLong(answer -> headerOf.apply(answer).getAsOfMillis()));
+        Comparator<T> byAge =
+                Comparator.comparingLong(answer -> headerOf.apply(answer).getAsOfMillis());
+        return new LastKnown<>(answers.stream().max(byAge), isRefused);
     }
 
     /** Asks for a cancel; the answer is the job as it is then. */
