@@ -63,7 +63,8 @@ class UpgradeIT {
                                         && stage.running() == 1
                                         && stage.committed() == stage.tasks() - 1));
                 for (String master : MASTERS) {
-                    assertThat(holds(group, LogFormat.LATEST - 1)).isTrue();
+                    // One look may find a master silent. A format that has risen too early never comes back.
+                    await().atMost(ServerGroup.PATIENCE).until(() -> holds(group, LogFormat.LATEST - 1));
                     group.signal(master, "TERM");
                     group.exitCode(master);
                     group.start(master);
