@@ -97,6 +97,9 @@ record Failure(Kind kind, String text, Optional<HostPort> hint, Optional<Jangada
         if (text.startsWith("Connection refused")) {
             return "connection refused (is the master running?)";
         }
+        if (text.startsWith("Failed ALPN negotiation")) {
+            return "this is not the API port of a master (is it the console's?)";
+        }
         return text.strip().lines().findFirst().orElse(text);
     }
 
