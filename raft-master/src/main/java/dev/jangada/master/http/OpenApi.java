@@ -49,7 +49,7 @@ final class OpenApi {
                         "version",
                         "1",
                         "description",
-                        "Any master answers. Fields are explained in jangada/v1/client.proto."),
+                        "Any master answers. Fields are explained in jangada/v1/jobs.proto and cluster.proto."),
                 "paths",
                 paths,
                 "components",
