@@ -14,26 +14,27 @@ import dev.jangada.engine.task.OutputException;
  * @param type how they are rendered
  * @param isLine whether they are part of a line, where an LF would begin another one
  * @param columns how many columns each has, or {@link #ANY}; those of a record are counted while it is rendered
+ * @param isLast whether the line ends behind them
  */
-record TextColumn(Type<Object> type, boolean isLine, int columns) {
+record TextColumn(Type<Object> type, boolean isLine, int columns, boolean isLast) {
 
     private static final int ANY = -1;
 
     /** What is written as it is. */
     static TextColumn raw(Type<Object> type) {
-        return new TextColumn(type, false, ANY);
+        return new TextColumn(type, false, ANY, false);
     }
 
     /** What ends a line. The components of a record are columns. */
     static TextColumn last(Type<Object> type) {
-        return new TextColumn(type, hasText(type), ANY);
+        return new TextColumn(type, hasText(type), ANY, true);
     }
 
     /** What a tab follows. A type of the user's own may have columns, too. */
     static TextColumn first(Type<Object> type) {
         Object known = type;
         boolean isOneColumn = known == Type.TEXT || known == Type.STRING || known == Type.BYTES;
-        return new TextColumn(type, hasText(type), isOneColumn ? 1 : ANY);
+        return new TextColumn(type, hasText(type), isOneColumn ? 1 : ANY, false);
     }
 
     private static boolean hasText(Object type) {
@@ -47,6 +48,7 @@ record TextColumn(Type<Object> type, boolean isLine, int columns) {
             out.write(encoded, offset, length);
         } else if (isLine && (Object) type instanceof RecordType<?> record) {
             wanted = record.renderColumns(encoded, offset, length, out);
+            checkEnd(start, out);
         } else {
             type.render(encoded, offset, length, out);
         }
@@ -63,6 +65,14 @@ record TextColumn(Type<Object> type, boolean isLine, int columns) {
             throw new OutputException("the job writes columns with tabs between them, but one of "
                     + shown(start, out)
                     + " has a tab itself: replace it, or give a key of several columns a Type.record");
+        }
+    }
+
+    private void checkEnd(int start, ByteSink out) throws OutputException {
+        if (isLast && out.length() > start && out.bytes()[out.length() - 1] == '\r') {
+            throw new OutputException(
+                    "the job writes records as lines, but " + shown(start, out)
+                            + " ends with a CR, which readTsv would take for a part of the line break: strip() the text, whose lines may end in CRLF");
         }
     }
 

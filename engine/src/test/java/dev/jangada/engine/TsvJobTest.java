@@ -1,12 +1,16 @@
 package dev.jangada.engine;
 
 import static dev.jangada.api.Type.LONG;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.JobDefinitionException;
 import dev.jangada.api.Type;
+import dev.jangada.api.Utf8;
 import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.Counters;
 import dev.jangada.engine.task.UserCodeException;
@@ -36,6 +40,8 @@ class TsvJobTest {
     record Count(Resource resource, long visits) {}
 
     record Seen(String user, long time) {}
+
+    record Remark(long number, String text) {}
 
     private static final String LINES = """
             /b.png\tIMAGE\t2026-12-22T13:00:00Z\t0.5\tnew\t\told
@@ -76,6 +82,35 @@ class TsvJobTest {
         List<Seen> kept = new ArrayList<>();
         run(job -> job.readTsv(Seen.class).filter(kept::add).discard());
         assertThat(kept).containsExactly(new Seen("zo\u00eb", 5), new Seen("", 0), new Seen("bob", 7));
+    }
+
+    @Test
+    void aKeyThatBeginsLikeAByteOrderMarkStaysAnotherKeyInTheNextJob() throws Exception {
+        storage.with("in", "a \ufeffa \ufeff \ufeffa\n");
+        String counts = run(job -> job.readText().flatMap(Utf8::words).count().writeText());
+        assertThat(counts.getBytes(ISO_8859_1)).asString(UTF_8).isEqualTo("a\t1\n\ufeff\t1\n\ufeffa\t2\n");
+
+        for (String lines : List.of(counts, counts.substring(counts.indexOf('\n') + 1))) {
+            InMemoryStorage next = new InMemoryStorage().with(PartName.ofReduce(0), lines.getBytes(ISO_8859_1));
+            new LocalJob(job -> job.readTsv(Seen.class).writeText(), next, work.resolve("next" + lines.length()))
+                    .splitBytes(3)
+                    .run();
+            assertThat(next.output()).isEqualTo(lines);
+        }
+    }
+
+    @Test
+    void aRecordThatWouldLoseItsLastCharacterIsRefused() throws Exception {
+        storage.with("in", "a\r\n");
+        JobDefinition last = job ->
+                job.readText().map(line -> new Remark(1, line.toString())).writeText();
+        assertThatThrownBy(() -> run(last)).hasMessageContaining("'1\\ta\\r' ends with a CR");
+
+        assertThat(run(job -> job.readText()
+                        .map(Type.of(Remark.class), LONG, (line, out) -> out.emit(new Remark(1, line.toString()), 1))
+                        .sum()
+                        .writeText()))
+                .isEqualTo("1\ta\r\t1\n");
     }
 
     @Test

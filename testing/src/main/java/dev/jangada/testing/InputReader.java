@@ -1,6 +1,7 @@
 package dev.jangada.testing;
 
 import dev.jangada.api.Utf8;
+import dev.jangada.api.plan.ByteOrderMarks;
 import dev.jangada.api.plan.InputNames;
 import dev.jangada.api.plan.Node;
 import dev.jangada.api.plan.SourceKind;
@@ -11,7 +12,6 @@ import java.util.stream.IntStream;
 
 /** Takes the inputs of a test apart into the records of a source. */
 final class InputReader {
-    private static final byte[] MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
     private static final List<byte[]> NEWLINES = List.of(new byte[] {'\r', '\n'}, new byte[] {'\n'});
 
     private final InputNames names;
@@ -51,17 +51,20 @@ final class InputReader {
         if (source instanceof SourceKind.Fixed fixed) {
             addFixed(fixed, file, content, records);
         } else if (source instanceof SourceKind.Lines lines) {
-            boolean isMarked =
-                    content.length >= MARK.length && Arrays.equals(Arrays.copyOf(content, MARK.length), MARK);
-            byte[] text = isMarked ? Arrays.copyOfRange(content, MARK.length, content.length) : content;
-            addLines(lines, file, text, records);
+            addLines(lines, file, content, records);
         } else {
-            records.add(new InputRecord(source, new Place(file, 0, 0), Utf8.wrap(content)));
+            int mark = Math.min(ByteOrderMarks.BYTES, marks(file, content, 0));
+            records.add(
+                    new InputRecord(source, new Place(file, 0, 0), Utf8.wrap(content, mark, content.length - mark)));
         }
     }
 
+    private static int marks(String file, byte[] text, int at) {
+        return at < text.length && ByteOrderMarks.mayBeIn(file) ? ByteOrderMarks.length(text, at, text.length) : 0;
+    }
+
     private static void addLines(SourceKind.Lines source, String file, byte[] text, List<InputRecord> records) {
-        int start = 0;
+        int start = marks(file, text, 0);
         long number = 1;
         while (start < text.length) {
             int end = start;
@@ -70,7 +73,7 @@ final class InputReader {
             }
             Place place = new Place(file, start, source.numbered() ? number : 0);
             records.add(new InputRecord(source, place, Utf8.wrap(text, start, end - start)));
-            start = end + 1;
+            start = end + 1 + marks(file, text, end + 1);
             number++;
         }
     }

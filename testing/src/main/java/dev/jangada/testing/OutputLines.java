@@ -60,7 +60,14 @@ final class OutputLines {
             }
             line.write((byte) '\t');
         }
+        int start = line.length();
         render(types.valueType(), value, false, line);
+        boolean endsWithCr = line.length() > start && line.bytes()[line.length() - 1] == '\r';
+        if (endsWithCr && !isRaw && !isSaved && (Object) types.valueType() instanceof RecordType<?>) {
+            throw new LocalRunException(
+                    "the job writes records as lines, but " + shown(start, line)
+                            + " ends with a CR, which readTsv would take for a part of the line break: strip() the text, whose lines may end in CRLF");
+        }
         if (!isRaw) {
             line.write((byte) '\n');
         }

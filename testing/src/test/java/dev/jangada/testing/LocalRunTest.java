@@ -110,7 +110,7 @@ class LocalRunTest {
                         .file("logs/b", "\ufeffx")
                         .run()
                         .output())
-                .containsExactly("logs/a:1:0:one", "logs/a:2:4:two", "logs/b:1:0:x");
+                .containsExactly("logs/a:1:0:one", "logs/a:2:4:two", "logs/b:1:3:x");
         assertThat(LocalRun.of(job -> job.readDocuments("pages")
                                 .map(page ->
                                         page.name() + " has " + page.content().length())
@@ -180,6 +180,25 @@ class LocalRunTest {
                         .input("a\tb")
                         .run())
                 .withMessageContaining("'a\\tb' has a tab itself");
+        assertThatExceptionOfType(LocalRunException.class)
+                .isThrownBy(() -> LocalRun.of(job -> job.readText()
+                                .map(line -> new Remark(line.toString()))
+                                .writeText())
+                        .input("a\r")
+                        .run())
+                .withMessageContaining("'a\\r' ends with a CR");
+    }
+
+    record Remark(String text) {}
+
+    @Test
+    void byteOrderMarksAreLeftOutAsOnACluster() {
+        assertThat(LocalRun.of(job -> job.readText().writeText())
+                        .file("joined", "\ufeffa\n\ufeff\ufeffb\n\ufeff")
+                        .file("out/part-r-00000", "\ufeffc\n\ufeffd\n")
+                        .run()
+                        .output())
+                .containsExactly("a", "b", "\ufeffc", "\ufeffd");
     }
 
     /** Keeps whole numbers only. */

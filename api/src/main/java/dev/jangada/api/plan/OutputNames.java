@@ -26,7 +26,7 @@ public final class OutputNames {
                     "it begins with '" + name.charAt(0) + "', and whoever reads the output leaves such names out");
         } else if (name.chars().anyMatch(c -> c == '/' || c == '\\' || Character.isISOControl(c))) {
             return Optional.of("it has a slash, a backslash or a control character");
-        } else if (PART.matcher(name).matches()) {
+        } else if (isPart(name)) {
             return Optional.of("parts are named like that");
         }
         try {
@@ -40,6 +40,11 @@ public final class OutputNames {
         } catch (CharacterCodingException e) {
             return Optional.of("it has half of a character, which no name can hold");
         }
+    }
+
+    /** Whether a file is named as the parts of outputs are. */
+    static boolean isPart(String name) {
+        return PART.matcher(name).matches();
     }
 
     /** The sentence with which a job fails that gives a name which can't be one; empty if it can. */

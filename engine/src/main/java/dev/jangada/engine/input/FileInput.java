@@ -1,5 +1,6 @@
 package dev.jangada.engine.input;
 
+import dev.jangada.api.plan.ByteOrderMarks;
 import dev.jangada.engine.decode.Content;
 import dev.jangada.engine.decode.DecodedFile;
 import dev.jangada.engine.decode.FileDecoder;
@@ -30,9 +31,6 @@ final class FileInput implements Closeable {
     /** A record is at least so often in the heap: here while the window grows, and in buffers after that. */
     private static final int COPIES = 3;
 
-    /** The mark that some programs put before text in UTF-8. It is no part of the text. */
-    private static final byte[] MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
-
     private final RangeOpener ranges;
     private final Content content;
     private final CancellationCheck cancellation;
@@ -51,6 +49,8 @@ final class FileInput implements Closeable {
     private long position;
     /** Whether what is read are lines; a file's first bytes may be anything. */
     private boolean isLines;
+
+    private boolean mayHaveMarks;
 
     FileInput(List<FileRange> ranges, Content content, Storage storage, CancellationCheck cancellation) {
         this.ranges = new RangeOpener(ranges, storage);
@@ -85,6 +85,7 @@ final class FileInput implements Closeable {
         end = range.end();
         moveTo(range.offset());
         isLines = false;
+        mayHaveMarks = ByteOrderMarks.mayBeIn(range.path());
         if (range.offset() == 0 && range.length() > 0) {
             begin(file, range);
         }
@@ -106,7 +107,7 @@ final class FileInput implements Closeable {
 
     /** A file tells by its first bytes how it is read, and who reads them is the one to find out. */
     private void begin(ReadableFile opened, FileRange whole) throws IOException, TaskException {
-        require((int) Math.min(FileDecoder.HEAD, Math.max(whole.length(), MARK.length + 1)));
+        require((int) Math.min(FileDecoder.HEAD, Math.max(whole.length(), ByteOrderMarks.BYTES + 1)));
         FileDecoder decoder = FileDecoder.of(content, whole.displayName(), bytes, start, limit);
         if (!decoder.isPlain()) {
             if (whole.length() != opened.length()) {
@@ -117,26 +118,19 @@ final class FileInput implements Closeable {
             moveTo(0);
             end = Long.MAX_VALUE;
             decoded = new DecodedFile(decoder, new FileStream(head, opened), whole.displayName());
-            require(MARK.length + 1);
+            require(ByteOrderMarks.BYTES + 1);
         }
         if (content != Content.RECORDS && markLength() > 0) {
-            drop(MARK.length);
+            drop(ByteOrderMarks.BYTES);
             end = start == limit
                     ? end
                     : Math.max(end, position + 1); // The first line belongs to the file's first range.
         }
     }
 
-    /** How many bytes at the start of the window are marks of UTF-8: an empty file that was joined to others is one. */
+    /** How many bytes at the start of the window are byte-order marks. */
     int markLength() {
-        int at = start;
-        while (limit - at >= MARK.length
-                && bytes[at] == MARK[0]
-                && bytes[at + 1] == MARK[1]
-                && bytes[at + 2] == MARK[2]) {
-            at += MARK.length;
-        }
-        return at - start;
+        return mayHaveMarks ? ByteOrderMarks.length(bytes, start, limit) : 0;
     }
 
     /** Where the range ends: what starts there or later belongs to others, and a file that ends before is not whole. */
