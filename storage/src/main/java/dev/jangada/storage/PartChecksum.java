@@ -1,18 +1,23 @@
 package dev.jangada.storage;
 
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /** Compares the bytes of a part with what its attempt committed. */
 final class PartChecksum {
 
-    /** The most that is read at once; a small file needs no more than itself. */
     private static final int BUFFER_BYTES = 256 * 1024;
+
+    /** Outside the heap: into an array the JDK would copy each byte once more, from such a buffer that it keeps for the thread. */
+    private static final ThreadLocal<ByteBuffer> BUFFER =
+            ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(BUFFER_BYTES));
 
     private PartChecksum() {}
 
@@ -27,10 +32,10 @@ final class PartChecksum {
             return Optional.of(file + " has " + length + " bytes where " + part.bytes() + " were written");
         }
         CRC32C crc = new CRC32C();
-        byte[] buffer = new byte[(int) Math.min(BUFFER_BYTES, length + 1)];
-        try (InputStream in = Files.newInputStream(file)) {
-            for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                crc.update(buffer, 0, read);
+        ByteBuffer buffer = BUFFER.get();
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+            while (channel.read(buffer.clear()) >= 0) {
+                crc.update(buffer.flip());
             }
         }
         return (int) crc.getValue() == part.crc32c()
