@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 /** Runs every workload by every contestant, interleaved, and compares what they write. */
 public final class Suite {
     private static final String CLUSTER = "Jangada, cluster";
+    private static final String ONE_MASTER = "Jangada, one master";
     private static final int PATIENCE_MINUTES = 30;
     /** As many as {@link BenchmarkCluster#start} starts; together they have a slot a core. */
     private static final int WORKERS = 2;
@@ -80,14 +81,18 @@ public final class Suite {
                 Stream.concat(slots.stream(), Stream.of("--masters", "1")).toList();
         try (BenchmarkCluster cluster = BenchmarkCluster.start(at.resolve("cluster"), slots);
                 OtherBuild other = new OtherBuild(setup.otherBuild(), at.resolve("other-build"), slots);
-                BenchmarkCluster undivided = BenchmarkCluster.start(at.resolve("one-master"), oneMaster);
+                // Even at rest a cluster takes from the others.
+                BenchmarkCluster undivided = setup.isWanted(ONE_MASTER)
+                        ? BenchmarkCluster.start(at.resolve("one-master"), oneMaster)
+                        : null;
                 WorkerMemory memory = new WorkerMemory(List.of(cluster.process("w1"), cluster.process("w2")));
                 // Being looked at holds a process up: the other build is to pay the same.
                 WorkerMemory ofOther = new WorkerMemory(other.workers())) {
             List<Contestant> contestants = new ArrayList<>();
             contestants.add(new JangadaContestant(CLUSTER, setup.programs(), Optional.of(cluster.masters())));
-            contestants.add(
-                    new JangadaContestant("Jangada, one master", setup.programs(), Optional.of(undivided.masters())));
+            if (undivided != null) {
+                contestants.add(new JangadaContestant(ONE_MASTER, setup.programs(), Optional.of(undivided.masters())));
+            }
             contestants.add(new JangadaContestant("Jangada, embedded", setup.programs(), Optional.empty()));
             contestants.addAll(other.contestants());
             if (setup.withPeers()) {
