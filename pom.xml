@@ -110,12 +110,13 @@
     <test.timeout>10 m</test.timeout>
     <test.jvm.timeout.seconds>2400</test.jvm.timeout.seconds>
     <!-- Options of the JVMs of tests, and of what they start: these live for seconds, and the second compiler costs more
-         than it gives; alone, the first one gets room for less code than the planted bugs need. What javac has just written
+         than it gives, and so does the first one for code that runs some hundred times; alone, it gets room for less code than
+         the planted bugs need. What javac has just written
          need not be verified. The plugins take them from here. -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm>
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10 -XX:ReservedCodeCacheSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm>
     <argLine>${test.jvm} -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
     <!-- Of executors. -Pnightly leaves them as users have them. -->
-    <test.executor.jvm>-XX:TieredStopAtLevel=1</test.executor.jvm>
+    <test.executor.jvm>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10</test.executor.jvm>
     <!-- What starts other processes of this program in tests; empty: as the test's own JVM was. -->
     <test.launcher></test.launcher>
     <!-- Else -DskipTests leaves out FooTest only. -->

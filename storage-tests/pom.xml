@@ -14,6 +14,9 @@
 
   <properties>
     <test.launcher>${maven.multiModuleProjectDirectory}/bin/jangada</test.launcher>
+    <test.processes>3</test.processes>
+    <!-- So that the longest test is not the last to begin. -->
+    <failsafe.runOrder>reversealphabetical</failsafe.runOrder>
     <hadoop.home>${project.build.directory}/hadoop</hadoop.home>
   </properties>
 

@@ -26,6 +26,10 @@ final class MutantLoader extends ClassLoader {
     private static final List<String> OWN =
             List.of("dev.jangada.core.", "dev.jangada.master.", "dev.jangada.worker.", "dev.jangada.simulator.");
 
+    /** One for all mutants of a thread, for as long as it lives: opening the jars takes longer than compiling a file. */
+    private static final ThreadLocal<JavaFileManager> FILES = ThreadLocal.withInitial(
+            () -> ToolProvider.getSystemJavaCompiler().getStandardFileManager(null, null, null));
+
     private final Map<String, byte[]> changed;
 
     private MutantLoader(Map<String, byte[]> changed) {
@@ -39,18 +43,17 @@ final class MutantLoader extends ClassLoader {
     }
 
     /** The classes that {@code sources}, by file, are compiled to; what does not compile is no mutant. */
-    static Map<String, byte[]> compile(Map<String, String> sources) throws IOException {
+    static Map<String, byte[]> compile(Map<String, String> sources) {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         StringWriter said = new StringWriter();
         List<JavaFileObject> units = new ArrayList<>();
         sources.forEach((file, text) -> units.add(new Source(file, text)));
-        try (InMemory files = new InMemory(compiler.getStandardFileManager(null, null, null))) {
-            List<String> options = List.of("-proc:none", "-nowarn", "-classpath", classPath());
-            if (!compiler.getTask(said, files, null, options, null, units).call()) {
-                throw new IllegalStateException("a mutant does not compile: " + said);
-            }
-            return files.classes();
+        InMemory files = new InMemory(FILES.get());
+        List<String> options = List.of("-proc:none", "-nowarn", "-classpath", classPath());
+        if (!compiler.getTask(said, files, null, options, null, units).call()) {
+            throw new IllegalStateException("a mutant does not compile: " + said);
         }
+        return files.classes();
     }
 
     private static String classPath() {

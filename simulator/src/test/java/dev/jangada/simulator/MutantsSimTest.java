@@ -130,10 +130,20 @@ class MutantsSimTest {
                 () -> Trial.look(planted, SimulatorTrial.class, Trial.seeds(SCHEDULES), except);
         boolean isLeftToSimulator = walks.isEmpty() && !schedules.isEmpty();
         // First the seeds that caught it when the table was written: most still do.
-        return Trial.look(planted, MisledTrial.class, walks, except)
+        Optional<Trial.Catch> soon = Trial.look(planted, MisledTrial.class, walks, except)
                 .or(() -> Trial.look(planted, SimulatorTrial.class, schedules, except))
-                .or(isLeftToSimulator ? bySimulator : byLeader)
-                .or(isLeftToSimulator ? byLeader : bySimulator);
+                .or(() -> Trial.look(planted, SimulatorTrial.class, List.of(Trial.Look.SAVED), except));
+        if (soon.isPresent()) {
+            return soon;
+        }
+        Optional<Trial.Catch> late =
+                (isLeftToSimulator ? bySimulator : byLeader).get().or(isLeftToSimulator ? byLeader : bySimulator);
+        if (mutants.size() == 1 && except.isEmpty()) {
+            late.ifPresent(found -> System.out.printf(
+                    "`%s` is no longer caught by its seeds in %s; it is by: %s, %d%n",
+                    mutants.get(0).name(), PAGE.getFileName(), found.check(), found.runs()));
+        }
+        return late;
     }
 
     private static List<Long> known(List<Mutant> mutants, Map<String, Long> seeds) {

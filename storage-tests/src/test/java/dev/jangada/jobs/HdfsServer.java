@@ -42,6 +42,7 @@ public final class HdfsServer implements AutoCloseable {
                         "-Xmx400m",
                         "-XX:+UseSerialGC",
                         "-XX:TieredStopAtLevel=1",
+                        "-XX:CompileThresholdScaling=10",
                         "-cp",
                         HOME + "/share/hadoop/client/*:" + HOME + "/share/hadoop/common/lib/*",
                         Path.of("src/test/resources/HdfsProcess.java").toString(),
