@@ -9,6 +9,7 @@ import dev.jangada.cli.cluster.ClusterPlan.MasterNode;
 import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.cli.cluster.NodeOptions;
 import dev.jangada.client.rpc.HostPort;
+import dev.jangada.master.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -82,17 +83,24 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     private void openProxies() {
+        Map<Integer, String> nodes = new TreeMap<>();
         for (MasterNode master : cluster.plan().masters()) {
             for (String address : List.of(master.raft(), master.api(), master.http())) {
-                int port = HostPort.parse(address).port();
-                proxies.add(master.id(), new InetSocketAddress(InetAddress.getLoopbackAddress(), port), HIDDEN_HOST);
+                nodes.put(HostPort.parse(address).port(), master.id());
             }
         }
+        // Not port 0: a proxy holds its port on its own host only, and on the hidden one the system would give it away
+        // again.
+        List<Integer> free =
+                new ArrayList<>(FreePorts.find(nodes.size() + workers().size(), cluster.directory()));
+        free.removeAll(nodes.keySet());
         for (String worker : workers()) {
-            shufflePorts.put(
-                    worker,
-                    proxies.add(worker, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), HIDDEN_HOST));
+            int port = free.remove(0);
+            shufflePorts.put(worker, port);
+            nodes.put(port, worker);
         }
+        nodes.forEach((port, node) ->
+                proxies.add(node, new InetSocketAddress(InetAddress.getLoopbackAddress(), port), HIDDEN_HOST));
     }
 
     private Path agentJar() {
