@@ -14,11 +14,13 @@ import dev.jangada.api.Utf8;
 import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.Counters;
 import dev.jangada.engine.task.UserCodeException;
+import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -97,6 +99,29 @@ class TsvJobTest {
                     .run();
             assertThat(next.output()).isEqualTo(lines);
         }
+    }
+
+    @Test
+    void aPartThatBeginsLikeAnotherFormatIsRefusedAndNotDecoded() {
+        for (String lines : List.of("\u00ff\u00feab\ncd\n", "P*M\u0018\u0006\0\0\0ab\ncd\n")) {
+            for (String part : List.of("part-m-00000", "part-r-00000.4f1c-job-7")) {
+                InMemoryStorage next = new InMemoryStorage().with(part, lines.getBytes(ISO_8859_1));
+                Path own = work.resolve(part + lines.length());
+                assertThatThrownBy(() -> new LocalJob(job -> job.readText().writeText(), next, own).run())
+                        .hasMessageContaining(part + " is named like a part of an output, and begins like");
+            }
+        }
+    }
+
+    @Test
+    void aPartThatWasPackedIsUnpacked() throws Exception {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+            out.write("a\n".getBytes(UTF_8));
+        }
+        InMemoryStorage next = new InMemoryStorage().with("part-r-00000.gz", packed.toByteArray());
+        new LocalJob(job -> job.readText().writeText(), next, work).run();
+        assertThat(next.output()).isEqualTo("a\n");
     }
 
     @Test

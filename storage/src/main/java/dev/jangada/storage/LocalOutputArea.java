@@ -2,6 +2,7 @@ package dev.jangada.storage;
 
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -34,6 +35,7 @@ final class LocalOutputArea implements OutputArea {
     @Override
     public void prepare(boolean overwrite) throws StorageException {
         try {
+            checkOutsideWorkers();
             AbandonedStaging.clear(places);
         } catch (IOException e) {
             throw LocalPaths.failure(
@@ -56,6 +58,22 @@ final class LocalOutputArea implements OutputArea {
                     "Cannot create the output " + places.displayAs(),
                     e,
                     "choose a directory in which the worker's user may write");
+        }
+    }
+
+    private void checkOutsideWorkers() throws IOException {
+        Path above = places.parent();
+        if (above.getFileSystem() != FileSystems.getDefault()) {
+            return;
+        }
+        while (above != null && !Files.exists(above)) {
+            above = above.getParent();
+        }
+        for (above = above == null ? null : above.toRealPath(); above != null; above = above.getParent()) {
+            if (Files.exists(above.resolve(WORKER_MARKER))) {
+                throw StorageException.permanent("The output " + places.displayAs() + " lies in " + above
+                        + ", the directory of a worker, which deletes what it does not know; choose another.");
+            }
         }
     }
 

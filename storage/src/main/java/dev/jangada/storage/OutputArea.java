@@ -15,6 +15,8 @@ public interface OutputArea {
     String MANIFEST = "_manifest.json";
     /** The name of the empty file whose presence says that an output is complete. */
     String SUCCESS = "_SUCCESS";
+    /** The name of the file that marks the directory of a worker, which deletes what it finds there: no output may lie in it. */
+    String WORKER_MARKER = "worker.marker";
 
     /**
      * Makes the area ready for attempts. May be repeated, and run by several attempts of the plan task.

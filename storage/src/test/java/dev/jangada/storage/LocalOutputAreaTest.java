@@ -78,6 +78,19 @@ class LocalOutputAreaTest {
     }
 
     @Test
+    void outputInTheDirectoryOfAWorkerIsRefused() throws IOException {
+        Path worker = Files.createDirectories(directory.resolve("w1/epochs")).getParent();
+        Files.createFile(worker.resolve("worker.marker"));
+        Path link = Files.createSymbolicLink(directory.resolve("link"), worker.resolve("epochs"));
+
+        for (Path inside : List.of(worker.resolve("epochs/new/out"), link.resolve("out"))) {
+            assertThatThrownBy(() -> area(inside, "job-2").prepare(false))
+                    .hasMessageContaining("the directory of a worker");
+        }
+        assertThat(worker.resolve("epochs")).isEmptyDirectory();
+    }
+
+    @Test
     void nothingIsVisibleBeforePublication() throws IOException {
         area.prepare(false);
         write(area, 0, 1, "hello\n");

@@ -13,7 +13,7 @@ public final class ByteOrderMarks {
 
     /** Whether the file at a path may have marks. A part of an output has none: there U+FEFF is what a job has written. */
     public static boolean mayBeIn(String path) {
-        return !OutputNames.isPart(path.substring(path.lastIndexOf('/') + 1));
+        return !OutputNames.isPart(path);
     }
 
     /** How many bytes at the start of {@code bytes[from..to)} are marks: an empty file that was joined to others is one. */

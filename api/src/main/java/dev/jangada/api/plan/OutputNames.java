@@ -15,6 +15,9 @@ public final class OutputNames {
 
     private static final Pattern PART = Pattern.compile("part-[mr]-[0-9]+.*", Pattern.DOTALL);
 
+    /** In S3 the job's tag may follow; any other ending, such as {@code .gz}, is somebody else's. */
+    private static final Pattern AS_WRITTEN = Pattern.compile("part-[mr]-[0-9]+(\\..+-job-[0-9]+)?");
+
     private OutputNames() {}
 
     /** Why there can't be an output of a name, as the end of a sentence; empty if there can. */
@@ -26,7 +29,7 @@ public final class OutputNames {
                     "it begins with '" + name.charAt(0) + "', and whoever reads the output leaves such names out");
         } else if (name.chars().anyMatch(c -> c == '/' || c == '\\' || Character.isISOControl(c))) {
             return Optional.of("it has a slash, a backslash or a control character");
-        } else if (isPart(name)) {
+        } else if (PART.matcher(name).matches()) {
             return Optional.of("parts are named like that");
         }
         try {
@@ -42,9 +45,9 @@ public final class OutputNames {
         }
     }
 
-    /** Whether a file is named as the parts of outputs are. */
-    static boolean isPart(String name) {
-        return PART.matcher(name).matches();
+    /** Whether the file at a path is named as jobs name their parts: then it holds what a job wrote, with no mark and not packed. */
+    public static boolean isPart(String path) {
+        return AS_WRITTEN.matcher(path.substring(path.lastIndexOf('/') + 1)).matches();
     }
 
     /** The sentence with which a job fails that gives a name which can't be one; empty if it can. */

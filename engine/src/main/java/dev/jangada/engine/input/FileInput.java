@@ -1,6 +1,7 @@
 package dev.jangada.engine.input;
 
 import dev.jangada.api.plan.ByteOrderMarks;
+import dev.jangada.api.plan.OutputNames;
 import dev.jangada.engine.decode.Content;
 import dev.jangada.engine.decode.DecodedFile;
 import dev.jangada.engine.decode.FileDecoder;
@@ -110,6 +111,13 @@ final class FileInput implements Closeable {
         require((int) Math.min(FileDecoder.HEAD, Math.max(whole.length(), ByteOrderMarks.BYTES + 1)));
         FileDecoder decoder = FileDecoder.of(content, whole.displayName(), bytes, start, limit);
         if (!decoder.isPlain()) {
+            if (OutputNames.isPart(whole.path())) {
+                throw new InputException(
+                        "file " + whole.displayName() + " is named like a part of an output, and begins like "
+                                + decoder.format()
+                                + ": if it is that, give its name an ending; if a job wrote such bytes as its first record,"
+                                + " let it put something before them");
+            }
             if (whole.length() != opened.length()) {
                 throw new InputException("file " + whole.displayName() + " is " + decoder.format()
                         + ", but a worker of another version planned to cut it: run the job again");

@@ -1,5 +1,6 @@
 package dev.jangada.worker.local;
 
+import dev.jangada.storage.OutputArea;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -22,7 +23,7 @@ import java.util.Optional;
 public record WorkerMarker(String worker, String clusterId) {
 
     /** The file's name in the worker's directory. */
-    public static final String FILE = "worker.marker";
+    public static final String FILE = OutputArea.WORKER_MARKER;
 
     private static final String VERSION = "1";
     private static final int MOST_BYTES = 4096;
