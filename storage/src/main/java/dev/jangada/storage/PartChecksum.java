@@ -3,6 +3,7 @@ package dev.jangada.storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -32,7 +33,9 @@ final class PartChecksum {
             return Optional.of(file + " has " + length + " bytes where " + part.bytes() + " were written");
         }
         CRC32C crc = new CRC32C();
-        ByteBuffer buffer = BUFFER.get();
+        ByteBuffer buffer = file.getFileSystem() == FileSystems.getDefault()
+                ? BUFFER.get()
+                : ByteBuffer.allocate((int) Math.min(BUFFER_BYTES, length + 1)); // Hadoop reads into arrays
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             while (channel.read(buffer.clear()) >= 0) {
                 crc.update(buffer.flip());
