@@ -9,8 +9,8 @@ import dev.jangada.engine.task.FailureLatch;
  * Emits texts with numbers that are aggregated, as when words are counted.
  *
  * <p>A class of its own for the compiler's sake: it takes {@code emit} into the loop of the job's function, where a view then is
- * no object, only if {@code emit} was compiled to less than 2,500 bytes before. What other jobs have emitted in the JVM, or its
- * warm-up, must not add to that.
+ * no object, only if {@code emit} was compiled to less than 2,500 bytes before (5,000 in executors). What other jobs have emitted
+ * in the JVM, or its warm-up, must not add to that.
  */
 final class ViewCounter extends PairEmitter {
 

@@ -123,6 +123,8 @@ public record ChildLaunch(
         command.add("-XX:MaxHeapFreeRatio=20");
         command.add("-XX:-ShrinkHeapInSteps");
         command.add(slots <= 2 ? "-XX:+UseSerialGC" : "-XX:+UseParallelGC");
+        // Larger compiled code is not inlined, and on some processors emit() exceeds the usual 2,500 bytes.
+        command.add("-XX:InlineSmallCode=5000");
         if (HAS_HUGE_PAGES) {
             command.add("-XX:+UseTransparentHugePages");
         }
