@@ -26,8 +26,8 @@ public final class OutputCapture {
     public static synchronized void install(PrintStream elsewhere, @Nullable PrintStream echo) {
         if (!installed) {
             PrintStream err = System.err;
-            System.setOut(new PrintStream(new Router(elsewhere, echo), true, StandardCharsets.UTF_8));
-            System.setErr(new PrintStream(new Router(err, echo), true, StandardCharsets.UTF_8));
+            System.setOut(new Lasting(new Router(elsewhere, echo)));
+            System.setErr(new Lasting(new Router(err, echo)));
             installed = true;
         }
     }
@@ -40,6 +40,19 @@ public final class OutputCapture {
     /** What the calling thread prints from now on is its own. */
     public static void end() {
         CURRENT.remove();
+    }
+
+    /** Stays open when user code closes it: later attempts, and the host of an embedded cluster, print there too. */
+    private static final class Lasting extends PrintStream {
+
+        Lasting(Router router) {
+            super(router, true, StandardCharsets.UTF_8);
+        }
+
+        @Override
+        public void close() {
+            flush();
+        }
     }
 
     /** Sends bytes on their way. */
