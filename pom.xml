@@ -112,11 +112,11 @@
     <!-- Options of the JVMs of tests, and of what they start: these live for seconds, and the second compiler costs more
          than it gives, and so does the first one for code that runs some hundred times; alone, it gets room for less code than
          the planted bugs need. What javac has just written
-         need not be verified. The plugins take them from here. -->
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10 -XX:ReservedCodeCacheSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm>
+         need not be verified, an archive of classes not be moved to a random address, and nobody reads their counters. The plugins take them from here. -->
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10 -XX:ReservedCodeCacheSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:ArchiveRelocationMode=0 -XX:-UsePerfData</test.jvm>
     <argLine>${test.jvm} -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
     <!-- Of executors. -Pnightly leaves them as users have them. -->
-    <test.executor.jvm>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10</test.executor.jvm>
+    <test.executor.jvm>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0</test.executor.jvm>
     <!-- What starts other processes of this program in tests; empty: as the test's own JVM was. -->
     <test.launcher></test.launcher>
     <!-- Else -DskipTests leaves out FooTest only. -->
@@ -124,6 +124,8 @@
     <skipITs>${skipTests}</skipITs>
     <!-- Tags of tests that builds leave out: -Pnightly has them all run. -->
     <excludedGroups>nightly</excludedGroups>
+    <!-- A system property, for tests that have more seeds or more masters at night. -->
+    <test.nightly>false</test.nightly>
     <!-- Of clusters whose tests don't ask for either: without, they start sooner. -Pnightly gives them what users get. -->
     <test.security>none</test.security>
     <test.sandbox>none</test.sandbox>
@@ -628,8 +630,9 @@
               junit.jupiter.execution.timeout.threaddump.enabled = true
             </configurationParameters>
           </properties>
-          <!-- Else the fuzz tests' agent works on the classes of all other tests, too, and says so of each. -->
           <systemPropertyVariables>
+            <test.nightly>${test.nightly}</test.nightly>
+            <!-- Else the fuzz tests' agent works on the classes of all other tests, too, and says so of each. -->
             <jazzer.hooks>false</jazzer.hooks>
           </systemPropertyVariables>
           <!-- In a POSIX locale a JVM cannot name files beyond ASCII. -->
@@ -649,6 +652,7 @@
           <forkedProcessTimeoutInSeconds>${test.jvm.timeout.seconds}</forkedProcessTimeoutInSeconds>
           <systemPropertyVariables>
             <jangada.launcher>${test.launcher}</jangada.launcher>
+            <test.nightly>${test.nightly}</test.nightly>
           </systemPropertyVariables>
           <properties>
             <configurationParameters>
@@ -712,6 +716,7 @@
       <id>nightly</id>
       <properties>
         <excludedGroups></excludedGroups>
+        <test.nightly>true</test.nightly>
         <house.errorprone.tests>${house.errorprone} -XepDisableAllWarnings</house.errorprone.tests>
         <test.security>certificates</test.security>
         <test.sandbox>auto</test.sandbox>

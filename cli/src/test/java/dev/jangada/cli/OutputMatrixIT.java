@@ -374,6 +374,7 @@ class OutputMatrixIT {
     }
 
     @Test
+    @Tag("nightly")
     void clusterThatWasFoundedAnew() throws IOException {
         run(new Processes(directory.resolve("servers"), Loss.FOUNDED_ANEW));
     }

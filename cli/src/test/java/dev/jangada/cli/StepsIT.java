@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three masters and two workers as processes, and jobs of several steps of which some are killed. */
 @Timeout(300)
+@Tag("nightly")
 @Tag("processes")
 class StepsIT {
     private static final Duration LONG = Duration.ofMinutes(4);
@@ -219,7 +220,6 @@ class StepsIT {
     }
 
     @Test
-    @Tag("nightly")
     void jobGoesBackToItsCheckpoint() throws IOException {
         try (Jangada jangada = Jangada.connect(masters)) {
             JobHandle without = jangada.submit(trade("trade").overwrite());
@@ -238,7 +238,6 @@ class StepsIT {
     }
 
     @Test
-    @Tag("nightly")
     void jobWhoseCheckpointIsDamagedBeginsAgain() throws IOException {
         try (Jangada jangada = Jangada.connect(masters)) {
             jangada.run(trade("trade").overwrite());
@@ -257,7 +256,6 @@ class StepsIT {
     }
 
     @Test
-    @Tag("nightly")
     void jobThatIsNotDeterministicMixesNothingWhenItGoesBack() throws IOException {
         try (Jangada jangada = Jangada.connect(masters)) {
             JobExplanation random = disturbedTrade(jangada, "random", files -> {});
@@ -271,7 +269,6 @@ class StepsIT {
     }
 
     @Test
-    @Tag("nightly")
     void noStepIsRepeatedWhenLeadersAreLostInEveryOtherRound() throws IOException {
         LocalCluster cluster = cluster();
         try (Jangada jangada = Jangada.connect(masters)) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random programs give the same through the engine as what {@link LocalRun} says that they mean. */
 class LocalRunSimTest {
-    private static final int SEEDS = 200;
+    private static final int SEEDS = Boolean.getBoolean("test.nightly") ? 200 : 60;
 
     @TempDir
     private Path work;

@@ -6,6 +6,7 @@ import dev.jangada.client.JangadaException;
 import dev.jangada.client.MastersStatus;
 import dev.jangada.client.MastersStatus.Master;
 import dev.jangada.client.WorkerStatus;
+import dev.jangada.client.rpc.HostPort;
 import dev.jangada.client.rpc.MasterAddresses;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,10 +49,23 @@ public final class Health {
     /** The masters as one of them sees them: the one that knows of the leader of the latest term; empty if none answers. */
     public Optional<MastersStatus> masters() {
         MasterAddresses all = MasterAddresses.parse(addresses);
-        return all.addresses().stream()
-                .flatMap(address -> masters(new MasterAddresses(List.of(address), all.security())).stream())
+        List<MastersStatus> views = new ArrayList<>();
+        for (HostPort address : all.addresses()) {
+            Optional<MastersStatus> view = masters(new MasterAddresses(List.of(address), all.security()));
+            if (view.filter(Health::isComplete).isPresent()) {
+                return view;
+            }
+            view.ifPresent(views::add);
+        }
+        return views.stream()
                 .max(Comparator.comparingLong(
                         status -> leader(status).map(Master::term).orElse(0L)));
+    }
+
+    /** Whether every master has just told the one who was asked what it is: then the others can add nothing. */
+    private static boolean isComplete(MastersStatus view) {
+        return leader(view).isPresent()
+                && view.masters().stream().allMatch(master -> master.alive() && AT_WORK.contains(master.role()));
     }
 
     private static Optional<MastersStatus> masters(MasterAddresses one) {

@@ -28,7 +28,8 @@ import java.util.stream.Stream;
 final class RunningCluster implements AutoCloseable {
     private static final Duration BOUND = Duration.ofMinutes(2);
     private static final Duration CALL_PATIENCE = Duration.ofMinutes(1);
-    private static final long POLL_MILLIS = 50;
+    /** Most looks are calls, which cost masters that have compiled little several milliseconds each. */
+    private static final long POLL_MILLIS = 150;
 
     private final Path directory;
     private final ProcessCluster processes;

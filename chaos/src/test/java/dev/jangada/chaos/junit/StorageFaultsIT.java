@@ -20,7 +20,7 @@ class StorageFaultsIT {
     private static final String SYNC = "org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream#flush";
 
     @RegisterExtension
-    static final JangadaCluster cluster = JangadaCluster.of(3, 2).inProcess();
+    static final JangadaCluster cluster = JangadaCluster.of(3, 1).inProcess();
 
     private static Job pause(String output) {
         return Job.builtIn("pause")

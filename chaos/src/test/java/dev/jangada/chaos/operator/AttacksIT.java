@@ -57,8 +57,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Attacks a cluster of real processes while a job runs on it. Each attack gets a sentence, and is counted and among the events. */
 @Tag("processes")
 class AttacksIT {
+    /** All attacks go to the leader; it is lost only in tests of the night. */
     @RegisterExtension
-    static final JangadaCluster cluster = JangadaCluster.of(3, 2)
+    static final JangadaCluster cluster = JangadaCluster.of(Boolean.getBoolean("test.nightly") ? 3 : 1, 2)
             .slots(2)
             .secured()
             .launchedWith(

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Awkward keys, through spills and merges of several passes, against a plain stable sort. */
 class SpilledSortSimTest {
-    private static final int SEEDS = 60;
+    private static final int SEEDS = Boolean.getBoolean("test.nightly") ? 60 : 30;
     private static final int MOST_PAIRS = 3000;
     private static final int GIANT = 300_000;
     private static final byte[] ALPHABET = {0, 1, 'a', (byte) 0xfe, (byte) 0xff};
