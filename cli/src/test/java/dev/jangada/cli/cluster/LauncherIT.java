@@ -35,8 +35,9 @@ class LauncherIT {
                 #!/bin/bash
                 echo "$@"
                 for word; do
-                    case $word in -XX:ArchiveClassesAtExit=*)
+                    case $word in -XX:ArchiveClassesAtExit=* | -XX:AOTCacheOutput=*)
                         while [ -e "${0%/*}/busy" ]; do sleep 0.05; done
+                        echo "${word%%=*}" >"${0%/*}/dumped"
                         echo "masters: $JANGADA_MASTERS" >"${word#*=}" ;;
                     esac
                 done
@@ -68,6 +69,17 @@ class LauncherIT {
     void theFirstStartMakesAnArchiveAndLeavesTheClusterOfTheUserAlone() throws Exception {
         assertThat(listJobs()).contains("-XX:SharedArchiveFile=" + archive).endsWith(" jobs list\n");
         assertThat(archive).hasContent("masters: ");
+    }
+
+    /** An older JVM does not start with an option, or a tag of its log, that it does not know. */
+    @Test
+    void onlyJava25AndNewerLinkClassesAheadOfTime() throws Exception {
+        Path dumped = home.resolve("jdk/bin/dumped");
+        assertThat(listJobs()).doesNotContain("aot");
+        assertThat(dumped).hasContent("-XX:ArchiveClassesAtExit");
+        Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"25.0.3\"\n");
+        assertThat(listJobs()).contains("-XX:SharedArchiveFile=" + home.resolve("jangada-25.0.3.jsa"));
+        assertThat(dumped).hasContent("-XX:AOTCacheOutput");
     }
 
     @Test

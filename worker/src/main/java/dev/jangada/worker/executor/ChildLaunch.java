@@ -137,7 +137,7 @@ public record ChildLaunch(
         if (sharedArchive != null) {
             command.add("-XX:SharedArchiveFile=" + sharedArchive);
             command.add("-Xshare:auto");
-            command.add("-Xlog:cds*=off:stderr");
+            command.add("-Xlog:cds*=off" + (Runtime.version().feature() >= 25 ? ",aot*=off" : "") + ":stderr");
         }
         if (Runtime.version().feature() >= 24) {
             command.add("--sun-misc-unsafe-memory-access=allow");
