@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A master whose port somebody else has: one sentence and nothing of what its libraries think of it. */
 @Timeout(60)
+@Tag("nightly")
 @Tag("processes")
 class PortInUseIT {
     @TempDir

@@ -144,6 +144,7 @@ class S3PublicationIT {
 
     /** One publisher stops after each of its steps while another does the whole work; then the first goes on. */
     @Test
+    @Tag("nightly")
     void publisherThatWasOvertakenAnywhereDoesNoHarm() throws IOException {
         boolean stopped = true;
         for (int n = 1; stopped; n++) {
@@ -164,6 +165,7 @@ class S3PublicationIT {
 
     /** One publisher stops after each of its steps; meanwhile its job is aborted, and another job publishes at the same place. */
     @Test
+    @Tag("nightly")
     void publisherThatWakesUpAfterItsJobChangesNothing() throws IOException {
         boolean stopped = true;
         for (int n = 1; stopped; n++) {
