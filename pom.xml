@@ -116,7 +116,7 @@
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10 -XX:ReservedCodeCacheSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:ArchiveRelocationMode=0 -XX:-UsePerfData</test.jvm>
     <argLine>${test.jvm} -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
     <!-- Of executors. -Pnightly leaves them as users have them. -->
-    <test.executor.jvm>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10 -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0</test.executor.jvm>
+    <test.executor.jvm>${test.jvm}</test.executor.jvm>
     <!-- What starts other processes of this program in tests; empty: as the test's own JVM was. -->
     <test.launcher></test.launcher>
     <!-- Else -DskipTests leaves out FooTest only. -->

@@ -11,4 +11,9 @@
   <artifactId>jangada-api</artifactId>
   <name>Jangada API</name>
   <description>What users write and submit</description>
+
+  <properties>
+    <!-- Nearly all other modules wait for its tests. -->
+    <forkCount>2</forkCount>
+  </properties>
 </project>

@@ -54,7 +54,8 @@ class TextSearchJobTest {
         long seed = 20261217;
         System.out.println("TextSearchJobTest seed " + seed);
         Random random = new Random(seed);
-        for (int round = 0; round < 300; round++) {
+        int rounds = Boolean.getBoolean("test.nightly") ? 300 : 100;
+        for (int round = 0; round < rounds; round++) {
             StringBuilder text = new StringBuilder();
             for (int i = random.nextInt(60); i > 0; i--) {
                 text.append("ab\nab\n ".charAt(random.nextInt(7)));

@@ -55,6 +55,8 @@ public final class S3Server implements Closeable {
                         "-Xmx256m",
                         "-XX:+UseSerialGC",
                         "-XX:TieredStopAtLevel=1",
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:-BytecodeVerificationRemote",
                         "-Dlogback.configurationFile=" + logging,
                         "-cp",
                         jars() + "/*",

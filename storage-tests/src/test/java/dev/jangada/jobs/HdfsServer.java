@@ -43,6 +43,8 @@ public final class HdfsServer implements AutoCloseable {
                         "-XX:+UseSerialGC",
                         "-XX:TieredStopAtLevel=1",
                         "-XX:CompileThresholdScaling=10",
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:-BytecodeVerificationRemote",
                         "-cp",
                         HOME + "/share/hadoop/client/*:" + HOME + "/share/hadoop/common/lib/*",
                         Path.of("src/test/resources/HdfsProcess.java").toString(),

@@ -29,9 +29,10 @@ class JobMixTest {
 
     @Test
     void aSeedDeterminesTheJobsAndAllKindsCome() throws IOException {
-        assertThat(kinds(4)).isEqualTo(kinds(4)).doesNotHaveDuplicates();
+        List<String> kinds = kinds(4);
+        assertThat(kinds).isEqualTo(kinds(4)).doesNotHaveDuplicates();
         for (String kind : List.of("count", "sort", "grep", "small", "cancelled", "broken", "random")) {
-            assertThat(kinds(4)).anyMatch(token -> token.startsWith(kind + "-"));
+            assertThat(kinds).anyMatch(token -> token.startsWith(kind + "-"));
         }
     }
 

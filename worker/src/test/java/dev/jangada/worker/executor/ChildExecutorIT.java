@@ -35,7 +35,11 @@ import org.junit.jupiter.api.io.TempDir;
 class ChildExecutorIT {
 
     static final long HEAP = 64L << 20;
-    static final List<String> SHORT_LIVED = List.of("-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=10");
+    static final List<String> SHORT_LIVED = List.of(
+            "-XX:TieredStopAtLevel=1",
+            "-XX:CompileThresholdScaling=10",
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:-BytecodeVerificationRemote");
 
     @TempDir
     private Path directory;
