@@ -79,7 +79,8 @@ class LocalOutputAreaTest {
 
     @Test
     void outputInTheDirectoryOfAWorkerIsRefused() throws IOException {
-        Path worker = Files.createDirectories(directory.resolve("w1/epochs")).getParent();
+        Path worker = directory.resolve("w1");
+        Files.createDirectories(worker.resolve("epochs"));
         Files.createFile(worker.resolve("worker.marker"));
         Path link = Files.createSymbolicLink(directory.resolve("link"), worker.resolve("epochs"));
 
