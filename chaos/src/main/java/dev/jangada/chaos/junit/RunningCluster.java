@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 final class RunningCluster implements AutoCloseable {
     private static final Duration BOUND = Duration.ofMinutes(2);
     private static final Duration CALL_PATIENCE = Duration.ofMinutes(1);
-    /** Most looks are calls, which cost masters that have compiled little several milliseconds each. */
+    /** Most looks are calls to masters, which share the processors with the tests. */
     private static final long POLL_MILLIS = 150;
 
     private final Path directory;
