@@ -1,7 +1,6 @@
 package dev.jangada.engine;
 
 import dev.jangada.api.plan.MapStage;
-import dev.jangada.engine.run.CountingCursor;
 import dev.jangada.engine.run.GroupCursor;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.user.KeyText;
@@ -24,22 +23,20 @@ final class HeavyKey implements Runnable {
 
     private final MapStage stage;
     private final GroupCursor groups;
-    private final CountingCursor records;
     private long seen;
     private long before;
     private long most = NOTABLE;
     private String largest = "";
 
-    HeavyKey(MapStage stage, GroupCursor groups, CountingCursor records) {
+    HeavyKey(MapStage stage, GroupCursor groups) {
         this.stage = stage;
         this.groups = groups;
-        this.records = records;
     }
 
     /** A group begins. */
     void begin() {
         seen = MANY;
-        records.alarmAfter(MANY, this);
+        groups.alarmAfter(MANY, this);
     }
 
     /** The group is done with. */
@@ -47,7 +44,7 @@ final class HeavyKey implements Runnable {
         while (groups.nextValue()) {
             // those that the reduce function has left count, too
         }
-        long passed = records.records() - (groups.hasReadAhead() ? 1 : 0);
+        long passed = groups.records();
         if (passed - before > most) {
             most = passed - before;
             largest = KeyText.of(stage.keyType(), groups.key(), 0, groups.keyLength());
@@ -57,7 +54,7 @@ final class HeavyKey implements Runnable {
 
     /** The key with most values, once all groups have ended, if it stands out. */
     Optional<ReduceResult.HotKey> hottest() {
-        return largest.isEmpty() || most < records.records() / 4
+        return largest.isEmpty() || most < groups.records() / 4
                 ? Optional.empty()
                 : Optional.of(new ReduceResult.HotKey(largest, most));
     }
@@ -69,7 +66,7 @@ final class HeavyKey implements Runnable {
         System.err.printf(
                 "%sthe key %s has %,d values and more, and one task gets them all%n",
                 NOTICE, KeyText.of(stage.keyType(), groups.key(), 0, groups.keyLength()), seen);
-        records.alarmAfter(seen * (FACTOR - 1), this);
+        groups.alarmAfter(seen * (FACTOR - 1), this);
         seen *= FACTOR;
     }
 }

@@ -14,8 +14,8 @@ import dev.jangada.api.plan.Sink;
 import dev.jangada.engine.collect.Combination;
 import dev.jangada.engine.collect.Combinations;
 import dev.jangada.engine.collect.Longs;
-import dev.jangada.engine.run.CountingCursor;
 import dev.jangada.engine.run.GroupCursor;
+import dev.jangada.engine.run.RecordCursor;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.CounterTally;
@@ -81,57 +81,61 @@ public final class ReduceRunner {
         try (ShuffledSegments segments = new ShuffledSegments(task, environment, combination, tally)) {
             segments.takeAll(source);
             segmentBytes = Math.max(1, segments.bytes());
-            CountingCursor sorted = new CountingCursor(PartitionCheck.of(segments.merged(), stage, task));
+            RecordCursor sorted = PartitionCheck.of(segments.merged(), stage, task);
             return plan.sink() instanceof Sink.Parts parts ? writePart(parts, sorted, task) : writeResult(sorted);
         }
     }
 
-    private ReduceResult writePart(Sink.Parts parts, CountingCursor sorted, ReduceTask task)
+    private ReduceResult writePart(Sink.Parts parts, RecordCursor sorted, ReduceTask task)
             throws IOException, TaskException {
 
         try (PartOutput output = PartOutput.start(parts, environment.output(), task)) {
             output.begin(plan.graph(), task.partition());
-            end(sorted, reduce(plan.reduction().orElseThrow(), sorted, output));
+            reduce(plan.reduction().orElseThrow(), sorted, output);
+            end();
             return new ReduceResult(output.commit(tally), Optional.empty(), tally.snapshot(), hotKey);
         }
     }
 
     /** What later steps read. */
-    private ReduceResult writeResult(CountingCursor sorted) throws IOException, TaskException {
+    private ReduceResult writeResult(RecordCursor sorted) throws IOException, TaskException {
         try (StepOutput output = StepOutput.start(plan, environment, tally);
                 FailureLatch latch = new FailureLatch()) {
             TaskContext context = new NoPlaceContext(tally, latch);
             Pipeline.Stage first = Pipeline.of(plan.after(), output.stage(context, latch), context, latch);
             Reduction.ByFunction reduction = plan.reduction().orElseThrow().asFunction(stage);
             Emitter<Object, Object> emitter = reduction.emitter(Pipeline.output(first, context, latch));
-            long groups = callFunction(reduction, sorted, emitter, latch);
+            callFunction(reduction, sorted, emitter, latch);
             latch.end();
             RunFile run = output.finish();
-            end(sorted, groups);
+            end();
             return new ReduceResult(Optional.empty(), Optional.of(run), tally.snapshot(), hotKey);
         }
     }
 
-    private void end(CountingCursor sorted, long groups) throws TaskException {
-        tally.add(Counter.REDUCE_INPUT_RECORDS, sorted.records());
-        tally.add(Counter.REDUCE_INPUT_GROUPS, groups);
+    private void countInput(GroupCursor groups, long count) {
+        tally.add(Counter.REDUCE_INPUT_RECORDS, groups.records());
+        tally.add(Counter.REDUCE_INPUT_GROUPS, count);
+    }
+
+    private void end() throws TaskException {
         plan.graph().takeCounts().forEach(tally::addUser);
         environment.progress().progress(1);
     }
 
-    private long reduce(Reduction reduction, CountingCursor sorted, PartOutput output)
-            throws IOException, TaskException {
+    private void reduce(Reduction reduction, RecordCursor sorted, PartOutput output) throws IOException, TaskException {
         if (!plan.after().isEmpty()) {
-            return callFunction(reduction.asFunction(stage), sorted, output);
+            callFunction(reduction.asFunction(stage), sorted, output);
         } else if (reduction instanceof Reduction.Aggregate aggregate) {
-            return aggregate(aggregate.aggregator(), sorted, output);
+            aggregate(aggregate.aggregator(), sorted, output);
         } else if (reduction instanceof Reduction.ByFunction byFunction) {
-            return callFunction(byFunction, sorted, output);
+            callFunction(byFunction, sorted, output);
+        } else {
+            copy(sorted, output);
         }
-        return copy(sorted, output);
     }
 
-    private long aggregate(Aggregator aggregator, CountingCursor sorted, PartOutput output)
+    private void aggregate(Aggregator aggregator, RecordCursor sorted, PartOutput output)
             throws IOException, TaskException {
         var columns = output.columns(stage.keyType(), encodedLongs());
         GroupCursor groups = new GroupCursor(sorted);
@@ -140,16 +144,16 @@ public final class ReduceRunner {
         while (groups.nextGroup()) {
             groups.nextValue();
             long value = Longs.decode(groups.record());
+            checkSometimes(groups);
             while (groups.nextValue()) {
                 value = Longs.merge(aggregator, value, groups, stage.keyType());
-                checkSometimes(sorted);
+                checkSometimes(groups);
             }
             KeyBytes.putWord(encoded, 0, value ^ Long.MIN_VALUE);
             output.writePair(columns, groups.key(), 0, groups.keyLength(), range.point(encoded, 0, Long.BYTES));
             count++;
-            checkSometimes(sorted);
         }
-        return count;
+        countInput(groups, count);
     }
 
     @SuppressWarnings("unchecked")
@@ -157,17 +161,16 @@ public final class ReduceRunner {
         return (Type<Object>) (Type<?>) Type.LONG;
     }
 
-    private long callFunction(Reduction.ByFunction reduction, CountingCursor sorted, PartOutput output)
+    private void callFunction(Reduction.ByFunction reduction, RecordCursor sorted, PartOutput output)
             throws IOException, TaskException {
         try (FailureLatch latch = new FailureLatch()) {
-            long groups = callFunction(reduction, sorted, emitter(reduction, output, latch), latch);
+            callFunction(reduction, sorted, emitter(reduction, output, latch), latch);
             latch.end();
-            return groups;
         }
     }
 
-    private long callFunction(
-            Reduction.ByFunction reduction, CountingCursor sorted, Emitter<Object, Object> emitter, FailureLatch latch)
+    private void callFunction(
+            Reduction.ByFunction reduction, RecordCursor sorted, Emitter<Object, Object> emitter, FailureLatch latch)
             throws IOException, TaskException {
         GroupCursor groups = new GroupCursor(sorted, stage.grouping());
         TypedValues values = new TypedValues(groups, stage.valueType(), latch, environment.cancellation());
@@ -176,7 +179,7 @@ public final class ReduceRunner {
         long count = 0;
         SkipMode skipMode = environment.skipMode();
         boolean maySkip = skipMode.isOn();
-        HeavyKey heavy = new HeavyKey(stage, groups, sorted);
+        HeavyKey heavy = new HeavyKey(stage, groups);
         while (groups.nextGroup()) {
             heavy.begin();
             if (maySkip && skipMode.skipsGroup(groups.key(), groups.keyLength())) {
@@ -201,11 +204,11 @@ public final class ReduceRunner {
             count++;
             environment.cancellation().check(); // for each group, since its function may take long
             if ((count & CHECK_MASK) == 0) {
-                check(sorted);
+                check(groups);
             }
         }
         hotKey = heavy.hottest();
-        return count;
+        countInput(groups, count);
     }
 
     /** What the function emits is written, or goes on to the functions after it. */
@@ -235,33 +238,33 @@ public final class ReduceRunner {
         }
     }
 
-    private long copy(CountingCursor sorted, PartOutput output) throws IOException, TaskException {
+    private void copy(RecordCursor sorted, PartOutput output) throws IOException, TaskException {
         var columns = output.columns(stage.keyType(), stage.valueType());
         GroupCursor groups = new GroupCursor(sorted);
-        HeavyKey heavy = new HeavyKey(stage, groups, sorted);
+        HeavyKey heavy = new HeavyKey(stage, groups);
         long count = 0;
         while (groups.nextGroup()) {
             while (groups.nextValue()) {
                 range.point(sorted.bytes(), sorted.valueOffset(), sorted.valueLength());
                 output.writePair(columns, sorted.bytes(), sorted.keyOffset(), sorted.keyLength(), range);
-                checkSometimes(sorted);
+                checkSometimes(groups);
             }
             heavy.end();
             count++;
         }
         hotKey = heavy.hottest();
-        return count;
+        countInput(groups, count);
     }
 
-    private void checkSometimes(CountingCursor sorted) throws TaskException {
-        if ((sorted.records() & CHECK_MASK) == 0) {
-            check(sorted);
+    private void checkSometimes(GroupCursor groups) throws TaskException {
+        if ((groups.records() & CHECK_MASK) == 0) {
+            check(groups);
         }
     }
 
-    private void check(CountingCursor sorted) throws TaskException {
+    private void check(GroupCursor groups) throws TaskException {
         environment.cancellation().check();
-        double share = Math.min(1, (double) sorted.passedBytes() / segmentBytes);
+        double share = Math.min(1, (double) groups.passedBytes() / segmentBytes);
         environment.progress().progress(0.5 + 0.5 * share);
     }
 

@@ -12,8 +12,8 @@ import java.util.concurrent.FutureTask;
  */
 final class WriteBehind {
 
-    /** What a disk takes in some tens of milliseconds, so that few syncs make a large file, and none a small one. */
-    static final long STEP_BYTES = 32L << 20;
+    /** What a disk takes in some ten milliseconds: it rests until the first sync, and the writer during the last. A small file has none. */
+    static final long STEP_BYTES = 8L << 20;
 
     private final FileChannel channel;
     private FutureTask<Void> sync = new FutureTask<>(() -> null);

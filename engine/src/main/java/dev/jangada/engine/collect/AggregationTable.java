@@ -65,6 +65,7 @@ final class AggregationTable implements SortKeys {
     private final long[] seconds = new long[BATCH];
     private final long[] values = new long[BATCH];
     private final int[] places = new int[BATCH];
+    private final int[] displaced = new int[BATCH];
     private int waiting;
     private final LongKeys longKeys = new LongKeys(BATCH);
     /** Has every bit that a waiting value has, or a negative one lacks. */
@@ -145,22 +146,13 @@ final class AggregationTable implements SortKeys {
     /**
      * Puts waiting pairs into the table. Returns false when it must be written out and cleared.
      *
-     * <p>The first pass brings the entries into the cache: no load in it depends on another, so the misses overlap.
-     *
      * @throws ArithmeticException when a sum leaves the range of a long
      */
     boolean flush() {
         if (longKeys.count() > 0) {
             addLongKeys();
         }
-        long[] table = entries;
-        long sum = 0;
-        for (int i = 0; i < waiting; i++) {
-            int entry = entryOf(hash(firsts[i], seconds[i]));
-            places[i] = entry;
-            sum += table[entry];
-        }
-        touched = sum;
+        findPlaces();
         if (additive && staysInRange()) {
             addWaiting();
         } else {
@@ -174,6 +166,23 @@ final class AggregationTable implements SortKeys {
     }
 
     /**
+     * Hashes the waiting keys, and brings their entries into the cache, each of which may lie in two of its lines. That is a loop of its
+     * own: no load in it depends on another, and the shorter it is, the more misses overlap.
+     */
+    private void findPlaces() {
+        int count = waiting;
+        for (int i = 0; i < count; i++) {
+            places[i] = entryOf(hash(firsts[i], seconds[i]));
+        }
+        long[] table = entries;
+        long sum = 0;
+        for (int i = 0; i < count; i++) {
+            sum += table[places[i]] + table[places[i] + ENTRY - 1];
+        }
+        touched = sum;
+    }
+
+    /**
      * Whether no sum can leave the range of a long by the values that wait, since all values together are too small for that.
      * Asked of each sum, it made counting a tenth slower, and going through the values that wait a fiftieth.
      */
@@ -182,21 +191,30 @@ final class AggregationTable implements SortKeys {
         return reach != Long.MAX_VALUE;
     }
 
-    /** Most pairs belong to the entry in their place, and are added without a call. */
+    /**
+     * Most pairs belong to the entry in their place. Which ones do is a matter of chance, so they are added without a branch, which the
+     * processor could only guess: the others add nothing, and are noted for a second pass.
+     */
     private void addWaiting() {
         long[] table = entries;
         int[] at = places;
         long[] first = firsts;
         long[] second = seconds;
         long[] value = values;
+        int[] noted = displaced;
         int count = waiting;
+        int left = 0;
         for (int i = 0; i < count; i++) {
             int entry = at[i];
-            if (table[entry] == first[i] && table[entry + 1] == second[i]) {
-                table[entry + 2] += value[i];
-            } else {
-                probe(entry, first[i], second[i], value[i]);
-            }
+            long difference = (table[entry] ^ first[i]) | (table[entry + 1] ^ second[i]);
+            long onesIfOther = (difference | -difference) >> (Long.SIZE - 1);
+            table[entry + 2] += value[i] & ~onesIfOther;
+            noted[left] = i;
+            left -= (int) onesIfOther;
+        }
+        for (int k = 0; k < left; k++) {
+            int i = noted[k];
+            probe(at[i], first[i], second[i], value[i]);
         }
     }
 

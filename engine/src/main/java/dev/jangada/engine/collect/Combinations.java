@@ -10,7 +10,6 @@ import dev.jangada.api.plan.KeyBytes;
 import dev.jangada.api.plan.MapStage;
 import dev.jangada.api.plan.Reduction;
 import dev.jangada.api.plan.Shuffle;
-import dev.jangada.engine.run.CountingCursor;
 import dev.jangada.engine.run.GroupCursor;
 import dev.jangada.engine.run.RecordCursor;
 import dev.jangada.engine.run.RunWriter;
@@ -110,13 +109,12 @@ public final class Combinations {
 
         @Override
         public void copy(RecordCursor sorted, RunWriter out) throws IOException, TaskException {
-            CountingCursor counted = new CountingCursor(sorted);
-            GroupCursor groups = new GroupCursor(counted);
+            GroupCursor groups = new GroupCursor(sorted);
             try (FailureLatch latch = new FailureLatch()) {
                 combine(groups, out, latch);
                 latch.end();
             }
-            tally.add(Counter.COMBINE_INPUT_RECORDS, counted.records());
+            tally.add(Counter.COMBINE_INPUT_RECORDS, groups.records());
         }
 
         private void combine(GroupCursor groups, RunWriter out, FailureLatch latch) throws IOException, TaskException {

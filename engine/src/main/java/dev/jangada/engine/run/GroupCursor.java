@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Walks over sorted records by groups of equal keys, or of keys with equal beginnings. The key of the group, which is the
- * first one in it, is a copy, so it stays while its values pass.
+ * first one in it, is a copy, so it stays while its values pass. Counts the records.
  */
 public final class GroupCursor {
 
@@ -24,6 +24,11 @@ public final class GroupCursor {
 
     private boolean atEnd;
     private boolean inGroup;
+
+    private long fetched;
+    private long fetchedBytes;
+    private long alarmAt = Long.MAX_VALUE;
+    private Runnable alarm = () -> {};
 
     /** Groups the records of a cursor that has not been advanced yet, by whole keys. */
     public GroupCursor(RecordCursor records) {
@@ -81,6 +86,12 @@ public final class GroupCursor {
     private void fetch() throws IOException, TaskException {
         pending = records.advance();
         atEnd = !pending;
+        if (pending) {
+            fetchedBytes += 2L + records.keyLength + records.valueLength;
+            if (++fetched == alarmAt) {
+                alarm.run();
+            }
+        }
     }
 
     private boolean sameKey() {
@@ -112,8 +123,19 @@ public final class GroupCursor {
         return keyLength;
     }
 
-    /** Whether a record of the next group has been read already. */
-    public boolean hasReadAhead() {
-        return pending && !inGroup;
+    /** How many records the groups have had so far; one that was read ahead, of the next group, is not among them. */
+    public long records() {
+        return pending && !inGroup ? fetched - 1 : fetched;
+    }
+
+    /** About how many bytes of a segment they took. */
+    public long passedBytes() {
+        return fetchedBytes;
+    }
+
+    /** Calls back, once, when so many more records have been read; forgets the call that was wanted before. */
+    public void alarmAfter(long more, Runnable call) {
+        alarmAt = fetched + more;
+        alarm = call;
     }
 }
