@@ -8,9 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -18,35 +15,26 @@ import java.util.stream.Stream;
  * two masters and a worker with certificates in this process, the usual commands against them, and an embedded job. Decision 12.
  */
 final class ArchiveTraining {
-    /** Then the archive has what was loaded so far. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
-
     private final Path directory;
     private final CertificateAuthority authority;
-    private final Console console;
+    private final ClientTraining commands = new ClientTraining();
 
     private ArchiveTraining(Path directory) {
         this.directory = directory;
         this.authority = new CertificateAuthority(directory.resolve("security")).create("training");
-        Console own = Console.ofProcess();
-        // Without the user's variables, which may name a real cluster.
-        this.console = new Console(own.out(), own.err(), Map.of(), false, own.width(), true);
     }
 
-    /** Takes an empty directory, which the caller removes. Ends the process, with 0 if all commands have succeeded. */
-    public static void main(String[] arguments) throws IOException {
+    /**
+     * Takes an empty directory, which the caller removes, and then maybe the command that starts a JVM with a {@link ClientTraining}. Ends
+     * the process, with 0 if all commands have succeeded.
+     */
+    public static void main(String[] arguments) throws Exception {
         LogProfile.chooseFor();
-        CompletableFuture.delayedExecutor(PATIENCE.toSeconds(), TimeUnit.SECONDS)
-                .execute(() -> Runtime.getRuntime().halt(ExitCode.FAILED));
-        boolean hasSucceeded = false;
-        try {
-            hasSucceeded = new ArchiveTraining(Path.of(arguments[0])).train();
-        } finally {
-            Runtime.getRuntime().halt(hasSucceeded ? ExitCode.SUCCEEDED : ExitCode.FAILED);
-        }
+        List<String> client = List.of(arguments).subList(1, arguments.length);
+        ClientTraining.haltAfter(() -> new ArchiveTraining(Path.of(arguments[0])).train(client));
     }
 
-    private boolean train() throws IOException {
+    private boolean train(List<String> client) throws IOException, InterruptedException {
         List<String> at = FreePorts.find(6, directory).stream()
                 .map(port -> "127.0.0.1:" + port)
                 .toList();
@@ -58,10 +46,15 @@ final class ArchiveTraining {
         String masters = "--masters=" + issue("user/trainer/operate") + "@" + addresses;
         String text = Files.writeString(directory.resolve("text"), "some words\nand some more\n")
                 .toString();
-        return succeeds("run", "wordcount", text, "--output=" + directory.resolve("there"), masters)
-                && succeeds("jobs", "list", masters)
-                && succeeds("masters", "list", masters)
-                && succeeds("run", "wordcount", text, "--output=" + directory.resolve("here"));
+        return commands.ask(text, directory.resolve("there"), masters)
+                && (client.isEmpty()
+                        || succeeds(client, text, directory.resolve("apart").toString(), masters))
+                && commands.succeeds("run", "wordcount", text, "--output=" + directory.resolve("here"));
+    }
+
+    private static boolean succeeds(List<String> program, String... words) throws IOException, InterruptedException {
+        List<String> command = Stream.concat(program.stream(), Stream.of(words)).toList();
+        return new ProcessBuilder(command).inheritIO().start().waitFor() == ExitCode.SUCCEEDED;
     }
 
     private void serve(String role, String id, String... options) {
@@ -73,15 +66,11 @@ final class ArchiveTraining {
                                 "--security=" + issue(role + "/" + id)),
                         Stream.of(options))
                 .toArray(String[]::new);
-        new Thread(() -> JangadaCommand.execute(console, words), id).start();
+        new Thread(() -> commands.succeeds(words), id).start();
     }
 
     private Path issue(String holder) {
         return authority.issue(
                 holder, List.of(), Duration.ofDays(1), authority.directory().resolve(holder));
-    }
-
-    private boolean succeeds(String... words) {
-        return JangadaCommand.execute(console, words) == ExitCode.SUCCEEDED;
     }
 }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class SimSession implements Instruction.Visitor {
     private static final long ROUND_PAUSE = 100 * Agenda.MILLI;
     private static final long HELLO_PATIENCE = 1_000 * Agenda.MILLI;
-    private static final long SMALL_NEWS = 50 * Agenda.MILLI;
+    private static final long SMALL_NEWS = 500 * Agenda.MILLI;
     /** How long a worker that drains lets attempts run before it gives them back. */
     private static final long GRACE = 1_500 * Agenda.MILLI;
 

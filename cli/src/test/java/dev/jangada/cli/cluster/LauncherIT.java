@@ -78,8 +78,21 @@ class LauncherIT {
         assertThat(listJobs()).doesNotContain("aot");
         assertThat(dumped).hasContent("-XX:ArchiveClassesAtExit");
         Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"25.0.3\"\n");
-        assertThat(listJobs()).contains("-XX:SharedArchiveFile=" + home.resolve("jangada-25.0.3.jsa"));
+        listJobs();
         assertThat(dumped).hasContent("-XX:AOTCacheOutput");
+    }
+
+    /** Java 25 loads all classes of its archive at the start. */
+    @Test
+    void onJava25ClientsHaveAnArchiveOfTheirOwn() throws Exception {
+        Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"25.0.3\"\n");
+        String ofClients = "-XX:SharedArchiveFile=" + home.resolve("jangada-25.0.3-client.jsa");
+        String ofAll = "-XX:SharedArchiveFile=" + home.resolve("jangada-25.0.3.jsa");
+        assertThat(listJobs()).contains(ofClients);
+        assertThat(start("m1:7101", "run", "wordcount", "in")).contains(ofClients);
+        assertThat(start("", "run", "wordcount", "in")).contains(ofAll);
+        assertThat(start("m1:7101", "worker")).contains(ofAll);
+        assertThat(start("m1:7101", "master", "--id", "m1")).contains(ofAll);
     }
 
     @Test

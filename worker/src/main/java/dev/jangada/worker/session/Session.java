@@ -35,8 +35,11 @@ public final class Session implements AutoCloseable {
     private static final long SILENCE_LOG_MILLIS = 10_000;
     private static final long FIRST_HELLO_MILLIS = 1_000;
     private static final long LONGEST_HELLO_MILLIS = 5_000;
-    /** That an attempt runs is told this late at most; the outcome of a short one says it too. */
-    private static final long SMALL_NEWS_MILLIS = 50;
+    /**
+     * That an attempt runs is told this late at most; the outcome of a short one says it too. A report of its own costs a log entry, which
+     * every master syncs, and only people look at it.
+     */
+    private static final long SMALL_NEWS_MILLIS = 500;
 
     /** How long a worker that drains stays, for what the leader may have sent before it knew. */
     private static final long LEAVE_MILLIS = 200;
