@@ -12,6 +12,7 @@ import dev.jangada.worker.Worker;
 import dev.jangada.worker.WorkerConfiguration;
 import dev.jangada.worker.WorkerStartException;
 import dev.jangada.worker.executor.ExitCall;
+import dev.jangada.worker.local.ProcessDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -19,7 +20,6 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,6 @@ import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,7 +48,7 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
     /** A cluster of its own each time: outputs and what was left of them are told apart by its id. */
     private final String id = "embedded-" + UUID.randomUUID();
 
-    private final Path directory;
+    private final ProcessDirectory directory;
     private final Security security = Security.withinProcess();
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
     private final Thread exitHook = new Thread(this::exit, "embedded-cluster-end");
@@ -94,7 +93,7 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
         OptionalInt exiting(Optional<UserExit> exit);
     }
 
-    private EmbeddedCluster(Path directory) {
+    private EmbeddedCluster(ProcessDirectory directory) {
         this.directory = directory;
     }
 
@@ -119,7 +118,7 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
         }
     }
 
-    private static Path temporaryDirectory() {
+    private static ProcessDirectory temporaryDirectory() {
         Path place = Path.of(System.getProperty("java.io.tmpdir"));
         try {
             long free = Files.getFileStore(place).getUsableSpace();
@@ -129,7 +128,7 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
                                 + " has " + (free >> 20) + " MiB left: " + ANOTHER_PLACE,
                         null);
             }
-            return Files.createTempDirectory(place, "jangada-");
+            return ProcessDirectory.take(place);
         } catch (IOException e) {
             throw new EmbeddedStartException(
                     "the embedded cluster can't keep temporary files in " + place + " (" + e + "): " + ANOTHER_PLACE,
@@ -170,7 +169,8 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
     }
 
     private MasterConfiguration masterAt(String apiAddress) {
-        MasterConfiguration usual = MasterConfiguration.embedded(directory.resolve("m1"), security, this::masterFailed);
+        MasterConfiguration usual =
+                MasterConfiguration.embedded(directory.path().resolve("m1"), security, this::masterFailed);
         return new MasterConfiguration(
                 id,
                 new MasterAddress(usual.self().id(), usual.self().raftAddress(), apiAddress, ""),
@@ -197,7 +197,8 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
     private void startWorker(String masterAddress, CompletableFuture<Worker> started) {
         try {
             int slots = Math.max(1, Runtime.getRuntime().availableProcessors());
-            started.complete(Worker.start(WorkerConfiguration.of("w1", List.of(masterAddress), directory.resolve("w1"))
+            started.complete(Worker.start(WorkerConfiguration.of(
+                            "w1", List.of(masterAddress), directory.path().resolve("w1"))
                     .inProcess(slots)
                     .securedBy(security)));
         } catch (WorkerStartException | RuntimeException | Error e) {
@@ -306,16 +307,14 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
     }
 
     /** Tries some times: a server that is about to end may still write. */
-    private static void delete(Path root) {
+    private static void delete(ProcessDirectory root) {
         for (int left = DELETE_TRIES; ; left--) {
-            try (Stream<Path> files = Files.walk(root)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.deleteIfExists(file);
-                }
+            try {
+                root.close();
                 return;
             } catch (IOException | UncheckedIOException e) {
                 if (left == 0) {
-                    LOG.warn("could not delete {}: {}", root, e.toString());
+                    LOG.warn("could not delete {}: {}", root.path(), e.toString());
                     return;
                 }
             }

@@ -135,7 +135,7 @@ class BuiltInReductionsTest {
                 .isThrownBy(() ->
                         new LocalJob(job, more, work).splitBytes(splitBytes).run())
                 .withMessageContaining(
-                        "leaves the range of a long, which ends at 9223372036854775807: add smaller numbers");
+                        "leaves the range of a long, from -9223372036854775808 to 9223372036854775807: add smaller numbers");
         assertThat(more.parts()).isEmpty();
     }
 

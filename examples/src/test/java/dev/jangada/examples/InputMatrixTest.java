@@ -1,6 +1,7 @@
 package dev.jangada.examples;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,15 +29,20 @@ import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream
 import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
 import org.apache.commons.compress.compressors.lz4.FramedLZ4CompressorOutputStream;
 import org.apache.commons.compress.compressors.xz.XZCompressorOutputStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every form in which people have their input, through the jobs that they try first, against a plain computation. */
 class InputMatrixTest {
 
     private static final String TEXT = text();
+    /** Chinese, Japanese, Gurmukhi and Gujarati. */
+    private static final String SCRIPTS =
+            "\u4e2a\u662f\u4e2d\u4e0a\u4e0d\n\u3053\u3068\u3067\u3059\u300a \u0a2a\u0a70\u0a1c \u201c\u0a97\n";
 
     @TempDir
     private Path directory;
@@ -145,6 +151,11 @@ class InputMatrixTest {
                         packed(marked + marked, GzipCompressorOutputStream::new),
                         text + text),
                 new Form("UTF-16", "in.txt", bytes("\uFEFF" + TEXT, UTF_16LE), text),
+                new Form(
+                        "UTF-16 with LF in its letters",
+                        "in.txt",
+                        bytes("\uFEFF" + SCRIPTS, UTF_16LE),
+                        bytes(SCRIPTS, UTF_8)),
                 new Form("CRLF", "in.txt", crlf, crlf),
                 new Form("no last newline", "in.txt", unfinished, unfinished),
                 new Form("empty", "in.txt", "", ""),
@@ -202,6 +213,34 @@ class InputMatrixTest {
                         .hasMessageContaining("all goes on as " + form + " at byte offset " + first.length());
             }
         }
+    }
+
+    private void assertRefused(String bytes, String why) throws IOException {
+        Files.writeString(directory.resolve("all"), bytes, ISO_8859_1);
+        EngineRun run = new EngineRun(Files.createTempDirectory(directory, "run"), 1, 0);
+        assertThatThrownBy(() -> run.run(new WordCount(), Map.of(), directory, "all"))
+                .hasMessageContaining(why);
+    }
+
+    /** Some characters have a low byte of 0, as those of ASCII have in the other byte order. */
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    void wideTextWithoutAMarkIsRefused(String charset) throws IOException {
+        for (String line : List.of("plain", "ok \ud83d\ude00", "\u0100dam", "\u4e00\u4e2a\u4e00\u4e0a\u4e0d\u7684")) {
+            assertRefused(bytes((line + "\n").repeat(100), Charset.forName(charset)), "looks like " + charset);
+        }
+    }
+
+    /** As when programs of Windows and others append to one log. */
+    @Test
+    void utf16ThatGoesOnInAnotherFormIsRefused() throws IOException {
+        String wide = bytes("\uFEFFERROR one\r\n", UTF_16LE);
+        for (String lines : List.of("ERROR two\nERROR three\n", "ERROR 22\r\n", "a b\nERROR three\n")) {
+            assertRefused(wide + lines, "it goes on as text of single bytes");
+            assertRefused(wide + lines + wide, "it goes on as text of single bytes");
+        }
+        assertRefused(wide + bytes("\uFEFFERROR two\r\n", UTF_16BE), "it goes on in the other byte order");
+        assertRefused(wide + "\u001f\u008b\b\0\0\0", "it goes on as gzip");
     }
 
     static Stream<Arguments> packers() {

@@ -302,6 +302,7 @@ public final class LocalCluster {
             Thread.currentThread().interrupt();
             throw new LocalClusterException("interrupted; the processes go on: see jangada cluster status", e);
         }
+        expected.forEach(name -> process(name).settle());
     }
 
     /** Without it nobody can lead, however long one waits. */

@@ -119,13 +119,30 @@ final class ServerProcess {
                     .redirectInput(ProcessBuilder.Redirect.from(new java.io.File("/dev/null")))
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                     .start();
-            // At once or not at all, as others look while this is written.
-            Path draft = pidFile.resolveSibling(pidFile.getFileName() + ".new");
-            Files.writeString(draft, process.pid() + " " + startOf(process.toHandle()) + "\n");
-            Files.move(draft, pidFile, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            note(process.toHandle());
         } catch (IOException e) {
             throw new LocalClusterException("cannot start " + name + ": " + e.getMessage(), e);
         }
+    }
+
+    /** Has the file name the server itself, once that runs, and not its sandbox: people kill what the file names. */
+    void settle() {
+        try {
+            Optional<ProcessHandle> server = running();
+            if (server.isPresent()) {
+                note(server.get());
+            }
+        } catch (IOException e) {
+            throw new LocalClusterException("cannot write " + pidFile + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** At once or not at all, as others look while this is written. */
+    private void note(ProcessHandle process) throws IOException {
+        Path draft = pidFile.resolveSibling(
+                pidFile.getFileName() + "." + ProcessHandle.current().pid());
+        Files.writeString(draft, process.pid() + " " + startOf(process) + "\n");
+        Files.move(draft, pidFile, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
     /** Asks the process to end, and makes it end when it has not done so in time. Returns whether it had to. */

@@ -56,6 +56,20 @@ class ServerProcessIT {
     }
 
     @Test
+    void fileNamesTheServerInItsSandboxOnceThatRuns() throws IOException {
+        Path sandbox = Files.copy(Path.of("/bin/sh"), directory.resolve("bwrap"));
+        ServerProcess process = start("exec " + sandbox + " -c 'sleep 600 & echo $!; wait'");
+        await().until(() -> !process.logTail(1).isEmpty());
+        started = process.running();
+
+        process.settle();
+
+        assertThat(directory.resolve("pids/w1.pid"))
+                .content()
+                .startsWith(process.logTail(1).get(0) + " ");
+    }
+
+    @Test
     void processThatIgnoresTheRequestToEndIsKilled() {
         ServerProcess process = start("trap '' TERM; echo ready; while :; do sleep 600; done");
         await().until(() -> process.logTail(1).contains("ready"));

@@ -1,5 +1,9 @@
 package dev.jangada.engine.decode;
 
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.StandardCharsets;
+
 /** Compares the first bytes of a file with what its kind begins with. */
 final class Magic {
 
@@ -33,6 +37,14 @@ final class Magic {
 
     boolean startsWith(String latin1) {
         return has(0, latin1);
+    }
+
+    /** Whether they are UTF-8, of which the last character may be cut off. */
+    boolean isUtf8() {
+        return !StandardCharsets.UTF_8
+                .newDecoder()
+                .decode(ByteBuffer.wrap(head), CharBuffer.allocate(head.length), false)
+                .isError();
     }
 
     /** Whether there is a byte below tab between two places: no text has any. */

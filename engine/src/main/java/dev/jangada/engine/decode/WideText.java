@@ -6,6 +6,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
+import java.util.function.IntPredicate;
 import org.apache.commons.io.input.ReaderInputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,36 +32,59 @@ final class WideText {
         return magic.startsWith("\u00fe\u00ff") ? StandardCharsets.UTF_16BE : null;
     }
 
-    /**
-     * The encoding of a text without a mark, or null. Most of its characters have one byte that is 0, or at least its line breaks
-     * and a few others: no other text has such bytes, and always at the same one of two places.
-     */
+    /** The encoding of a text without a mark, or null. */
     static @Nullable Charset unmarked(Magic magic) {
         for (int at = 1; at < magic.length(); at++) {
             if (beginsAt(magic, at)) {
                 return null; // Files were joined, and the reader says so.
             }
         }
-        int pairs = magic.length() / 2;
-        int little = 0;
-        int big = 0;
-        boolean hasBreak = false;
-        for (int i = 0; i < pairs; i++) {
-            int even = magic.at(2 * i);
-            int odd = magic.at(2 * i + 1);
-            little += odd == 0 && isText(even) ? 1 : 0;
-            big += even == 0 && isText(odd) ? 1 : 0;
-            if ((even == 0 || odd == 0) && !isText(even + odd)) {
-                return null;
+        for (boolean isLittle : new boolean[] {true, false}) {
+            String order = isLittle ? "LE" : "BE";
+            if (isUtf32(units(magic, Integer.BYTES, isLittle))) {
+                return Charset.forName("UTF-32" + order);
             }
-            hasBreak |= (even == 0 || odd == 0) && (even + odd == '\n' || even + odd == '\r');
+            if (isUtf16(units(magic, Character.BYTES, isLittle), magic)) {
+                return Charset.forName("UTF-16" + order);
+            }
         }
-        int most = Math.max(little, big);
-        boolean isWide = (most >= ENOUGH && most >= pairs * 3 / 4) || (hasBreak && most > 1);
-        if (!isWide || Math.min(little, big) > 0) {
-            return null;
+        return null;
+    }
+
+    private static int[] units(Magic magic, int width, boolean isLittle) {
+        int[] units = new int[magic.length() / width];
+        for (int i = 0; i < units.length * width; i++) {
+            units[i / width] |= magic.at(i) << Byte.SIZE * (isLittle ? i % width : width - 1 - i % width);
         }
-        return little > big ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_16BE;
+        return units;
+    }
+
+    /** One of four bytes is always 0 there, and another one nearly so. */
+    private static boolean isUtf32(int[] units) {
+        return units.length > 1
+                && count(units, unit -> isText(unit) && Character.isValidCodePoint(unit)) == units.length;
+    }
+
+    /**
+     * Most of its characters have a high byte of 0, or at least its line breaks and a few others. Some, such as U+4E00, have a low byte of
+     * 0; but where there are such, and all is UTF-8 too, it may be that with some NUL in it.
+     */
+    private static boolean isUtf16(int[] units, Magic magic) {
+        if (count(units, WideText::isText) < units.length) {
+            return false;
+        }
+        int narrow = count(units, unit -> unit <= 0xff);
+        int breaks = count(units, unit -> unit == '\n' || unit == '\r');
+        boolean mayBeBytes = count(units, unit -> (unit & 0xff) == 0) > 0 && magic.isUtf8();
+        return (narrow >= ENOUGH && narrow >= units.length * 3 / 4) || (breaks > 0 && narrow > 1 && !mayBeBytes);
+    }
+
+    private static int count(int[] units, IntPredicate wanted) {
+        int count = 0;
+        for (int unit : units) {
+            count += wanted.test(unit) ? 1 : 0;
+        }
+        return count;
     }
 
     /** Whether a mark of UTF-16 is at a place, with two characters of Latin-1 behind it. */
@@ -81,11 +105,11 @@ final class WideText {
     /** The same text in UTF-8, with its mark. What is no such text is an error. */
     static InputStream toUtf8(InputStream text, Charset charset) throws IOException {
         return ReaderInputStream.builder()
-                .setReader(new InputStreamReader(
+                .setReader(new JoinedTextGuard(new InputStreamReader(
                         text,
                         charset.newDecoder()
                                 .onMalformedInput(CodingErrorAction.REPORT)
-                                .onUnmappableCharacter(CodingErrorAction.REPORT)))
+                                .onUnmappableCharacter(CodingErrorAction.REPORT))))
                 .setCharset(StandardCharsets.UTF_8)
                 .get();
     }

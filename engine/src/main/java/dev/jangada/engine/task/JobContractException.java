@@ -15,8 +15,8 @@ public final class JobContractException extends TaskException {
 
     /** The sum of a key, named by the argument, left the range of a long. */
     public static JobContractException sumTooLarge(String key) {
-        return new JobContractException("the sum of " + key + " leaves the range of a long, which ends at "
-                + Long.MAX_VALUE + ": add smaller numbers, or numbers of another type with reduce(...)");
+        return new JobContractException("the sum of " + key + " leaves the range of a long, from " + Long.MIN_VALUE
+                + " to " + Long.MAX_VALUE + ": add smaller numbers, or numbers of another type with reduce(...)");
     }
 
     @Override

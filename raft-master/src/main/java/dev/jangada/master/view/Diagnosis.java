@@ -126,7 +126,7 @@ public final class Diagnosis {
                 .setRemedy(
                         isMaster
                                 ? "If its disk is lost, it takes '" + problem.getCommand() + "'. Else start it again:"
-                                : "Others take over its tasks. Start it again:")
+                                : "Its tasks go to the next free slots. Start it again:")
                 .setCommand(command.replace("{}", problem.getSubject().split("/")[1]))
                 .build();
     }

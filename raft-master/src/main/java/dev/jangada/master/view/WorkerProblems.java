@@ -95,7 +95,7 @@ final class WorkerProblems {
                 "worker/" + worker.id(),
                 "Worker " + worker.id() + " is lost, with its "
                         + Sentences.count(worker.profile().slots(), "slot") + ": " + worker.reason() + ".",
-                "Others take over its tasks. Start it again, with its other options as before:",
+                "Its tasks go to the next free slots. Start it again, with its other options as before:",
                 "jangada worker --id " + worker.id() + " --directory "
                         + worker.profile().directory());
         return Optional.of(
@@ -111,7 +111,8 @@ final class WorkerProblems {
                 ? lost
                 : lost.toBuilder()
                         .setSentence(lost.getSentence() + " Its certificate is revoked.")
-                        .setRemedy("Others take over its tasks. If it is to come back, bring it a new certificate:")
+                        .setRemedy(
+                                "Its tasks go to the next free slots. If it is to come back, bring it a new certificate:")
                         .setCommand("jangada security issue worker " + worker.id() + " --ca DIR")
                         .build();
     }

@@ -27,7 +27,7 @@ public final class WorkerDirectory implements Closeable {
     private final Path path;
     private final String worker;
     private final FileChannel lock;
-    private @Nullable MemoryShare share;
+    private @Nullable ProcessDirectory share;
     private OutputMemory memory = OutputMemory.NONE;
     private String clusterId;
 
@@ -89,7 +89,7 @@ public final class WorkerDirectory implements Closeable {
             if (!Files.getFileStore(fileSystem).type().equals("tmpfs")) {
                 throw new IOException(fileSystem + " is not in memory");
             }
-            share = MemoryShare.take(fileSystem);
+            share = ProcessDirectory.take(fileSystem);
             memory = new OutputMemory(share.path().toString(), forAllJobs);
         } catch (IOException e) {
             throw new WorkerDirectoryException(

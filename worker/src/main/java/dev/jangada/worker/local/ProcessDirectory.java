@@ -3,6 +3,8 @@ package dev.jangada.worker.local;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -16,63 +18,68 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A worker's directory in a memory file system, which lives as long as its process. Beside it lies a file that is locked
- * meanwhile. The lock ends with the process, however that ends, and whoever finds such a file without a lock deletes both:
- * memory is given back although nobody was left to do it.
+ * A temporary directory that lives as long as its process: a worker's in a memory file system, or an embedded cluster's. Beside it lies a
+ * file that is locked meanwhile. The lock ends with the process, however that ends, and whoever finds such a file without a lock deletes
+ * both: the room is given back although nobody was left to do it. Thread-safe.
  */
-final class MemoryShare implements Closeable {
+public final class ProcessDirectory implements Closeable {
 
-    private static final Logger LOG = LoggerFactory.getLogger(MemoryShare.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ProcessDirectory.class);
     private static final String PREFIX = "jangada-";
     private static final String LOCK = ".lock";
+    /** So that nothing is deleted that people have named. */
+    private static final String ANY_UUID = "????????-????-4???-????-????????????";
+
     private static final int TRIES = 10;
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
 
     /** Locks of this process: to open and close such a file once more would release its lock. */
     private static final Set<Path> OWN_LOCKS = new HashSet<>();
 
-    private final Path fileSystem;
+    private final Path parent;
     private final Path path;
     private final Path lock;
     private final FileChannel channel;
 
-    private MemoryShare(Path fileSystem, String name, FileChannel channel) {
-        this.fileSystem = fileSystem;
-        this.path = fileSystem.resolve(name);
-        this.lock = fileSystem.resolve(name + LOCK);
+    private ProcessDirectory(Path parent, String name, FileChannel channel) {
+        this.parent = parent;
+        this.path = parent.resolve(name);
+        this.lock = parent.resolve(name + LOCK);
         this.channel = channel;
     }
 
-    /** Makes one, after what dead processes have left was deleted. */
-    static MemoryShare take(Path fileSystem) throws IOException {
-        deleteLeftovers(fileSystem);
+    /** Makes one in a directory that others may share, after what dead processes have left there was deleted. */
+    public static ProcessDirectory take(Path parent) throws IOException {
+        deleteLeftovers(parent);
         synchronized (OWN_LOCKS) {
             for (int left = TRIES; left > 0; left--) {
                 String name = PREFIX + UUID.randomUUID();
-                Path lock = fileSystem.resolve(name + LOCK);
+                Path lock = parent.resolve(name + LOCK);
                 FileChannel channel =
                         UntrustedFiles.open(lock, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
                 // Somebody who looks for leftovers may have found the file before it was locked.
                 if (channel.tryLock() != null && Files.exists(lock)) {
-                    MemoryShare share = new MemoryShare(fileSystem, name, channel);
-                    Files.createDirectory(share.path, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
+                    ProcessDirectory made = new ProcessDirectory(parent, name, channel);
+                    Files.createDirectory(made.path, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
                     OWN_LOCKS.add(lock);
-                    return share;
+                    return made;
                 }
                 channel.close();
             }
         }
-        throw new IOException("others delete what is made in " + fileSystem);
+        throw new IOException("others delete what is made in " + parent);
     }
 
-    private static void deleteLeftovers(Path fileSystem) throws IOException {
+    private static void deleteLeftovers(Path parent) throws IOException {
         synchronized (OWN_LOCKS) {
-            try (var locks = Files.newDirectoryStream(fileSystem, PREFIX + "*" + LOCK)) {
+            try (var locks = Files.newDirectoryStream(parent, PREFIX + ANY_UUID + LOCK)) {
                 for (Path lock : locks) {
                     if (!OWN_LOCKS.contains(lock)) {
                         deleteIfLeft(lock);
                     }
                 }
+            } catch (AccessDeniedException e) {
+                LOG.debug("nothing is deleted in {}, which cannot be listed", parent);
             }
         }
     }
@@ -82,13 +89,13 @@ final class MemoryShare implements Closeable {
             if (channel.tryLock() != null) {
                 Path left = directoryOf(lock);
                 if (Files.exists(left)) {
-                    LOG.info("deletes {}, which a dead process has left in memory", left);
+                    LOG.info("deletes {}, which a dead process has left", left);
                 }
                 delete(left, lock);
             }
         } catch (NoSuchFileException e) {
             // its process has ended in peace
-        } catch (IOException e) {
+        } catch (IOException | OverlappingFileLockException e) {
             LOG.debug("left {} alone, which may be another user's: {}", lock, e.toString());
         }
     }
@@ -106,11 +113,11 @@ final class MemoryShare implements Closeable {
 
     /** Deletes what other processes have left that are dead by now. */
     void deleteLeftovers() throws IOException {
-        deleteLeftovers(fileSystem);
+        deleteLeftovers(parent);
     }
 
-    /** Where the worker's files in memory lie. */
-    Path path() {
+    /** The directory, which only its owner may enter. */
+    public Path path() {
         return path;
     }
 

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class MemoryShareIT {
+class ProcessDirectoryIT {
 
     @TempDir
     private Path fileSystem;
@@ -20,7 +20,7 @@ class MemoryShareIT {
         private Neighbour() {}
 
         public static void main(String[] args) throws Exception {
-            MemoryShare share = MemoryShare.take(Path.of(args[0]));
+            ProcessDirectory share = ProcessDirectory.take(Path.of(args[0]));
             Files.writeString(share.path().resolve("output"), "of a map");
             System.out.println(share.path());
             System.in.read();
@@ -42,9 +42,9 @@ class MemoryShareIT {
     void memoryOfAKilledProcessIsGivenBackAndThatOfALivingOneLeftAlone() throws Exception {
         Process neighbour = neighbour();
         try (BufferedReader said = neighbour.inputReader(StandardCharsets.UTF_8);
-                MemoryShare first = MemoryShare.take(fileSystem)) {
+                ProcessDirectory first = ProcessDirectory.take(fileSystem)) {
             Path output = Path.of(said.readLine()).resolve("output");
-            try (MemoryShare second = MemoryShare.take(fileSystem)) {
+            try (ProcessDirectory second = ProcessDirectory.take(fileSystem)) {
                 assertThat(second.path()).isNotEqualTo(first.path());
                 assertThat(output).exists();
             }
@@ -58,5 +58,15 @@ class MemoryShareIT {
             neighbour.destroyForcibly();
         }
         assertThat(fileSystem).isEmptyDirectory();
+    }
+
+    @Test
+    void whatPeopleHaveNamedIsLeftAlone() throws IOException {
+        Path theirs = Files.createDirectory(fileSystem.resolve("jangada-cluster"));
+        Files.createFile(fileSystem.resolve("jangada-cluster.lock"));
+
+        ProcessDirectory.take(fileSystem).close();
+
+        assertThat(theirs).exists();
     }
 }
