@@ -42,7 +42,7 @@ final class JoinedTextGuard extends Reader {
             throw new IOException("it goes on in the other byte order");
         }
         for (int magic : GZIP) {
-            if ((before << Character.SIZE | next) == magic) {
+            if (((before << Character.SIZE) | next) == magic) {
                 throw new IOException("it goes on as gzip");
             }
         }

@@ -54,7 +54,8 @@ final class WideText {
     private static int[] units(Magic magic, int width, boolean isLittle) {
         int[] units = new int[magic.length() / width];
         for (int i = 0; i < units.length * width; i++) {
-            units[i / width] |= magic.at(i) << Byte.SIZE * (isLittle ? i % width : width - 1 - i % width);
+            int place = isLittle ? i % width : width - 1 - i % width;
+            units[i / width] |= magic.at(i) << (Byte.SIZE * place);
         }
         return units;
     }
