@@ -25,8 +25,11 @@ public final class LogFormat {
     /** The state has a journal and slot times; jobs have submitters and labels; drained workers can be resumed. */
     public static final int V7 = 7;
 
+    /** Bounds the cost of failures on separate hosts. docs/formats/log.md lists the changes. */
+    public static final int V8 = 8;
+
     /** The latest format that this version knows. */
-    public static final int LATEST = V7;
+    public static final int LATEST = V8;
 
     private LogFormat() {}
 }
