@@ -70,7 +70,9 @@ worker() {
   port=$(setting listen-port)
   id=$(setting id)
   if [ -n "$port" ] && [ "$port" != 0 ]; then
-    (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null || say "port $port does not answer" 1
+    # Without --listen-host, the worker listens on the container's own address.
+    (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null || (exec 3<>"/dev/tcp/$HOSTNAME/$port") 2>/dev/null ||
+      say "port $port does not answer" 1
   fi
   for address in $(http_addresses "${JANGADA_GROUP:-}" ''); do
     get "$address" /v1/workers || continue

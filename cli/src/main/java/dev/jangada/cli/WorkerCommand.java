@@ -51,9 +51,22 @@ final class WorkerCommand extends ServerCommand {
                     "",
                     "variables of the worker's environment that the code of jobs gets beside PATH, HOME and the like"),
             Setting.of("memory-per-slot", "MIB", MEBIBYTES_PER_SLOT, "heap for each slot"),
-            Setting.of("listen-host", "HOST", "127.0.0.1", "where it serves map outputs"),
-            Setting.of("listen-port", "PORT", "0", "the port for that; 0 for any"),
-            Setting.of("probe-port", "PORT", "0", "the port of /livez and /readyz on the same host; 0 for any"),
+            Setting.of(
+                    "listen-host",
+                    "HOST",
+                    "",
+                    "where it serves map outputs (default: the address by which it reaches the masters)"),
+            Setting.of(
+                    "listen-port",
+                    "PORT",
+                    "",
+                    "the port for that; 0 for any (default: " + DataPort.DEFAULT_PORT
+                            + ", or any on a loopback address)"),
+            Setting.of(
+                    "probe-port",
+                    "PORT",
+                    "0",
+                    "the port of /livez and /readyz on --listen-host or else on 127.0.0.1; 0 for any"),
             Setting.of("advertised-host", "HOST", "", "the name under which other workers find it"),
             Setting.of("drain-grace", "TIME", "30s", "how long an ending worker waits for what runs"),
             Setting.of(
@@ -95,12 +108,12 @@ final class WorkerCommand extends ServerCommand {
         }
         ProbeServer probes;
         try {
-            probes = new ProbeServer(settings.text("listen-host"), probePort);
+            probes = new ProbeServer(settings.find("listen-host").orElse("127.0.0.1"), probePort);
         } catch (IOException e) {
             worker.close();
             throw e;
         }
-        probes.serve(worker.telemetry(), configuration.dataPort().reachableHost());
+        probes.serve(worker.telemetry(), worker.advertisedHost());
         return new Server() {
             @Override
             public void awaitEnd() throws Exception {
@@ -122,12 +135,10 @@ final class WorkerCommand extends ServerCommand {
     }
 
     private static WorkerConfiguration configuration(Settings settings) {
-        String listenHost = settings.text("listen-host");
-
         int slots = settings.number("slots", 1);
         DataPort dataPort = new DataPort(
-                listenHost,
-                settings.number("listen-port", 0),
+                settings.find("listen-host").orElse(""),
+                settings.find("listen-port").isPresent() ? settings.number("listen-port", 0) : DataPort.AUTOMATIC_PORT,
                 settings.find("advertised-host").orElse(""),
                 SecuritySetting.of(settings));
         ExecutorSettings executors = new ExecutorSettings(

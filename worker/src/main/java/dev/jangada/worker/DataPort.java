@@ -1,53 +1,35 @@
 package dev.jangada.worker;
 
 import dev.jangada.security.Security;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Serves map outputs to other workers.
+ * The settings of the port that serves map outputs to other workers.
  *
- * @param host the address that the port is bound to
- * @param port the port; 0 for any
- * @param advertisedHost the name under which other workers find it; empty for {@code host}
+ * @param host the address that the port is bound to; if empty, the address that leads to the masters, or all addresses
+ *     if {@code advertisedHost} is set
+ * @param port the port; 0 for any; {@link #AUTOMATIC_PORT} for {@link #DEFAULT_PORT}, or for any on a loopback address
+ * @param advertisedHost the name under which other workers find it; if empty, {@code host}, or the address that leads
+ *     to the masters if {@code host} stands for all addresses
  * @param security how the worker knows those who come here, and shows itself to them and to the masters
  */
 public record DataPort(String host, int port, String advertisedHost, Security security) {
+    /** The port of a worker that other hosts can reach, unless another one is configured. */
+    public static final int DEFAULT_PORT = 7200;
+
+    /** Stands for a port that is not configured. */
+    public static final int AUTOMATIC_PORT = -1;
 
     /** Any port, for workers of this machine alone. */
     public static DataPort ofLoopback() {
         return new DataPort("127.0.0.1", 0, "", Security.NONE);
     }
 
-    /** The name under which other workers find it. */
-    public String reachableHost() {
-        return advertisedHost.isEmpty() ? host : advertisedHost;
-    }
-
-    InetSocketAddress address() {
-        return new InetSocketAddress(host, port);
-    }
-
-    /** What is wrong, a sentence each; empty if nothing. */
+    /** What is wrong, a sentence each; empty if nothing. {@link DataAddress} checks the hosts. */
     List<String> problems() {
-        List<String> problems = new ArrayList<>();
-        if (port < 0 || port > WorkerConfiguration.HIGHEST_PORT) {
-            problems.add(
-                    "A port is a number from 0 (any) to " + WorkerConfiguration.HIGHEST_PORT + ", not " + port + ".");
-        }
-        try {
-            InetAddress address = InetAddress.getByName(host);
-
-            if (address.isAnyLocalAddress() && advertisedHost.isEmpty()) {
-                problems.add("The worker listens on every address (" + host
-                        + "): say under which host name others find it.");
-            }
-        } catch (UnknownHostException e) {
-            problems.add("The host " + host + " to listen on is not known: give an address of this machine.");
-        }
-        return problems;
+        return port < AUTOMATIC_PORT || port > WorkerConfiguration.HIGHEST_PORT
+                ? List.of("A port is a number from 0 (any) to " + WorkerConfiguration.HIGHEST_PORT + ", not " + port
+                        + ".")
+                : List.of();
     }
 }

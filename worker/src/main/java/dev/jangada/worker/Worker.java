@@ -47,6 +47,7 @@ public final class Worker implements AutoCloseable {
     private final Session session;
     private final MetricRegistry metrics;
     private final Telemetry telemetry;
+    private final DataAddress address;
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -57,7 +58,8 @@ public final class Worker implements AutoCloseable {
             ShuffleServer shuffle,
             Session session,
             MetricRegistry metrics,
-            Telemetry telemetry) {}
+            Telemetry telemetry,
+            DataAddress address) {}
 
     private Worker(WorkerConfiguration configuration, Parts parts) {
         this.configuration = configuration;
@@ -67,6 +69,7 @@ public final class Worker implements AutoCloseable {
         this.session = parts.session();
         this.metrics = parts.metrics();
         this.telemetry = parts.telemetry();
+        this.address = parts.address();
     }
 
     /**
@@ -79,6 +82,7 @@ public final class Worker implements AutoCloseable {
         if (!problems.isEmpty()) {
             throw new WorkerStartException(String.join("\n", problems));
         }
+        DataAddress address = DataAddress.choose(configuration.dataPort(), configuration.masters(), HostNetwork.SYSTEM);
         WorkerDirectory directory;
         try {
             directory = WorkerDirectory.open(configuration.directory(), configuration.id());
@@ -88,7 +92,7 @@ public final class Worker implements AutoCloseable {
         Worker worker = null;
         try {
             offerMemory(configuration, directory);
-            worker = assemble(configuration, directory);
+            worker = assemble(configuration, directory, address);
         } catch (WorkerDirectoryException e) {
             throw new WorkerStartException(String.valueOf(e.getMessage()), e);
         } finally {
@@ -114,7 +118,7 @@ public final class Worker implements AutoCloseable {
         }
     }
 
-    private static Worker assemble(WorkerConfiguration configuration, WorkerDirectory directory)
+    private static Worker assemble(WorkerConfiguration configuration, WorkerDirectory directory, DataAddress address)
             throws WorkerStartException {
         MasterArtifacts source = new MasterArtifacts(
                 configuration.masters(),
@@ -125,13 +129,13 @@ public final class Worker implements AutoCloseable {
         LocalWorkerEnvironment workplace = new LocalWorkerEnvironment(configuration, directory, artifacts, machine);
         ShuffleServer shuffle;
         try {
-            shuffle = listen(configuration, workplace);
+            shuffle = listen(address.bind(), workplace);
         } catch (WorkerStartException e) {
             workplace.close();
             throw e;
         }
         WorkerDetails details = WorkerDetails.newBuilder()
-                .setAddress(configuration.dataPort().reachableHost() + ":" + shuffle.port())
+                .setAddress(address.advertised(shuffle.port()))
                 .setMachine(machine)
                 .setDirectory(directory.path().toString())
                 .setSlots(configuration.slots())
@@ -155,18 +159,18 @@ public final class Worker implements AutoCloseable {
                 configuration.slots(),
                 details.getAddress(),
                 configuration.masters());
-        return new Worker(configuration, new Parts(directory, workplace, shuffle, session, metrics, telemetry));
+        return new Worker(
+                configuration, new Parts(directory, workplace, shuffle, session, metrics, telemetry, address));
     }
 
-    private static ShuffleServer listen(WorkerConfiguration configuration, LocalWorkerEnvironment workplace)
+    private static ShuffleServer listen(InetSocketAddress address, LocalWorkerEnvironment workplace)
             throws WorkerStartException {
-        InetSocketAddress address = configuration.dataPort().address();
         try {
             return ShuffleServer.start(address, workplace.shuffleService());
         } catch (IOException e) {
             throw new WorkerStartException(
                     "The worker cannot listen on " + address.getHostString() + ":" + address.getPort() + " ("
-                            + rootMessage(e) + "): choose another port, or stop what uses it.",
+                            + rootMessage(e) + "): choose another port with --listen-port, or stop what uses it.",
                     e);
         }
     }
@@ -192,6 +196,11 @@ public final class Worker implements AutoCloseable {
     /** Its probes. */
     public Telemetry telemetry() {
         return telemetry;
+    }
+
+    /** The host name or address that other workers connect to. */
+    public String advertisedHost() {
+        return address.advertisedHost();
     }
 
     /** The port at which other workers fetch map outputs. */

@@ -301,7 +301,6 @@ class SessionIT {
                 .hasMessageContaining("'nowhere'")
                 .hasMessageContaining("slots")
                 .hasMessageContaining("0 to 100 spare executors, not -1")
-                .hasMessageContaining("70000")
-                .hasMessageContaining("listens on every address");
+                .hasMessageContaining("70000");
     }
 }
