@@ -1,0 +1,4 @@
+@NullMarked
+package dev.jangada.chaos.testbed;
+
+import org.jspecify.annotations.NullMarked;
