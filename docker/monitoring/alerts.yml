@@ -17,7 +17,7 @@ groups:
         expr: up{job="jangada"} == 0
         for: 30s
         labels: {severity: warning}
-        annotations: {summary: "Master {{ $labels.instance }} is down."}
+        annotations: {summary: "Prometheus does not reach master {{ $labels.instance }}."}
       - alert: JangadaMasterBehind
         expr: scalar(max(jangada_raft_commit_index offset 1m)) - jangada_raft_applied_index > 1000
         for: 1m

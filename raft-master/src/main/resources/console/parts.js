@@ -64,7 +64,8 @@ export const Problems = ({ of }) => of.length > 0 && html`
 
 /** The worst problem of a subject, such as `worker` or `worker/w1`, and its others; or `otherwise`. */
 export function VerdictOn({ subject, otherwise }) {
-  const [worst, ...others] = live.status.problems.filter((problem) => `${problem.subject}/`.startsWith(`${subject}/`));
+  const [worst, ...others] = live.status.problems.filter((problem) =>
+    [problem.subject, ...(problem.otherSubjects ?? [])].some((each) => `${each}/`.startsWith(`${subject}/`)));
   return html`<${Verdict} of=${worst ?? { severity: 'WELL', sentence: otherwise }} /><${Problems} of=${others} />`;
 }
 

@@ -2,6 +2,7 @@ package dev.jangada.cli;
 
 import com.google.protobuf.Message;
 import dev.jangada.client.NoLeaderException;
+import dev.jangada.client.rpc.HostPort;
 import dev.jangada.client.rpc.MasterClient;
 import dev.jangada.protocol.MessageHeaders;
 import dev.jangada.protocol.v1.ClientGrpc;
@@ -13,11 +14,13 @@ import dev.jangada.protocol.v1.ListJobsRequest;
 import dev.jangada.protocol.v1.ListJobsResponse;
 import dev.jangada.protocol.v1.ListWorkersRequest;
 import dev.jangada.protocol.v1.ListWorkersResponse;
+import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.Problem;
 import dev.jangada.protocol.v1.ResponseHeader;
 import dev.jangada.protocol.v1.Severity;
 import dev.jangada.protocol.v1.StatusResponse;
 import io.grpc.MethodDescriptor;
+import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -25,11 +28,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /** Reads a cluster for the commands that only look. Without a leader any master answers, and stderr says how old that is. */
 final class ClusterReader implements AutoCloseable {
     /** Longer than an election takes. */
     private static final Duration ELECTION = Duration.ofSeconds(4);
+
+    private static final Duration DIRECT_TIMEOUT = Duration.ofMillis(1_500);
 
     private final Console console;
     private final MasterClient client;
@@ -44,7 +50,7 @@ final class ClusterReader implements AutoCloseable {
         A answer = client.query(method, request);
         ResponseHeader header = MessageHeaders.of(answer);
         if (header.getAsOfMillis() > 0 && !isStale) {
-            console.say("no master leads now, so this may be old: the last change in it is of "
+            console.say("no leader answered, so this may be old: the last change in it is of "
                     + Format.dateTime(Instant.ofEpochMilli(header.getAsOfMillis())));
         }
         isStale = header.getAsOfMillis() > 0;
@@ -53,13 +59,45 @@ final class ClusterReader implements AutoCloseable {
 
     /** That no master answers is a status, too. */
     StatusResponse status() {
+        return status(GetStatusRequest.getDefaultInstance());
+    }
+
+    /** Returns the status after calling the masters that the cluster cannot reach: they may be running, but cut off. */
+    StatusResponse verifiedStatus() {
+        StatusResponse status = status();
+        String reached = status.getMastersList().stream()
+                .filter(master -> master.getRole().equals("UNREACHABLE") && answers(master))
+                .map(MasterInfo::getId)
+                .collect(Collectors.joining(","));
+        return reached.isEmpty()
+                ? status
+                : status(
+                        GetStatusRequest.newBuilder().setReachedMasters(reached).build());
+    }
+
+    private boolean answers(MasterInfo master) {
         try {
-            return read(ClientGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance());
+            return client.askOnce(
+                            HostPort.parse(master.getApiAddress()),
+                            ClientGrpc.getListWorkersMethod(), // A master answers this without calling the others.
+                            ListWorkersRequest.getDefaultInstance(),
+                            DIRECT_TIMEOUT)
+                    .getHeader()
+                    .getMaster()
+                    .equals(master.getId());
+        } catch (StatusRuntimeException | IllegalArgumentException e) {
+            return false; // The status says already that it cannot be reached.
+        }
+    }
+
+    private StatusResponse status(GetStatusRequest request) {
+        try {
+            return read(ClientGrpc.getGetStatusMethod(), request);
         } catch (NoLeaderException e) {
             Problem silence = Problem.newBuilder()
                     .setSeverity(Severity.DOWN)
                     .setKind("NO_LEADER")
-                    .setSentence("No master answers.")
+                    .setSentence("No master answers this client.")
                     .setRemedy(e.getMessage() + ".")
                     .build();
             return StatusResponse.newBuilder()

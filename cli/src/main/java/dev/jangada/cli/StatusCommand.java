@@ -26,7 +26,7 @@ final class StatusCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (ClusterReader cluster = new ClusterReader(console, options)) {
-            StatusResponse status = cluster.status();
+            StatusResponse status = cluster.verifiedStatus();
             form.print(console, status, () -> StatusReport.print(status, console.out()));
             return switch (status.getVerdict().getSeverity()) {
                 case WELL, NOTICE -> 0;

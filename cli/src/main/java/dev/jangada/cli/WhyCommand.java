@@ -36,10 +36,10 @@ final class WhyCommand implements Callable<Integer> {
                         && !whole.getVerdict().getKind().equals("JOB_WAITING")) {
                     whole.getFindingsList().forEach(finding -> console.out().println("* " + finding));
                     if (whole.getHeader().getStale()) {
-                        console.out().println("* It waits for a leader: see jangada status.");
-                    } else if (whole.getWaitingCount() == 0) {
+                        console.out().println("* No leader answered, so this may be old: see jangada status.");
+                    } else if (whole.getWaitingCount() == 0 && whole.getJob().getAttemptsLive() > 0) {
                         console.out()
-                                .println("* It waits for nothing but its own "
+                                .println("* It waits for its own "
                                         + Format.count(whole.getJob().getAttemptsLive(), "running attempt") + ".");
                     }
                 }

@@ -163,7 +163,10 @@ public final class Master implements AutoCloseable {
                 configuration.listenAt(self.apiAddress()),
                 callers,
                 refusals,
-                List.of(clients, workers, new PeerService(gate, describe, artifacts, replica.encounters()::meet))));
+                List.of(
+                        clients,
+                        workers,
+                        new PeerService(gate, peers::describeSelf, artifacts, replica.encounters()::meet))));
         parts.push(workers);
         ClusterMonitor monitor = new ClusterMonitor(replica, seat, peers);
         parts.push(monitor);
@@ -172,6 +175,7 @@ public final class Master implements AutoCloseable {
             parts.push(startConsole(
                     configuration,
                     replica,
+                    peers,
                     new Admission(configuration.security(), callers::require, refusals),
                     new MasterMetrics(replica, seat, () -> describe.apply(brief), monitor, telemetry, refusals)));
         }
@@ -208,14 +212,21 @@ public final class Master implements AutoCloseable {
     }
 
     private static AutoCloseable startConsole(
-            MasterConfiguration configuration, RatisNode replica, Admission admission, MasterMetrics metrics)
+            MasterConfiguration configuration,
+            RatisNode replica,
+            PeerCalls peers,
+            Admission admission,
+            MasterMetrics metrics)
             throws MasterStartException {
         InetSocketAddress address = configuration.listenAt(configuration.self().httpAddress());
+        String own = configuration.ownApiAddress();
         try {
-
             return ConsoleServer.start(
                     address,
-                    new ApiClient(List.of(configuration.ownApiAddress()), configuration.security()),
+                    new ApiClient(
+                            List.of(own),
+                            configuration.security(),
+                            master -> master.equals(own) || peers.isResponsiveLeader(master)),
                     admission,
                     () -> replica.leadership().masters().stream()
                             .map(MasterAddress::httpAddress)

@@ -77,6 +77,7 @@ final class MasterSelf implements Function<DescribeRequest, MasterInfo> {
                 .setSyncP99Seconds(measured.applyAsDouble("ratis.log_worker.syncTime.p99.seconds"))
                 .setElections((long) measured.applyAsDouble("ratis.leader_election.electionCount"))
                 .setSnapshotIndex(replica.snapshotIndex())
+                .setLeaderSilentMillis(here.silentMillis())
                 .setStartedAtMillis(startedMillis);
         security.credentials().map(Transport::describe).ifPresent(info::setCertificate);
         if (!request.getBrief()) {

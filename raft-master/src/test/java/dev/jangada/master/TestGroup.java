@@ -24,7 +24,15 @@ public final class TestGroup implements AutoCloseable {
     private TestGroup() {}
 
     public static TestGroup start(int size, Path directory) throws Exception {
-        List<MasterAddress> founders = addresses(size, directory);
+        return start(addresses(size, directory, false), directory);
+    }
+
+    /** Starts masters that also serve HTTP. */
+    public static TestGroup startWithConsoles(int size, Path directory) throws Exception {
+        return start(addresses(size, directory, true), directory);
+    }
+
+    private static TestGroup start(List<MasterAddress> founders, Path directory) throws Exception {
         TestGroup group = new TestGroup();
         for (MasterAddress self : founders) {
             group.masters.add(Master.start(new MasterConfiguration(
@@ -47,11 +55,14 @@ public final class TestGroup implements AutoCloseable {
         return group;
     }
 
-    private static List<MasterAddress> addresses(int size, Path directory) {
-        List<Integer> ports = FreePorts.find(2 * size, directory);
+    private static List<MasterAddress> addresses(int size, Path directory, boolean hasConsoles) {
+        List<Integer> ports = FreePorts.find(3 * size, directory);
         return IntStream.range(0, size)
                 .mapToObj(i -> new MasterAddress(
-                        "m" + (i + 1), "127.0.0.1:" + ports.get(2 * i), "127.0.0.1:" + ports.get(2 * i + 1), ""))
+                        "m" + (i + 1),
+                        "127.0.0.1:" + ports.get(2 * i),
+                        "127.0.0.1:" + ports.get(2 * i + 1),
+                        hasConsoles ? "127.0.0.1:" + ports.get(2 * size + i) : ""))
                 .toList();
     }
 
@@ -62,6 +73,10 @@ public final class TestGroup implements AutoCloseable {
 
     public Master leader() {
         return masters.stream().filter(TestGroup::answers).findFirst().orElseThrow();
+    }
+
+    public List<Master> followers() {
+        return masters.stream().filter(master -> !answers(master)).toList();
     }
 
     private static boolean answers(Master master) {

@@ -88,7 +88,7 @@ class ConsoleIT {
         browser.click("map/5/0");
         browser.sees("pre", "task 5 goes on");
         browser.click("Night");
-        browser.sees("td", "after the last sign of " + leader, "had died");
+        browser.sees("td", "after the last sign of " + leader, "No handover was recorded");
         assertThat(browser.errors()).allMatch(error -> error.contains("net::ERR_") || error.contains("503"));
         browser.open(OPERATOR.link(cluster.leader()));
     }
@@ -223,10 +223,10 @@ class ConsoleIT {
         }
         Program status = OPERATOR.jangada("status");
         assertThat(status.code()).isEqualTo(2);
-        assertThat(status.out()).contains("DOWN: No master can lead", "may be old");
+        assertThat(status.out()).contains("DOWN: Master " + last + " has no leader", "may be old");
         assertThat(OPERATOR.alerts()).contains("JangadaNoLeader");
         browser().open(OPERATOR.link(last));
-        browser().sees("main", "No master can lead", "may be old");
+        browser().sees("main", last + " has no leader", "may be old");
         browser().photograph("no-leader", 360, "light");
     }
 

@@ -89,8 +89,9 @@ class NightsIT {
         Operator.soon().untilAsserted(() -> assertThat(OPERATOR.alerts()).isEmpty());
         String victim = cluster.followers().get(0);
         cluster.kill(victim);
-        String verdict = "Master " + victim + " is down: one more loss stops the cluster.";
-        wakeUp(verdict, "jangada masters replace " + victim);
+        // Its proxy still accepts connections, so the others have no evidence that it has stopped.
+        String verdict = "Master " + victim + " cannot be reached";
+        wakeUp(verdict, "One more loss may stop the cluster.");
         browser.click("What happened to " + victim);
         browser.sees("td", verdict);
         allAgree("master-down", 1, verdict, "JangadaMasterDown", Map.of(victim, "no answer"));

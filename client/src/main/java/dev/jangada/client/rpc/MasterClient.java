@@ -27,6 +27,7 @@ import dev.jangada.protocol.v1.ResponseHeader;
 import dev.jangada.protocol.v1.SubmitJobRequest;
 import dev.jangada.protocol.v1.TransferLeadershipRequest;
 import dev.jangada.protocol.v1.WorkerInfo;
+import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
@@ -157,6 +158,21 @@ public final class MasterClient implements AutoCloseable {
                 return known.answer().orElseThrow(() -> again);
             }
         }
+    }
+
+    /**
+     * Makes one call to one master, whether it leads or not, and does not retry.
+     *
+     * @throws StatusRuntimeException if the call fails, is refused or times out
+     */
+    public <Q extends Message, A> A askOnce(
+            HostPort master, MethodDescriptor<Q, A> method, Q request, Duration timeout) {
+        return ClientCalls.blockingUnaryCall(
+                channels.to(master),
+                method,
+                CallOptions.DEFAULT.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS),
+                MessageHeaders.with(
+                        request, view.header().toBuilder().setAnyMaster(true).build()));
     }
 
     private static <Q extends Message, A> Call<A> unary(MethodDescriptor<Q, A> method, Q request) {

@@ -207,7 +207,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             Optional<Identity> caller = Authorization.caller();
             String reason = queries.look(leader, at -> {
                 Authorization.requireOwner(caller, at.job(id));
-                return caller.map(who -> "(" + who.name() + ") ").orElse("") + request.getReason();
+                return (caller.map(who -> "(" + who.name() + ") ").orElse("") + request.getReason()).strip();
             });
             return leader.submit(new Command.CancelJob(id, reason))
                     .thenApply(Answers::accepted)

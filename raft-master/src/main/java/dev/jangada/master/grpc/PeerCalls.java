@@ -3,23 +3,27 @@ package dev.jangada.master.grpc;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.ReplicatedCore;
+import dev.jangada.protocol.PortCheck;
 import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.DescribeRequest;
 import dev.jangada.protocol.v1.FindMissingArtifactsRequest;
 import dev.jangada.protocol.v1.FindMissingArtifactsResponse;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.PeerGrpc;
+import dev.jangada.protocol.v1.Reachability;
 import dev.jangada.protocol.v1.RequestHeader;
 import dev.jangada.protocol.v1.WorkerGrpc;
 import dev.jangada.security.Security;
 import io.grpc.Context;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +43,7 @@ public final class PeerCalls implements AutoCloseable {
     private final ReplicatedCore core;
     private final Function<DescribeRequest, MasterInfo> self;
     private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
+    private final PeerLinks links = new PeerLinks();
     private CompletableFuture<List<MasterInfo>> glanced = new CompletableFuture<>();
     private String glancedGroup = "";
     private long glancedAt;
@@ -61,10 +66,10 @@ public final class PeerCalls implements AutoCloseable {
 
     /** Every master as it sees itself; those that do not answer at once as UNREACHABLE. */
     CompletableFuture<List<MasterInfo>> describeAll() {
-        return describeAll(DescribeRequest.newBuilder().setHeader(header()).build(), DESCRIBE_WITHIN);
+        return describeAll(DescribeRequest.newBuilder().setHeader(header()).build(), master -> DESCRIBE_WITHIN);
     }
 
-    /** The same without hashes, and up to a second old: however many people look, each master is asked once a second. */
+    /** The same without hashes, and up to a second old: however many people look, each master is asked once a second. It hardly waits for masters that were silent in the last survey. */
     synchronized CompletableFuture<List<MasterInfo>> glance() {
         Leadership here = core.leadership();
         String group = here.term() + " " + here.leader() + here.masters();
@@ -72,35 +77,71 @@ public final class PeerCalls implements AutoCloseable {
                 || (glanced.isDone() && System.nanoTime() - glancedAt > GLANCE_KEPT.toNanos())) {
             glancedAt = System.nanoTime();
             glancedGroup = group;
-            glanced = survey(false);
+            glanced = describeAll(
+                    brief().build(), master -> links.isSilent(master.id()) ? DESCRIBE_WITHIN : SURVEY_WITHIN);
         }
         return glanced;
     }
 
     /** The same without hashes, and with the patience that calling a master down takes. */
     public CompletableFuture<List<MasterInfo>> survey(boolean takesRefusals) {
-        return describeAll(
-                DescribeRequest.newBuilder()
-                        .setHeader(header())
-                        .setBrief(true)
-                        .setTakesRefusals(takesRefusals)
-                        .build(),
-                SURVEY_WITHIN);
+        return describeAll(brief().setTakesRefusals(takesRefusals).build(), master -> SURVEY_WITHIN);
     }
 
-    private CompletableFuture<List<MasterInfo>> describeAll(DescribeRequest request, Duration within) {
+    private DescribeRequest.Builder brief() {
+        return DescribeRequest.newBuilder().setHeader(header()).setBrief(true);
+    }
+
+    /** Describes this master, with the results of its latest calls to the others. */
+    public MasterInfo describeSelf(DescribeRequest request) {
+        List<String> members = others().stream().map(MasterAddress::id).toList();
+        return self.apply(request).toBuilder()
+                .addAllLinks(links.describe(members, System.nanoTime()))
+                .build();
+    }
+
+    /** Whether {@code apiAddress} is that of the leader that this master hears, and calls to it are not timing out. */
+    public boolean isResponsiveLeader(String apiAddress) {
+        return core.leadership()
+                .leader()
+                .filter(leader -> leader.apiAddress().equals(apiAddress) && !links.isSilent(leader.id()))
+                .isPresent();
+    }
+
+    private CompletableFuture<List<MasterInfo>> describeAll(
+            DescribeRequest request, Function<MasterAddress, Duration> timeout) {
         Leadership here = core.leadership();
-        List<CompletableFuture<MasterInfo>> answers = new ArrayList<>();
+        Map<String, CompletableFuture<MasterInfo>> answers = new HashMap<>();
         for (MasterAddress master : here.masters()) {
-            answers.add(
-                    master.id().equals(here.self())
-                            ? CompletableFuture.completedFuture(self.apply(request))
-                            : describe(master, request, within)
-                                    .thenApply(answer -> isFrom(master, answer) ? answer : unreachable(master))
-                                    .exceptionally(failure -> unreachable(master)));
+            if (!master.id().equals(here.self())) {
+                answers.put(master.id(), probe(master, request, timeout.apply(master)));
+            }
         }
-        return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-                .thenApply(done -> answers.stream().map(CompletableFuture::join).toList());
+        // Not on the thread that reads from the network: this master's own description reads its disk and its state.
+        return CompletableFuture.allOf(answers.values().toArray(CompletableFuture[]::new))
+                .thenApplyAsync(done -> here.masters().stream()
+                        .map(master -> Optional.ofNullable(answers.get(master.id()))
+                                .map(CompletableFuture::join)
+                                .orElseGet(() -> describeSelf(request)))
+                        .toList());
+    }
+
+    /** Asks a member and records the result. Never fails. */
+    private CompletableFuture<MasterInfo> probe(MasterAddress master, DescribeRequest request, Duration timeout) {
+        long started = System.nanoTime();
+        return describe(master, request, timeout).handle((answer, failure) -> {
+            Reachability result = failure != null
+                    ? PortCheck.classify(failure)
+                    : isFrom(master, answer) ? Reachability.REACHED : Reachability.CONNECTION_FAILED;
+            if (failure != null && Status.fromThrowable(failure).getCode() == Status.Code.UNAVAILABLE) {
+                channel(master).enterIdle(); // The next call connects again instead of repeating this failure.
+            }
+            // Missing a short timeout is no evidence against a master.
+            if (result != Reachability.NO_ANSWER || timeout.equals(SURVEY_WITHIN)) {
+                links.record(master.id(), result, started, System.nanoTime());
+            }
+            return result == Reachability.REACHED ? answer : unreachable(master);
+        });
     }
 
     /** A master as it sees itself, a member or not. */

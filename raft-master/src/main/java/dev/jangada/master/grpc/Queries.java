@@ -208,7 +208,13 @@ final class Queries {
         if (!request.getHeader().getAnyMaster()) {
             gate.leader(request.getHeader()); // before the others are asked
         }
+        List<String> reached = List.of(request.getReachedMasters().split(",", -1));
         return peers.glance()
+                .thenApply(masters -> masters.stream()
+                        .map(master -> master.toBuilder()
+                                .setAnswersCaller(!master.getAlive() && reached.contains(master.getId()))
+                                .build())
+                        .toList())
                 .thenCompose(masters -> read(
                         request.getHeader(),
                         at -> Diagnosis.of(at.header, at.state, at.soft, masters, at.nowMillis())));

@@ -31,7 +31,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -43,9 +48,11 @@ public final class ApiClient implements AutoCloseable {
     private static final long PATIENCE_MILLIS = 4_000;
 
     private static final int ANSWER_BYTES = 64 << 20;
+    private static final long POLL_MILLIS = 100;
 
     private final List<String> masters;
     private final Security security;
+    private final Predicate<String> isWorthAsking;
     private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
 
     /** The last leader, and then the masters that it has named. */
@@ -53,8 +60,17 @@ public final class ApiClient implements AutoCloseable {
 
     /** Asks those at the API addresses {@code masters}, and those that these name. */
     public ApiClient(List<String> masters, Security security) {
+        this(masters, security, address -> true);
+    }
+
+    /**
+     * Asks only the masters whose API address {@code isWorthAsking} accepts, and abandons a read when it no longer does. A
+     * master that is cut off thereby answers from its own state without waiting for the others.
+     */
+    public ApiClient(List<String> masters, Security security, Predicate<String> isWorthAsking) {
         this.security = security;
         this.masters = masters;
+        this.isWorthAsking = isWorthAsking;
     }
 
     /**
@@ -73,8 +89,12 @@ public final class ApiClient implements AutoCloseable {
         Deque<String> unasked = new ArrayDeque<>(candidates);
         while (!unasked.isEmpty()) {
             String address = unasked.removeFirst();
+            if (!isWorthAsking.test(address)) {
+                candidates.remove(address); // Another master may yet name it as the leader.
+                continue;
+            }
             try {
-                A answer = ask(address, behalf, method, request);
+                A answer = ask(address, behalf, method, request, onlyReads);
                 learn(address, answer);
                 return answer;
             } catch (StatusRuntimeException e) {
@@ -101,7 +121,8 @@ public final class ApiClient implements AutoCloseable {
                 behalf,
                 method,
                 MessageHeaders.with(
-                        request, RequestHeader.newBuilder().setAnyMaster(true).build()));
+                        request, RequestHeader.newBuilder().setAnyMaster(true).build()),
+                true);
     }
 
     private void learn(String address, Message answer) {
@@ -113,7 +134,7 @@ public final class ApiClient implements AutoCloseable {
     }
 
     private <Q extends Message, A> A ask(
-            String address, Metadata headers, MethodDescriptor<Q, A> method, Message request) {
+            String address, Metadata headers, MethodDescriptor<Q, A> method, Message request, boolean onlyReads) {
         ManagedChannel channel = channels.computeIfAbsent(
                 address,
                 target -> Transport.open(
@@ -123,11 +144,33 @@ public final class ApiClient implements AutoCloseable {
                                 .maxInboundMessageSize(ANSWER_BYTES),
                         security));
         channel.resetConnectBackoff();
-        return ClientCalls.blockingUnaryCall(
-                ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers)),
-                method,
-                CallOptions.DEFAULT.withDeadlineAfter(PATIENCE_MILLIS, TimeUnit.MILLISECONDS),
+        Future<A> answer = ClientCalls.futureUnaryCall(
+                ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers))
+                        .newCall(method, CallOptions.DEFAULT.withDeadlineAfter(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)),
                 method.parseRequest(request.toByteString().newInput()));
+        try {
+            return await(answer, () -> !onlyReads || isWorthAsking.test(address));
+        } finally {
+            answer.cancel(true);
+        }
+    }
+
+    /** The deadline of the call bounds the wait. */
+    private static <A> A await(Future<A> answer, BooleanSupplier isWanted) {
+        while (true) {
+            try {
+                return answer.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
+            } catch (TimeoutException e) {
+                if (!isWanted.getAsBoolean()) {
+                    throw Status.UNAVAILABLE.withCause(e).asRuntimeException();
+                }
+            } catch (ExecutionException e) {
+                throw Status.fromThrowable(e).asRuntimeException(Status.trailersFromThrowable(e));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw Status.CANCELLED.withCause(e).asRuntimeException();
+            }
+        }
     }
 
     @Override

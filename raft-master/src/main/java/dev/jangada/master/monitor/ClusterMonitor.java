@@ -85,6 +85,7 @@ public final class ClusterMonitor implements AutoCloseable {
             } else {
                 problems = List.of();
                 conditions = new Conditions();
+                peers.survey(false).join(); // The leader asks this master whom it reaches.
             }
         } catch (RuntimeException e) {
             if (!thread.isShutdown()) {

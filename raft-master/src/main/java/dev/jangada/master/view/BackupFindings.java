@@ -5,13 +5,18 @@ import dev.jangada.core.state.HistoryEntry;
 import dev.jangada.core.state.JobHistoryEvent;
 import dev.jangada.core.state.Task;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
 
 /** Lists the tasks of a job that got a speculative attempt, with reason and winner, in sentences. */
 final class BackupFindings {
     private static final int NAMED = 20;
+
+    /** Of backups with the same kind of reason and the same outcome. */
+    private static final int MAX_NAMED_ALIKE = 3;
 
     private final JobWithSteps job;
     private final LongFunction<String> timeOfDay;
@@ -22,16 +27,21 @@ final class BackupFindings {
     }
 
     List<String> all(List<HistoryEntry> history) {
-        List<String> findings = new ArrayList<>();
-        int more = 0;
+        Map<String, List<HistoryEntry>> alike = new LinkedHashMap<>();
         for (HistoryEntry entry : history) {
             if (entry.what() instanceof JobHistoryEvent.BackupStarted started) {
-                if (findings.size() < NAMED) {
-                    findings.add(sentence(entry.timeMillis(), started));
-                } else {
-                    more++;
-                }
+                alike.computeIfAbsent(Sentences.pattern(started.why() + outcome(started)), first -> new ArrayList<>())
+                        .add(entry);
             }
+        }
+        List<String> findings = new ArrayList<>();
+        int more = 0;
+        for (List<HistoryEntry> entries : alike.values()) {
+            int named = Math.min(Math.min(entries.size(), MAX_NAMED_ALIKE), NAMED - findings.size());
+            for (HistoryEntry entry : entries.subList(0, named)) {
+                findings.add(sentence(entry.timeMillis(), (JobHistoryEvent.BackupStarted) entry.what()));
+            }
+            more += entries.size() - named;
         }
         if (more > 0) {
             findings.add(Sentences.count(more, "more backup") + " ran.");

@@ -30,8 +30,9 @@ public final class Diagnosis {
     public static StatusResponse of(
             ResponseHeader header, ClusterState state, SoftState soft, List<MasterInfo> masters, long nowMillis) {
         MasterProblems group = new MasterProblems(masters);
-        List<Problem> problems = problems(state, soft, masters, nowMillis);
+        List<Problem> problems = new ArrayList<>(SharedCauses.merge(problems(state, soft, masters, nowMillis), state));
         if (header.getStale()) {
+            problems.removeIf(group::isPartOfNoLeader);
             problems.add(0, group.noLeader(header.getMaster()));
         }
         List<Worker> active = state.workers().stream()
@@ -118,16 +119,16 @@ public final class Diagnosis {
 
     /** Only who has set the cluster up knows how its processes are started. */
     private static Problem withRestart(Problem problem, String command) {
-        boolean isMaster = problem.getKind().equals(EventKind.MASTER_DOWN.name());
-        if (!isMaster && !problem.getKind().equals(EventKind.WORKER_LOST.name())) {
+        boolean mayHaveStopped = problem.getKind().equals(EventKind.MASTER_DOWN.name())
+                ? problem.getCommand().isEmpty()
+                : problem.getKind().equals(EventKind.WORKER_LOST.name())
+                        && problem.getCommand().startsWith("jangada worker ");
+        if (!mayHaveStopped) {
             return problem;
         }
         return problem.toBuilder()
-                .setRemedy(
-                        isMaster
-                                ? "If its disk is lost, it takes '" + problem.getCommand() + "'. Else start it again:"
-                                : "Its tasks go to the next free slots. Start it again:")
-                .setCommand(command.replace("{}", problem.getSubject().split("/")[1]))
+                .setRemedy(problem.getRemedy().replaceFirst(" again[^.]*[.:]$", " again:"))
+                .setCommand(command.replace("{}", Problems.id(problem.getSubject())))
                 .build();
     }
 }

@@ -92,7 +92,9 @@ public final class EventsView {
                 && journal.entries(EventKind.ELECTION)
                         .subMap(operation.getKey(), election.sequence())
                         .isEmpty();
-        return wasAsked ? " Leadership was handed over." : " The leader before had died, stalled or lost its majority.";
+        return wasAsked
+                ? " Leadership was handed over."
+                : " No handover was recorded: the previous leader may have stopped, stalled or lost its majority.";
     }
 
     private static Problem summary(Map<EventKind, Integer> counts) {

@@ -5,7 +5,6 @@ import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.policy.Exclusion;
-import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.AttemptState;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.HistoryEntry;
@@ -14,7 +13,6 @@ import dev.jangada.core.state.JobHistoryEvent;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Task;
-import dev.jangada.core.state.TermRecord;
 import dev.jangada.core.state.Worker;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -24,9 +22,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -34,7 +32,8 @@ import java.util.TreeSet;
  * workers, what failed. Each claim is looked up in the attempts, not assumed. Used once.
  */
 final class JobFindings {
-    private static final int FAILED_TASKS_NAMED = 20;
+    private static final int MAX_FAILURE_CAUSES = 5;
+    private static final int TASKS_NAMED = 5;
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
 
     private final Job job;
@@ -60,14 +59,10 @@ final class JobFindings {
 
     List<String> all() {
         List<HistoryEntry> history = job.history();
-        for (HistoryEntry entry : history) {
-            if (entry.what() instanceof JobHistoryEvent.LeaderChanged change) {
-                findings.add(failover(entry, change));
-            }
-        }
+        findings.addAll(new FailoverFindings(job, state, tasks, this::at).all());
         steps(history);
         findings.addAll(CheckpointFindings.of(job, history));
-        losses(history).values().forEach(loss -> findings.add(loss.sentence()));
+        losses(history).forEach(loss -> findings.add(loss.sentence()));
         failures(history);
         skips();
         storageRetries();
@@ -94,24 +89,43 @@ final class JobFindings {
                                 ? "A checkpoint is being written (" + steps.getId() + ")."
                                 : "Step " + steps.getNumber() + " (" + steps.getId() + ") computes " + steps.getCall()
                                         + "."));
+        Map<String, List<Rollback>> byCause = new LinkedHashMap<>();
         int first = 1;
         int last = 1;
         for (HistoryEntry entry : history) {
             if (entry.what() instanceof JobHistoryEvent.StepBegan began) {
                 last = Step.number(began.step());
             } else if (entry.what() instanceof JobHistoryEvent.StepsUndone undone) {
-                String where = CheckpointFindings.target(undone)
-                        .map(to -> "went back to " + to + ",")
-                        .orElse("began again from its inputs");
                 int again = undone.rollback()
                         .map(JobHistoryEvent.Rollback::undoneSteps)
                         .orElse(last - first);
-                findings.add("The job " + where + " at " + at(entry.timeMillis()) + ", for a result that it"
-                        + " still needed was lost (" + undone.cause() + "): "
-                        + Sentences.count(again, "finished step") + " had to be done once more.");
+                byCause.computeIfAbsent(Sentences.pattern(undone.cause()), cause -> new ArrayList<>())
+                        .add(new Rollback(entry.timeMillis(), undone, again));
                 first = last + 1;
             }
         }
+        byCause.values().forEach(rollbacks -> findings.add(rollbacks(rollbacks)));
+    }
+
+    private record Rollback(long timeMillis, JobHistoryEvent.StepsUndone event, int steps) {}
+
+    private String rollbacks(List<Rollback> rollbacks) {
+        Rollback last = rollbacks.get(rollbacks.size() - 1);
+        String where = CheckpointFindings.target(last.event)
+                .map(to -> "went back to " + to + ",")
+                .orElse("began again from its inputs");
+        return "The job " + where + " at " + at(last.timeMillis) + ", for a result that it still needed was lost ("
+                + last.event.cause() + "): " + Sentences.count(last.steps, "finished step")
+                + " had to be done once more."
+                + (rollbacks.size() == 1
+                        ? ""
+                        : " It went back " + rollbacks.size() + " times for this kind of cause, which cost "
+                                + Sentences.count(
+                                        rollbacks.stream()
+                                                .mapToInt(Rollback::steps)
+                                                .sum(),
+                                        "finished step")
+                                + " in all.");
     }
 
     private void skips() {
@@ -158,101 +172,52 @@ final class JobFindings {
                                 .format(Instant.ofEpochMilli(millis).atZone(zone));
     }
 
-    private String failover(HistoryEntry entry, JobHistoryEvent.LeaderChanged change) {
-        String before = leaderBefore(entry.term()).orElse("");
-        StringBuilder text = new StringBuilder(
-                        before.equals(change.leader())
-                                ? "Leader " + before + " was elected again"
-                                : "Leader changed " + (before.isEmpty() ? "" : "from " + before + " ") + "to "
-                                        + change.leader())
-                .append(" in term ")
-                .append(entry.term())
-                .append(" at ")
-                .append(at(entry.timeMillis()))
-                .append(": no leader for ")
-                .append(Sentences.outage(change.outageMillis()));
-        OptionalLong next = tasks.stream()
-                .flatMap(task -> task.attempts().stream())
-                .filter(attempt -> attempt.term() == entry.term())
-                .mapToLong(Attempt::assignedMillis)
-                .min();
-        next.ifPresent(millis -> text.append(", next task assigned ")
-                .append(Sentences.seconds(Math.max(0, millis - entry.timeMillis())))
-                .append(" after"));
-        return text.append("; ").append(costOf(entry.timeMillis())).append('.').toString();
-    }
-
-    private Optional<String> leaderBefore(long term) {
-        String leader = null;
-        for (TermRecord record : state.terms()) {
-            if (record.term() >= term) {
-                break;
-            }
-            leader = record.leader();
-        }
-        return Optional.ofNullable(leader);
-    }
-
-    /** Which finished tasks have an attempt from after the failover though their output was there; and who went on. */
-    private String costOf(long failoverMillis) {
-        List<String> again = new ArrayList<>();
-        int wentOn = 0;
-        for (Task task : tasks) {
-            boolean wasFinished = false;
-            boolean isAgain = false;
-            for (Attempt attempt : task.attempts()) {
-                boolean endedBefore = attempt.endedMillis() > 0 && attempt.endedMillis() <= failoverMillis;
-                wasFinished |= endedBefore && attempt.state() == AttemptState.COMMITTED;
-                boolean assignedBefore = attempt.assignedMillis() < failoverMillis;
-                isAgain |= !assignedBefore && wasFinished;
-                boolean isGood = attempt.isLive() || attempt.state() == AttemptState.COMMITTED;
-                wentOn += assignedBefore && !endedBefore && isGood ? 1 : 0;
-            }
-            if (isAgain) {
-                again.add(Sentences.task(task.id()));
-            }
-        }
-        String running = wentOn == 0 ? "" : Sentences.count(wentOn, "running attempt") + " went on across it; ";
-        return running
-                + (again.isEmpty()
-                        ? "no finished task ran again because of it"
-                        : Sentences.count(again.size(), "finished task") + " ran again: "
-                                + Sentences.list(again, again.size()));
-    }
-
-    /** Holds the losses of one log entry with one worker. */
+    /** Holds what was lost for one cause: with workers that were fenced together, or in reads that failed alike. */
     private final class Loss {
-        private final WorkerRef worker;
+        private final boolean isFence;
         private final long timeMillis;
         private final String cause;
-        private final TreeSet<TaskId> lost = new TreeSet<>();
+        private final String pattern;
+        private final Set<String> workers = new TreeSet<>();
+
+        /** When each task was last lost. */
+        private final Map<TaskId, Long> lost = new TreeMap<>();
+
         private int outputs;
         private int attempts;
 
         private Loss(WorkerRef worker, long timeMillis, String cause) {
-            this.worker = worker;
-            this.timeMillis = timeMillis;
             String told = "worker " + worker + " was fenced: ";
-            this.cause = cause.startsWith(told) ? cause.substring(told.length()) : cause;
+            this.isFence = cause.startsWith(told);
+            this.timeMillis = timeMillis;
+            this.cause = isFence ? cause.substring(told.length()) : cause;
+            this.pattern = Sentences.pattern(this.cause);
+        }
+
+        private boolean includes(Loss later) {
+            return isFence == later.isFence
+                    && pattern.equals(later.pattern)
+                    && (!isFence || later.timeMillis - timeMillis <= WorkerLosses.TOGETHER_MILLIS);
         }
 
         private String sentence() {
-            boolean isWorkerGone = attempts > 0 || state.trusted(worker).isEmpty();
             String what = Sentences.count(outputs, "finished map output") + " and "
                     + Sentences.count(attempts, "running attempt");
-            String head = isWorkerGone
-                    ? "Worker " + worker.worker() + " was lost at " + at(timeMillis) + " (" + cause + "): " + what
-                            + " of this job were lost; "
-                    : Sentences.count(outputs, "map output") + " on worker " + worker.worker()
-                            + " could not be read at " + at(timeMillis) + " (" + cause + "); ";
+            String head = isFence
+                    ? Sentences.workersWere(List.copyOf(workers)) + " lost at " + at(timeMillis) + " (" + cause + "): "
+                            + what + " of this job were lost; "
+                    : Sentences.count(outputs, "map output") + (workers.size() == 1 ? " on worker " : " on workers ")
+                            + Sentences.and(List.copyOf(workers)) + " could not be read, first at " + at(timeMillis)
+                            + " (" + cause + "); ";
             List<String> again = new ArrayList<>();
             List<String> open = new ArrayList<>();
             List<String> goOn = new ArrayList<>();
             List<String> over = new ArrayList<>();
-            for (TaskId task : lost) {
+            lost.forEach((task, millis) -> {
                 boolean isOver = state.job(task.job()).isEmpty();
-                (isOver ? over : hasNewerAttempt(task) ? again : goesOn(task) ? goOn : open).add(Sentences.task(task));
-            }
+                (isOver ? over : hasNewerAttempt(task, millis) ? again : goesOn(task, millis) ? goOn : open)
+                        .add(Sentences.task(task));
+            });
             StringJoiner text = new StringJoiner("; ", head, ".");
             add("these tasks ran again: ", again, text);
             add(job.isEnded() ? "not run again, for the job ended: " : "these are still to run again: ", open, text);
@@ -268,7 +233,7 @@ final class JobFindings {
         }
 
         /** Whether an attempt elsewhere, which was live at the time, is so still or has won since. */
-        private boolean goesOn(TaskId task) {
+        private boolean goesOn(TaskId task, long timeMillis) {
             return whole.task(task).stream()
                     .flatMap(known -> known.attempts().stream())
                     .anyMatch(attempt -> attempt.assignedMillis() < timeMillis
@@ -277,45 +242,54 @@ final class JobFindings {
                                             && attempt.endedMillis() >= timeMillis)));
         }
 
-        private boolean hasNewerAttempt(TaskId task) {
+        private boolean hasNewerAttempt(TaskId task, long timeMillis) {
             return whole.task(task).stream()
                     .flatMap(known -> known.attempts().stream())
                     .anyMatch(attempt -> attempt.assignedMillis() >= timeMillis);
         }
     }
 
-    private record LossKey(long index, WorkerRef worker) {}
-
-    private Map<LossKey, Loss> losses(List<HistoryEntry> history) {
-        Map<LossKey, Loss> losses = new LinkedHashMap<>();
+    private List<Loss> losses(List<HistoryEntry> history) {
+        List<Loss> losses = new ArrayList<>();
         for (HistoryEntry entry : history) {
+            long millis = entry.timeMillis();
             if (entry.what() instanceof JobHistoryEvent.OutputsLost lost) {
-                Loss loss = losses.computeIfAbsent(
-                        new LossKey(entry.index(), lost.holder()),
-                        key -> new Loss(lost.holder(), entry.timeMillis(), lost.cause()));
+                Loss loss = lossFor(losses, lost.holder(), millis, lost.cause());
                 loss.outputs += lost.count();
                 JobId step = lost.step().orElse(job.id());
-                lost.maps().forEach(map -> loss.lost.add(new TaskId(step, TaskKind.MAP, map)));
-                addUntold(lost, step, loss);
+                lost.maps().forEach(map -> loss.lost.put(new TaskId(step, TaskKind.MAP, map), millis));
+                addUntold(lost, step, loss, millis);
             } else if (entry.what() instanceof JobHistoryEvent.AttemptEnded ended
                     && ended.state() == AttemptState.LOST) {
-                Loss loss = losses.computeIfAbsent(
-                        new LossKey(entry.index(), ended.worker()),
-                        key -> new Loss(ended.worker(), entry.timeMillis(), ended.why()));
+                Loss loss = lossFor(losses, ended.worker(), millis, ended.why());
                 loss.attempts++;
-                loss.lost.add(ended.attempt().task());
+                loss.lost.put(ended.attempt().task(), millis);
             }
         }
         return losses;
     }
 
+    /** Returns the loss with this cause, which is added to {@code losses} if it is new. */
+    private Loss lossFor(List<Loss> losses, WorkerRef worker, long timeMillis, String cause) {
+        Loss fresh = new Loss(worker, timeMillis, cause);
+        Loss loss = losses.stream()
+                .filter(earlier -> earlier.includes(fresh))
+                .findFirst()
+                .orElse(fresh);
+        if (loss == fresh) {
+            losses.add(fresh);
+        }
+        loss.workers.add(worker.worker().value());
+        return loss;
+    }
+
     /** The history names the first 100 maps of an event only; the others are known by their attempts. */
-    private void addUntold(JobHistoryEvent.OutputsLost event, JobId step, Loss loss) {
+    private void addUntold(JobHistoryEvent.OutputsLost event, JobId step, Loss loss, long timeMillis) {
         int untold = event.count() - event.maps().size();
         for (Task task : tasks) {
             boolean isMap = task.id().kind() == TaskKind.MAP && task.id().job().equals(step);
             if (untold > 0 && isMap && hasLostOutput(task, event.holder())) {
-                untold -= loss.lost.add(task.id()) ? 1 : 0;
+                untold -= loss.lost.putIfAbsent(task.id(), timeMillis) == null ? 1 : 0;
             }
         }
     }
@@ -334,12 +308,45 @@ final class JobFindings {
                         .add(ended);
             }
         }
-        failed.entrySet().stream()
-                .limit(FAILED_TASKS_NAMED)
-                .forEach(task -> findings.add(failure(task.getKey(), task.getValue())));
-        if (failed.size() > FAILED_TASKS_NAMED) {
-            findings.add((failed.size() - FAILED_TASKS_NAMED) + " more tasks had failed attempts.");
+        Map<String, List<List<JobHistoryEvent.AttemptEnded>>> byCause = new LinkedHashMap<>();
+        for (List<JobHistoryEvent.AttemptEnded> ofTask : failed.values()) {
+            JobHistoryEvent.AttemptEnded last = ofTask.get(ofTask.size() - 1);
+            byCause.computeIfAbsent(last.failure() + Sentences.pattern(last.why()), cause -> new ArrayList<>())
+                    .add(ofTask);
         }
+        byCause.values().stream()
+                .limit(MAX_FAILURE_CAUSES)
+                .forEach(alike -> findings.add(
+                        alike.size() == 1
+                                ? failure(alike.get(0).get(0).attempt().task(), alike.get(0))
+                                : similarFailures(alike)));
+        int more = byCause.values().stream()
+                .skip(MAX_FAILURE_CAUSES)
+                .mapToInt(List::size)
+                .sum();
+        if (more > 0) {
+            findings.add(Sentences.count(more, "more task") + " failed with other errors.");
+        }
+    }
+
+    /** Describes several tasks whose latest failures are alike; each element has the failures of one task. */
+    private static String similarFailures(List<List<JobHistoryEvent.AttemptEnded>> tasks) {
+        List<JobHistoryEvent.AttemptEnded> latest =
+                tasks.stream().map(task -> task.get(task.size() - 1)).toList();
+        JobHistoryEvent.AttemptEnded example = latest.get(latest.size() - 1);
+        String pattern = Sentences.pattern(example.why());
+        List<String> workers = tasks.stream()
+                .flatMap(List::stream)
+                .filter(ended -> Sentences.pattern(ended.why()).equals(pattern))
+                .map(ended -> ended.worker().worker().value())
+                .toList();
+        List<String> names = latest.stream()
+                .limit(TASKS_NAMED)
+                .map(ended -> Sentences.task(ended.attempt().task()))
+                .toList();
+        return tasks.size() + " tasks failed with the same kind of error, " + workers.size() + " times in all, on "
+                + Sentences.and(List.copyOf(new TreeSet<>(workers))) + " (" + Sentences.list(names, tasks.size())
+                + "). For example, " + example.attempt() + ": " + example.why() + ".";
     }
 
     private String failure(TaskId task, List<JobHistoryEvent.AttemptEnded> failures) {

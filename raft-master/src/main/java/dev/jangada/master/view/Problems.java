@@ -7,7 +7,15 @@ import dev.jangada.protocol.v1.Severity;
 
 /** Makes problems, and says how grave each kind is: the one place for console, command line, events and metrics. */
 public final class Problems {
+    /** The command for problems whose cause the masters cannot see. */
+    static final String DOCTOR = "jangada doctor";
+
     private Problems() {}
+
+    /** Returns the id in a subject such as {@code worker/w1}. */
+    static String id(String subject) {
+        return subject.substring(subject.indexOf('/') + 1);
+    }
 
     /** What it means for the cluster while this is so. */
     public static Severity severity(EventKind kind) {

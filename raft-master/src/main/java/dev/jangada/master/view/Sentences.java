@@ -5,11 +5,13 @@ import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Step;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Pieces of sentences. */
 final class Sentences {
     private static final int NAMED = 20;
+    private static final Pattern NUMBER = Pattern.compile("[0-9][0-9-]*");
 
     private Sentences() {}
 
@@ -40,6 +42,24 @@ final class Sentences {
         String named = names.stream().limit(NAMED).collect(Collectors.joining(", "));
         int more = count - Math.min(NAMED, names.size());
         return more > 0 ? named + " and " + more + " more" : named;
+    }
+
+    /** Lists one or more names, such as "a, b and c". */
+    static String and(List<String> names) {
+        int last = names.size() - 1;
+        return last < 1 || last >= NAMED
+                ? list(names, names.size())
+                : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
+    }
+
+    /** Begins a sentence with "Worker w1 was" or "Workers w1 and w2 were". */
+    static String workersWere(List<String> ids) {
+        return ids.size() == 1 ? "Worker " + ids.get(0) + " was" : "Workers " + and(ids) + " were";
+    }
+
+    /** Returns {@code message} without its numbers. Messages that differ only in numbers are taken to have one cause. */
+    static String pattern(String message) {
+        return NUMBER.matcher(message).replaceAll("#");
     }
 
     /** A time in the unit that suits it. */

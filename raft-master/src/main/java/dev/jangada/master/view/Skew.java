@@ -105,7 +105,8 @@ final class Skew {
             spread.setSkewed(true)
                     .setSentence(name(millis.top) + " took " + Sentences.duration(millis.most) + " where the median of "
                             + tasks + " is " + Sentences.duration(millis.median)
-                            + ", and not for having more records: its worker is slow, or some records cost more.");
+                            + ", without reading many more records. Perhaps its worker is slow, it waited for storage"
+                            + " or for other workers, or some records cost more.");
         } else {
             spread.setSentence("None of " + tasks + (step.steps().isLater() ? " of " + step : "")
                     + " stands out: the longest took " + Sentences.duration(millis.most) + ".");

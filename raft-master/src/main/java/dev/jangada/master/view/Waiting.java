@@ -79,6 +79,14 @@ final class Waiting {
             return Optional.empty();
         }
         List<Job> others = others(job);
+        if (hasFreeSlots()) {
+            return Optional.of(Problems.of(
+                    EventKind.JOB_WAITING,
+                    "job/" + job,
+                    Sentences.job(job) + " has tasks that are ready, and none that runs: " + reason() + ".",
+                    "More workers may not help. See whether workers are excluded, and why attempts have failed:",
+                    "jangada jobs explain " + job));
+        }
         return Optional.of(Problems.of(
                 EventKind.JOB_WAITING,
                 "job/" + job,
@@ -88,6 +96,13 @@ final class Waiting {
                         ? "Start a worker, or resume one:"
                         : "It gets a slot when a task ends. Add a worker, or if it can't wait:",
                 others.isEmpty() ? "jangada workers list" : "jangada jobs cancel " + others.get(0)));
+    }
+
+    private boolean hasFreeSlots() {
+        return state.workers().stream()
+                .anyMatch(worker -> worker.state() == WorkerState.ACTIVE
+                        && soft.isAttached(worker.id())
+                        && worker.live().size() < worker.profile().slots());
     }
 
     private List<Job> others(Job job) {
@@ -133,6 +148,6 @@ final class Waiting {
         }
         return busy == slots
                 ? "all slots are busy: " + busy + " of " + slots
-                : "they are about to be assigned (" + busy + " of " + slots + " slots are busy)";
+                : "the leader has not assigned them, although " + (slots - busy) + " of " + slots + " slots are free";
     }
 }

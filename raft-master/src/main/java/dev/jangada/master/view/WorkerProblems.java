@@ -13,13 +13,11 @@ import dev.jangada.protocol.v1.WorkerMetrics;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Diagnoses the workers. */
 final class WorkerProblems {
-    private static final int FLAPPING_LOSSES = 3;
     private static final long MISSED_MILLIS = 24 * 3_600_000L;
 
     private WorkerProblems() {}
@@ -29,20 +27,15 @@ final class WorkerProblems {
         if (state.workers().stream().noneMatch(worker -> worker.state() == WorkerState.ACTIVE)) {
             problems.add(none(state, soft));
         }
-        Map<String, Integer> losses = WorkerView.recentLosses(state, nowMillis);
+        WorkerLosses losses = new WorkerLosses(state, nowMillis);
+        losses.sharedCause().ifPresent(problems::add);
         Exclusion exclusion = Exclusion.of(state, nowMillis);
         for (Worker worker : state.workers()) {
             String subject = "worker/" + worker.id();
             String drain = "jangada workers drain " + worker.id();
-            int lost = losses.getOrDefault(subject, 0);
-            if (lost >= FLAPPING_LOSSES && !worker.isDrained()) {
-                problems.add(Problems.of(
-                        EventKind.WORKER_FLAPPING,
-                        subject,
-                        "Worker " + worker.id() + " flaps: it was lost " + lost
-                                + " times in 15 minutes, each time with what it held.",
-                        "Look at its machine's memory and network, and at its log. Until then drain it, and stop it once it is drained:",
-                        drain));
+            int lost = losses.alone(subject);
+            if (lost >= WorkerLosses.REPEATED && !worker.isDrained()) {
+                problems.add(flapping(worker, lost));
             } else {
                 lost(worker, nowMillis)
                         .map(problem -> orRevoked(problem, worker, state))
@@ -72,6 +65,19 @@ final class WorkerProblems {
         return problems;
     }
 
+    /** Only an active worker can be drained. */
+    private static Problem flapping(Worker worker, int losses) {
+        boolean isActive = worker.state() == WorkerState.ACTIVE;
+        return Problems.of(
+                EventKind.WORKER_FLAPPING,
+                "worker/" + worker.id(),
+                "Worker " + worker.id() + " flaps: it was lost " + losses
+                        + " times in 15 minutes while no other worker was.",
+                "Look at its log, and at the memory and network of its host."
+                        + (isActive ? " Until the cause is fixed, you can keep tasks away from it:" : ""),
+                isActive ? "jangada workers drain " + worker.id() : "");
+    }
+
     private static Problem none(ClusterState state, SoftState soft) {
         Optional<Worker> drained = state.workers().stream()
                 .filter(worker -> WorkerView.isResumable(worker, soft))
@@ -95,7 +101,8 @@ final class WorkerProblems {
                 "worker/" + worker.id(),
                 "Worker " + worker.id() + " is lost, with its "
                         + Sentences.count(worker.profile().slots(), "slot") + ": " + worker.reason() + ".",
-                "Its tasks go to the next free slots. Start it again, with its other options as before:",
+                "If it is only cut off, it joins by itself once it reaches the leader. If it has stopped, start it"
+                        + " again, with its other options as before:",
                 "jangada worker --id " + worker.id() + " --directory "
                         + worker.profile().directory());
         return Optional.of(

@@ -64,7 +64,7 @@ class EventsViewTest {
         cluster.elect("m3");
 
         assertThat(page(all()).getEvents(1).getText()).endsWith("handed over.");
-        assertThat(page(all()).getEvents(0).getText()).contains("had died");
+        assertThat(page(all()).getEvents(0).getText()).contains("No handover was recorded");
     }
 
     @Test

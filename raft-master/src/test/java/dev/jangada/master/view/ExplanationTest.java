@@ -120,17 +120,66 @@ class ExplanationTest {
     }
 
     @Test
-    void lostWorkerIsTheCauseOfWhatRanAgainNotTheFailover() {
+    void failoverIsNeitherBlamedNorClearedForALaterLoss() {
         failover();
         at(10_000, new Command.FenceWorker(FIRST, "silent for 5000 ms"));
         at(10_100, assign(map(0), SECOND));
         List<String> findings = explain().getFindingsList();
-        assertThat(findings).anyMatch(finding -> finding.contains("no finished task ran again because of it"));
+        assertThat(findings.get(0)).endsWith("finished work was lost 5.07 s later, as described below.");
         assertThat(findings)
                 .contains(
                         "Worker w1 was lost at 1970-01-01 00:00:10 UTC (silent for 5000 ms): 1 finished map output and"
                                 + " 1 running attempt of this job were lost; these tasks ran again: map 0; these are still"
                                 + " to run again: map 2.");
+    }
+
+    @Test
+    void workersThatMissTheNewLeaderAreOneFindingAndTheCostOfTheFailover() {
+        failover();
+        String reason = "it did not come to the new leader";
+        at(10_000, new Command.FenceWorker(FIRST, reason), new Command.FenceWorker(SECOND, reason));
+
+        assertThat(explain().getFindingsList()).hasSize(2);
+        assertThat(explain().getFindings(0)).contains("workers that did not reach the new leader were fenced");
+        assertThat(explain().getFindings(1)).startsWith("Workers w1 and w2 were lost at ");
+    }
+
+    @Test
+    void tasksThatFailAlikeAreOneFinding() {
+        JobId many = new JobId("job-2");
+        TaskId plan = new TaskId(many, TaskKind.PLAN, 0);
+        JobSpec spec = new JobSpec(
+                "many", "builtin:job", List.of(), List.of(), List.of(), Optional.of("/many"), JobSpec.Options.DEFAULT);
+        at(4_000, new Command.SubmitJob("many", spec), assign(plan, SECOND));
+        at(
+                4_000,
+                new Command.AddSplits(plan.attempt(0), SECOND, 0, Collections.nCopies(30, Blob.EMPTY)),
+                new Command.CommitAttempt(
+                        plan.attempt(0),
+                        SECOND,
+                        new AttemptResult.Planned(new PlanSummary(30, 1, true, true, Blob.EMPTY, 1, 30))));
+        for (int i = 0; i < 30; i++) {
+            TaskId map = new TaskId(many, TaskKind.MAP, i);
+            Failure failure = new Failure(Failure.Kind.ENVIRONMENT, "cannot write file " + i, "");
+            at(5_000, assign(map, FIRST), new Command.FailAttempt(map.attempt(0), FIRST, failure));
+        }
+
+        assertThat(explain(many).getFindingsList())
+                .singleElement()
+                .asString()
+                .startsWith("30 tasks failed with the same kind of error, 30 times in all, on w1 ")
+                .contains("cannot write file 29");
+    }
+
+    @Test
+    void manyFailoversThatCostNothingAreSummedUp() {
+        for (int i = 0; i < 10; i++) {
+            term++;
+            at(5_000 + i * 1_000, new Command.BeginTerm("m" + (2 + i % 2), 500));
+        }
+
+        assertThat(explain().getFindingsList()).hasSizeLessThanOrEqualTo(4);
+        assertThat(explain().getFindings(0)).startsWith("7 earlier changes of leader");
     }
 
     @Test

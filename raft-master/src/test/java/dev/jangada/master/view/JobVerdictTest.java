@@ -78,6 +78,14 @@ class JobVerdictTest {
     }
 
     @Test
+    void jobThatWaitsBesideFreeSlotsIsPromisedNothing() {
+        cluster.pass(10_000);
+
+        assertThat(verdict().getSentence()).contains("2 of 2 slots are free").doesNotContain("about to");
+        assertThat(verdict().getRemedy()).doesNotContain("Start a worker");
+    }
+
+    @Test
     void drainedWorkerIsNotSaidToBeMissing() {
         cluster.apply(
                 new Command.FenceWorker(W1, "silent"),

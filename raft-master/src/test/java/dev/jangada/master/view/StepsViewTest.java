@@ -48,13 +48,14 @@ class StepsViewTest {
     private static final WorkerRef TWO = new WorkerRef(new WorkerId("w2"), 1);
 
     private final Coordinator coordinator = new Coordinator(new ClusterState());
+    private long term = 1;
     private long index;
 
     private void after(Command... commands) {
         for (Command command : commands) {
             index++;
             assertThat(coordinator
-                            .apply(new EntryPosition(1, index, 1_000 * index, LogFormat.LATEST), command)
+                            .apply(new EntryPosition(term, index, 1_000 * index, LogFormat.LATEST), command)
                             .reply())
                     .as(command.toString())
                     .isNotInstanceOf(Reply.Refused.class);
@@ -218,6 +219,36 @@ class StepsViewTest {
                 .anyMatch(finding ->
                         finding.startsWith("The job went back to its checkpoint in round 4, after step 2, at "))
                 .anyMatch(finding -> finding.startsWith("The job has written 1 checkpoint;"));
+    }
+
+    private void failover() {
+        term++;
+        after(new Command.BeginTerm("m2", 900));
+    }
+
+    @Test
+    void failoverThatUndidStepsDoesNotClaimThatNothingRanAgain() {
+        plan(SECOND, false);
+        failover();
+        after(new Command.FenceWorker(TWO, "it did not come to the new leader"));
+
+        assertThat(explained().getFindings(0))
+                .startsWith("Leader changed")
+                .contains("finished work was lost")
+                .doesNotContain("no finished task");
+    }
+
+    @Test
+    void timeToTheNextTaskOutlastsTheStepOfThatTask() {
+        failover();
+        for (JobId step : List.of(SECOND, AGAIN)) {
+            plan(step, true);
+            run(map(step), ONE, new AttemptResult.Mapped(CounterSet.EMPTY, 10, Optional.empty()));
+            run(reduce(step), ONE, new AttemptResult.Kept(CounterSet.EMPTY, 10, 1));
+        }
+
+        assertThat(coordinator.state().job(SECOND)).isEmpty();
+        assertThat(explained().getFindings(0)).contains("next task assigned 1.00 s after");
     }
 
     @Test
