@@ -55,7 +55,8 @@ public interface DataSet<T> {
      * Repeats what a function makes of the records, until a {@link Rounds#until condition} holds after a round.
      *
      * @param most how many rounds there are at most
-     * @param body makes the data set with which the next round begins. Called once, to learn what a round is
+     * @param body makes the data set with which the next round begins. Called once, to learn what a round is. Other data sets of
+     *     the body cannot be used after the loop
      */
     DataSet<T> rounds(int most, PairMapper<DataSet<T>, Rounds, DataSet<T>> body);
 

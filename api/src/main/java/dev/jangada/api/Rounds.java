@@ -3,14 +3,16 @@ package dev.jangada.api;
 /** Lets the body of a loop say when it ends. Used by one thread. */
 public interface Rounds {
 
-    /** The number of the present round, from 1. */
+    /** The number of the present round, from 1. Only functions and conditions of this loop can ask for it. */
     Shared<Integer> number();
 
     /**
      * Ends the loop after a round in which a condition holds; with several conditions, one of them.
      *
      * @param value a {@link Counter}, which then has what was counted in this round, or what the body has computed
-     * @param enough whether no other round is needed
+     * @param enough whether no other round is needed. It is created again for each round, so it cannot remember earlier ones. It may
+     *     read any counter, and may not add to one
+     * @throws JobDefinitionException when the loop has ended, or the value is from the body of another loop
      */
     <T> void until(Shared<T> value, Condition<? super T> enough);
 }

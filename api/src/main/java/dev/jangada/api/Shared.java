@@ -12,7 +12,8 @@ public interface Shared<T> {
     /**
      * The value, read when it is first asked for.
      *
-     * @throws IllegalStateException where there is none yet: in {@code define} itself, and in functions defined before it
+     * @throws IllegalStateException where there is none yet: in {@code define} itself, and in functions defined before it; also
+     *     after the loop in whose body it was defined
      */
     T get();
 }

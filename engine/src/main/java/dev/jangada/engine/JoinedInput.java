@@ -18,6 +18,7 @@ import dev.jangada.engine.user.TypedValues;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /** Merges a partition of two results by their keys, and gives the values of each key together. Owned by one thread. */
 final class JoinedInput extends RecordReader {
@@ -119,6 +120,16 @@ final class JoinedInput extends RecordReader {
     @Override
     public long bytesRead() {
         return bytes;
+    }
+
+    @Override
+    public boolean hasLocation() {
+        return false;
+    }
+
+    @Override
+    public Optional<String> object() {
+        return Optional.of("key number " + offset() + " of partition " + part + " of a join");
     }
 
     @Override

@@ -88,7 +88,7 @@ public final class MapRunner {
         try (RecordReader reader = open();
                 StepOutput output = StepOutput.start(plan, environment, tally)) {
             TaskContext context = new PlaceContext(reader, tally, latch);
-            Pipeline.Stage last = output.stage(context, latch);
+            Pipeline.Stage last = output.stage(reader, context, latch);
             readAll(reader, Pipeline.of(branch.steps(), last, context, latch));
             RunFile run = output.finish();
             environment.progress().progress(1);

@@ -6,6 +6,7 @@ import dev.jangada.api.Output;
 import dev.jangada.api.TaskContext;
 import dev.jangada.api.plan.RecordStep;
 import dev.jangada.engine.task.FailureLatch;
+import dev.jangada.engine.user.NoPlaceContext;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,11 +23,20 @@ final class Pipeline {
 
     /** The first stage of steps that end in a last stage. */
     static Stage of(List<RecordStep> steps, Stage last, TaskContext context, FailureLatch latch) {
+        int located = stepsWithLocation(steps);
         Stage next = last;
         for (int i = steps.size() - 1; i >= 0; i--) {
-            next = before(steps.get(i), next, context, latch);
+            next = before(steps.get(i), next, i < located ? context : new NoPlaceContext(context), latch);
         }
         return next;
+    }
+
+    /** Returns the number of steps before the first join. */
+    private static int stepsWithLocation(List<RecordStep> steps) {
+        return (int) steps.stream()
+                .takeWhile(step -> !(step instanceof RecordStep.FlatMap flatMap
+                        && flatMap.function() instanceof RecordStep.Joining))
+                .count();
     }
 
     /** Takes records for a stage. */

@@ -18,10 +18,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Runs all steps of a job in the calling thread, one task after the other, with no workers and no masters. */
@@ -48,29 +51,39 @@ public final class SequentialJob {
         this.delivery = delivery;
     }
 
-    /** Runs the job, and leaves its output unpublished. */
-    public SequentialJob run(JobGraph graph) throws TaskException, IOException {
-        Position position = Position.START.begun(request.reducers(), 0, graph.shape());
+    /**
+     * Runs the job, and leaves its output unpublished.
+     *
+     * @param graphs defines the job again on each call. Each task and each planner gets its own graph, as on a cluster, so what a
+     *     function or a condition remembers has the same effect here as there
+     */
+    public SequentialJob run(Supplier<JobGraph> graphs) throws TaskException, IOException {
+        Position position =
+                Position.START.begun(request.reducers(), 0, graphs.get().shape());
         Counters counted = Counters.NONE;
         for (Optional<NextStep> next = Optional.of(new NextStep(position, List.of())); next.isPresent(); ) {
             String step = "step-" + ++steps;
             SharedResults shared = new SharedResults(forTask("shared"));
+            JobGraph graph = graphs.get();
             Position at =
                     Planner.resolve(graph, next.get().position(), counted.user(), shared, request, forTask("resolve"));
-            graph.bind(at, shared);
-            JobPlan plan = graph.plan(at, step);
-            counted = runStep(plan, step);
-            counters = counters.plus(counted);
+            JobPlan plan = plan(graph, at, step, shared);
+            counted = runStep(plan, () -> plan(graphs.get(), at, step, shared), step);
+            counters = counters.plus(counted).plus(Counters.of(Counter.LOOPS_UNSETTLED, graph.unsettled()));
             next = plan.next();
-            next.ifPresent(following -> results.keySet()
-                    .removeIf(earlier ->
-                            !earlier.equals(step) && !following.keeps().contains(earlier)));
+            Set<String> keeps = new HashSet<>(next.map(NextStep::keeps).orElse(List.of()));
+            keeps.add(step);
+            results.keySet().retainAll(keeps);
         }
-        counters = counters.plus(Counters.of(Counter.LOOPS_UNSETTLED, graph.unsettled()));
         return this;
     }
 
-    private Counters runStep(JobPlan plan, String step) throws TaskException, IOException {
+    private static JobPlan plan(JobGraph graph, Position at, String step, SharedResults shared) {
+        graph.bind(at, shared);
+        return graph.plan(at, step);
+    }
+
+    private Counters runStep(JobPlan plan, Supplier<JobPlan> taskPlans, String step) throws TaskException, IOException {
         Counters counted = Counters.NONE;
         int reduces = plan.reduces(request.reducers());
         PlanRequest wanted = new PlanRequest(request.inputs(), reduces, request.splitBytes(), request.slots());
@@ -80,7 +93,7 @@ public final class SequentialJob {
             Split split = Split.decode(planned.splits().get(index).encode());
             MapTask task = new MapTask(index, 0, split, reduces, planned.ranges());
             tasks++;
-            MapResult result = MapRunner.run(plan, task, forTask("map-" + index));
+            MapResult result = MapRunner.run(taskPlans.get(), task, forTask("map-" + index));
             counted = counted.plus(result.counters());
             result.run().ifPresent(runs::add);
             result.part().ifPresent(parts::add);
@@ -96,7 +109,8 @@ public final class SequentialJob {
             Iterator<Segment> segments =
                     delivery.apply(segments(runs, partition)).iterator();
             tasks++;
-            ReduceResult result = ReduceRunner.run(plan, task, segments::next, forTask("reduce-" + partition));
+            ReduceResult result =
+                    ReduceRunner.run(taskPlans.get(), task, segments::next, forTask("reduce-" + partition));
             counted = counted.plus(result.counters());
             result.run().ifPresent(made::add);
             result.part().ifPresent(parts::add);

@@ -10,6 +10,7 @@ import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.user.TypedValues;
 import java.io.IOException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the records or pairs in one part of what an earlier step has left. Owned by one thread. */
@@ -18,12 +19,15 @@ final class StepInput extends RecordReader {
     private final Type.Decoder<Object> values;
     private final ResultSegments segments;
     private final RecordCursor cursor;
+    private final boolean hasLocations;
+    private final StoredLocation location = new StoredLocation();
     private long count;
     private long bytes;
 
     private StepInput(Written types, ResultSegments segments) throws IOException, TaskException {
         this.keys = types.keyType().map(TypedValues::lasting).orElse(null);
         this.values = TypedValues.lasting(types.valueType());
+        this.hasLocations = types.hasLocations();
         this.segments = segments;
         this.cursor = segments.cursors().get(0);
     }
@@ -47,6 +51,10 @@ final class StepInput extends RecordReader {
     @Override
     public boolean next() throws IOException, TaskException {
         boolean isThere = cursor.advance();
+        if (isThere && hasLocations) {
+            location.read(cursor);
+            isThere = cursor.advance();
+        }
         if (isThere) {
             count++;
             bytes += (long) cursor.keyLength() + cursor.valueLength();
@@ -73,8 +81,30 @@ final class StepInput extends RecordReader {
     }
 
     @Override
+    public boolean hasLocation() {
+        return location.hasLocation();
+    }
+
+    @Override
+    public @Nullable String fileOrNull() {
+        return location.fileOrNull();
+    }
+
+    @Override
     public long offset() {
-        return count - 1;
+        return hasLocation() ? location.offset() : count - 1;
+    }
+
+    @Override
+    public long lineNumber() {
+        return location.lineNumber();
+    }
+
+    @Override
+    public Optional<String> object() {
+        return hasLocation()
+                ? Optional.empty()
+                : Optional.of("record " + offset() + " of what an earlier step has left");
     }
 
     @Override

@@ -18,9 +18,11 @@ import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.user.PairEmitter;
+import dev.jangada.engine.user.Place;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /** Leaves what a task of a step makes to later steps, in a run file. Owned by one thread. */
 abstract class StepOutput implements Closeable {
@@ -40,6 +42,11 @@ abstract class StepOutput implements Closeable {
 
     /** Takes records or pairs. */
     abstract Pipeline.Stage stage(TaskContext context, FailureLatch latch);
+
+    /** Takes records or pairs that are made from the current record of a reader. */
+    Pipeline.Stage stage(Place place, TaskContext context, FailureLatch latch) {
+        return stage(context, latch);
+    }
 
     /** Completes the file. */
     abstract RunFile finish() throws IOException, TaskException;
@@ -87,6 +94,10 @@ abstract class StepOutput implements Closeable {
         private final CounterTally tally;
         private final ByteSink key = new ByteSink(64);
         private final ByteSink value = new ByteSink(256);
+        private final StoredLocation location = new StoredLocation();
+        /** Tells the location of each record, if locations are stored. Only map tasks write such results. */
+        private @Nullable Place located;
+
         private long count;
 
         AsItComes(Written types, RunWriter out, TaskEnvironment environment, CounterTally tally) {
@@ -94,6 +105,12 @@ abstract class StepOutput implements Closeable {
             this.out = out;
             this.environment = environment;
             this.tally = tally;
+        }
+
+        @Override
+        Pipeline.Stage stage(Place place, TaskContext context, FailureLatch latch) {
+            located = types.hasLocations() ? place : null;
+            return stage(context, latch);
         }
 
         @Override
@@ -122,6 +139,9 @@ abstract class StepOutput implements Closeable {
                 if ((++count & CHECK_MASK) == 0) {
                     environment.cancellation().check();
                 }
+                if (located != null) {
+                    location.write(located, out);
+                }
                 out.append(key.bytes(), 0, key.length(), value.bytes(), 0, value.length());
             } catch (IOException e) {
                 throw latch.keep(e);
@@ -134,7 +154,7 @@ abstract class StepOutput implements Closeable {
         RunFile finish() throws IOException {
             out.endPartition();
             RunFile run = out.finish();
-            tally.add(Counter.SPILLED_RECORDS, run.records());
+            tally.add(Counter.SPILLED_RECORDS, count);
             tally.add(Counter.SPILLED_BYTES, run.bytes());
             return run;
         }

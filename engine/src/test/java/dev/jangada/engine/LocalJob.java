@@ -100,7 +100,7 @@ final class LocalJob {
                 StepParts.NONE,
                 PartCache.NONE);
         SequentialJob job = new SequentialJob(environment, request, this::deliver);
-        job.run(JobGraph.of(definition, Arguments.none()));
+        job.run(() -> JobGraph.of(definition, Arguments.none()));
         steps = job.steps();
         return job.counters();
     }

@@ -69,7 +69,7 @@ final class EngineRun {
         TaskEnvironment environment = new TaskEnvironment(
                 directory.resolve("work"), MEMORY_BYTES, storage, area, ProgressSink.NONE, CancellationCheck.NEVER);
         SequentialJob job = new SequentialJob(environment, request, segments -> segments);
-        job.run(graph);
+        job.run(() -> JobGraph.of(definition, Arguments.of(arguments)));
         counters = job.counters();
         tasks = job.tasks();
         area.publish(new Manifest(JOB, definition.getClass().getName(), job.parts()));

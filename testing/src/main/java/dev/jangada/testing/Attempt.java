@@ -28,6 +28,7 @@ final class Attempt implements TaskContext {
     private final Program program;
     private final JobGraph graph;
     private final SortedMap<String, Long> counters;
+    private final JobValue.Origin origin;
     private @Nullable Place place;
     private volatile boolean ended;
     /** What user code must not go on after, also if it catches it. */
@@ -37,7 +38,12 @@ final class Attempt implements TaskContext {
         this.program = program;
         this.graph = program.again();
         this.counters = counters;
-        graph.bind(new JobValue.Origin() {
+        this.origin = new JobValue.Origin() {
+            @Override
+            public boolean isVisible(JobValue<?> value) {
+                return computed.isVisible(value);
+            }
+
             @Override
             public int round() {
                 return computed.round();
@@ -57,7 +63,18 @@ final class Attempt implements TaskContext {
             public Notes notes() {
                 return computed.notes();
             }
-        });
+        };
+        graph.bind(origin);
+    }
+
+    /** Tests this task's conditions of a loop, with the values of the round that has just ended. */
+    boolean isEnough(Node.Loop loop, int round) {
+        graph.bind(origin);
+        try {
+            return graph.isEnough(own(loop));
+        } catch (Exception e) {
+            throw new LocalRunException("the condition that ends the loop failed after round " + round + ": " + e, e);
+        }
     }
 
     /** The node of this task at the place of one in the program's graph. */
@@ -72,8 +89,14 @@ final class Attempt implements TaskContext {
     }
 
     /** Says where the next record comes from. */
-    void moveTo(Place next) {
+    void moveTo(@Nullable Place next) {
         place = next;
+    }
+
+    /** Returns where the current record comes from; null if it has been grouped or joined. */
+    @Nullable
+    Place location() {
+        return place;
     }
 
     void end() {

@@ -18,10 +18,22 @@ import org.jspecify.annotations.Nullable;
 final class Computed implements JobValue.Origin {
     private final JobGraph graph;
     private final SortedMap<String, Long> counters;
-    private final IdentityHashMap<Node, List<Shuffle.Encoded>> kept = new IdentityHashMap<>();
+    private final IdentityHashMap<Node, List<Element>> kept = new IdentityHashMap<>();
     private SortedMap<String, Long> before = new TreeMap<>();
     private int round;
+    /** The loop whose rounds are running, as {@link JobValue#loop} names it. */
+    private int running = JobValue.NO_LOOP;
+    /** The number of the node whose function is being called. */
+    private int caller = Integer.MAX_VALUE;
+
     private final Notes notes = new MemoryNotes();
+
+    /**
+     * An element of a data set that is kept.
+     *
+     * @param place its location in an input; null once it has been grouped or joined
+     */
+    record Element(Shuffle.Encoded encoded, @Nullable Place place) {}
 
     /** With what all tasks count together. */
     Computed(JobGraph graph, SortedMap<String, Long> counters) {
@@ -30,17 +42,18 @@ final class Computed implements JobValue.Origin {
     }
 
     @Nullable
-    List<Shuffle.Encoded> get(Node node) {
+    List<Element> get(Node node) {
         return kept.get(node);
     }
 
-    void put(Node node, List<Shuffle.Encoded> all) {
+    void put(Node node, List<Element> all) {
         kept.put(node, all);
     }
 
     /** Begins a round, after so many, in which what the loop makes is made anew. */
     void begin(int done, Node.Loop loop, Program program) {
         round = done;
+        running = graph.number(loop.input());
         before = new TreeMap<>(counters);
         kept.keySet().removeIf(node -> program.isIn(loop, node));
     }
@@ -48,6 +61,20 @@ final class Computed implements JobValue.Origin {
     /** Ends the rounds of a loop. */
     void end(Node.Loop loop, Program program) {
         begin(0, loop, program);
+        running = JobValue.NO_LOOP;
+    }
+
+    /** Notes the number of the node whose function is called from now on, and returns the previous one. */
+    int setCaller(int node) {
+        int previous = caller;
+        caller = node;
+        return previous;
+    }
+
+    /** A cluster may have a value for a function that was defined before it, but that depends on the plan. */
+    @Override
+    public boolean isVisible(JobValue<?> value) {
+        return value.isVisibleIn(running) && value.definedBefore() <= caller;
     }
 
     @Override
@@ -62,12 +89,12 @@ final class Computed implements JobValue.Origin {
 
     @Override
     public List<Object> all(Node node) {
-        List<Shuffle.Encoded> all = kept.get(node);
+        List<Element> all = kept.get(node);
         if (all == null) {
             throw JobValue.notThere();
         }
         Written types = graph.typesOf(node);
-        return all.stream().map(each -> decode(types, each)).toList();
+        return all.stream().map(each -> decode(types, each.encoded())).toList();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.jangada.testing;
 
 import dev.jangada.api.Emitter;
 import dev.jangada.api.Output;
+import dev.jangada.api.Schema;
 import dev.jangada.api.Utf8;
 import dev.jangada.api.plan.Aggregator;
 import dev.jangada.api.plan.Ending;
@@ -66,7 +67,9 @@ final class Interpreter {
             each(ending.data(), element -> {
                 Optional<RecordStep> naming = attempt.naming(end);
                 if (naming.isPresent()) {
+                    int caller = computed.setCaller(Integer.MAX_VALUE);
                     apply(naming.get(), element, output::write);
+                    computed.setCaller(caller);
                 } else {
                     output.write(element);
                 }
@@ -91,20 +94,26 @@ final class Interpreter {
 
     private void compute(Node node, Stage out) {
         if (node instanceof Node.Read read && read.source() instanceof SourceKind.Stored stored) {
-            List<Shuffle.Encoded> objects = inputs.objects().of(stored);
-            if (variation.order()) {
-                Collections.reverse(objects);
-            }
-            decoded(objects, stored.types(), "the data set '" + stored.name() + "'", out);
+            load(stored, out);
         } else if (node instanceof Node.Read read) {
             read(read, out);
         } else if (node instanceof Node.Step step) {
-            each(step.before(), element -> apply(attempt.own(step).step(), element, out));
+            int number = program.graph().number(step);
+            each(step.before(), element -> {
+                int caller = computed.setCaller(number);
+                try {
+                    apply(attempt.own(step).step(), element, out);
+                } finally {
+                    computed.setCaller(caller);
+                }
+            });
         } else if (node instanceof Node.Union union) {
             each(variation.order() ? union.second() : union.first(), out);
             each(variation.order() ? union.first() : union.second(), out);
         } else if (node instanceof Node.Grouping grouping) {
+            int caller = computed.setCaller(program.graph().number(grouping));
             group(grouping, out);
+            computed.setCaller(caller);
         } else {
             throw new IllegalStateException("LocalRun doesn't know yet what this means: "
                     + node.getClass().getSimpleName());
@@ -131,27 +140,47 @@ final class Interpreter {
         }
     }
 
+    /** Reads a named data set. The key of an object is the name of its file. */
+    private void load(SourceKind.Stored stored, Stage out) {
+        Schema keys = Schema.of(stored.types().keyType().orElseThrow());
+        List<Computed.Element> objects = new ArrayList<>();
+        for (Shuffle.Encoded object : inputs.objects().of(stored)) {
+            objects.add(new Computed.Element(
+                    object, new Place(keys.render(object.key()).toString(), 0, 0)));
+        }
+        if (variation.order()) {
+            Collections.reverse(objects);
+        }
+        decoded(objects, stored.types(), "the data set '" + stored.name() + "'", out);
+    }
+
     /** All elements of a data set, computed if that has not happened yet. */
-    private List<Shuffle.Encoded> all(Node node) {
-        List<Shuffle.Encoded> known = computed.get(node);
+    private List<Computed.Element> all(Node node) {
+        List<Computed.Element> known = computed.get(node);
         if (known != null) {
             return known;
         }
-        List<Shuffle.Encoded> all;
+        List<Computed.Element> all;
         if (node instanceof Node.Loop loop) {
             all = lastRound(loop);
         } else {
-            List<Shuffle.Encoded> elements = new ArrayList<>();
+            List<Computed.Element> elements = new ArrayList<>();
             Written types = program.graph().typesOf(node);
-            compute(node, element -> elements.add(Computed.encode(types, element)));
+            compute(
+                    node,
+                    element -> elements.add(new Computed.Element(Computed.encode(types, element), attempt.location())));
             all = elements;
         }
         computed.put(node, all);
         return all;
     }
 
-    private List<Shuffle.Encoded> lastRound(Node.Loop loop) {
-        List<Shuffle.Encoded> now = all(loop.input().start());
+    private List<Computed.Element> lastRound(Node.Loop loop) {
+        // What was defined before the loop is computed before it, so that it is not counted in the first round.
+        program.usedBy(loop).forEach(this::all);
+        List<Computed.Element> now = all(loop.input().start());
+        int caller = computed.setCaller(Integer.MAX_VALUE);
+        Attempt allRounds = new Attempt(program, counters, computed);
         boolean goesOn = true;
         for (int done = 0; goesOn; done++) {
             begin();
@@ -161,35 +190,36 @@ final class Interpreter {
             now = all(loop.end());
             write(program.graph().number(loop));
             begin();
-            goesOn = done + 1 < loop.most() && !holds(attempt.own(loop), done + 1);
+            goesOn = !isEnough(loop, done + 1, allRounds) && done + 1 < loop.most();
         }
         computed.end(loop, program);
+        computed.setCaller(caller);
         return now;
     }
 
-    private static boolean holds(Node.Loop loop, int round) {
-        for (Node.Until until : loop.conditions()) {
-            try {
-                if (until.holds()) {
-                    return true;
-                }
-            } catch (Exception e) {
-                throw new LocalRunException(
-                        "the condition that ends the loop failed after round " + round + ": " + e, e);
-            }
+    /** Tests new conditions, as a cluster does. Conditions that have seen all earlier rounds must give the same answer. */
+    private boolean isEnough(Node.Loop loop, int round, Attempt allRounds) {
+        boolean isEnough = attempt.isEnough(loop, round);
+        if (program.graph().deterministic() && allRounds.isEnough(loop, round) != isEnough) {
+            throw new LocalRunException("the condition that ends "
+                    + program.graph().call(loop)
+                    + " keeps state: after round " + round + " its answer depends on whether it was asked before. A job"
+                    + " creates the condition again for each round, so it remembers nothing: compare the old and the new"
+                    + " values in the body, and give until(...) a counter or a fold of the differences");
         }
-        return false;
+        return isEnough;
     }
 
-    private void decoded(List<Shuffle.Encoded> all, Written types, String what, Stage out) {
+    private void decoded(List<Computed.Element> all, Written types, String what, Stage out) {
         for (int i = 0; i < all.size(); i++) {
             if (variation.begins(i, all.size())) {
                 begin();
             }
             int number = i + 1;
+            attempt.moveTo(all.get(i).place());
             attempt.call(
                     out,
-                    Computed.decode(types, all.get(i)),
+                    Computed.decode(types, all.get(i).encoded()),
                     () -> "a function failed at record " + number + " of " + what);
         }
     }

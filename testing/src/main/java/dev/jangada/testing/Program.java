@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Holds the graph of a definition, and makes it again for each task, as an engine does: functions of one task see nothing of those
@@ -98,6 +99,15 @@ final class Program {
             }
         }
         return asked;
+    }
+
+    /** Returns the data sets from before a loop that its body uses or shares, except for inputs, which each round reads again. */
+    List<Node> usedBy(Node.Loop loop) {
+        Stream<Node> used =
+                graph.nodes().stream().filter(node -> isIn(loop, node)).flatMap(node -> node.madeOf().stream());
+        return Stream.concat(used, asked(graph.number(loop)).stream())
+                .filter(node -> !isIn(loop, node) && !(node instanceof Node.Read))
+                .toList();
     }
 
     /** The names of outputs that the definition says. */

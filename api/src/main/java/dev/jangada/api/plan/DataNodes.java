@@ -1,14 +1,20 @@
 package dev.jangada.api.plan;
 
+import dev.jangada.api.Mapper;
+import dev.jangada.api.Utf8;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Numbers the nodes of a graph in the order in which they were defined, and knows the types of what they are. */
 final class DataNodes {
     private final IdentityHashMap<Node, Entry> entries = new IdentityHashMap<>();
     private final List<Node> inOrder = new ArrayList<>();
+
+    private final Set<Node> withContext = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private record Entry(
             int number, Optional<ElementType> keyType, ElementType valueType, Call call, List<Node> users) {}
@@ -33,6 +39,27 @@ final class DataNodes {
         Node copy = new Node.Step(node, new RecordStep.Filter(element -> true));
         add(copy, entry.keyType(), entry.valueType());
         return copy;
+    }
+
+    /** Adds a node with the elements of another one, {@link Tagged} by a function. */
+    Node tagged(Node node, Mapper<Object, Utf8> function) {
+        Entry entry = entry(node);
+        Node tagged = new Node.Step(node, Tagged.step(function));
+        add(
+                tagged,
+                entry.keyType(),
+                ElementType.of(new Tagged.ValueType(entry.valueType().type())));
+        return tagged;
+    }
+
+    /** Notes that the function of a node is given a context, in which it can ask for the location of its record. */
+    void addContext(Node node) {
+        withContext.add(node);
+    }
+
+    /** Whether the function of a node can ask for the location of its record. */
+    boolean hasContext(Node node) {
+        return withContext.contains(node);
     }
 
     private Entry entry(Node node) {

@@ -52,7 +52,7 @@ public final class JobGraph {
                 values.stream().flatMap(value -> value.source().stream()).toList());
         this.entries = schedule.entries();
         this.lifetimes = new ResultLifetimes(nodes, schedule, this.ends, this.values);
-        this.shape = Shape.of(nodes, ends, values);
+        this.shape = Shape.of(nodes, schedule, ends, values);
         checkSteps();
     }
 
@@ -92,6 +92,11 @@ public final class JobGraph {
     /** The place of a data set among {@link #nodes()}. */
     public int number(Node node) {
         return nodes.number(node);
+    }
+
+    /** Returns the call of the program that defined a data set. */
+    public Call call(Node node) {
+        return nodes.call(node);
     }
 
     /** What functions can ask for, in the order in which it was defined. */
@@ -145,6 +150,11 @@ public final class JobGraph {
      */
     public Written typesOf(Node node) {
         return nodes.types(node);
+    }
+
+    /** Returns how the result of a node is stored at a position. */
+    Written resultTypes(Node node, Position at) {
+        return schedule.locations().resultTypes(node, at.made());
     }
 
     /** Whether the job has an output. */
@@ -291,31 +301,41 @@ public final class JobGraph {
         return true;
     }
 
-    private static boolean isEnough(Node.Loop loop, Position at) {
-        for (Node.Until until : loop.conditions()) {
-            try {
-                if (until.holds()) {
-                    return true;
-                }
-            } catch (Exception e) {
-                throw new JobDefinitionException(
-                        "the condition that ends the loop failed after round " + (at.round() + 1) + ": " + e, e);
-            }
+    private boolean isEnough(Node.Loop loop, Position at) {
+        try {
+            return isEnough(loop);
+        } catch (Exception e) {
+            throw new JobDefinitionException(
+                    "the condition that ends the loop failed after round " + (at.round() + 1) + ": " + e, e);
         }
-        return false;
+    }
+
+    /**
+     * Whether a condition of a loop holds. The graph has to be bound to the end of a round of that loop.
+     *
+     * @throws Exception what a condition throws
+     */
+    public boolean isEnough(Node.Loop loop) throws Exception {
+        return JobValue.anyHolds(loop.conditions(), values);
     }
 
     private Position nextRound(EndOfRound round, Position at) {
-        SortedMap<Integer, String> made = new TreeMap<>(at.made());
+        SortedMap<Integer, String> made = withoutBody(round.node(), at);
         made.put(nodes.number(round.node().input()), result(round.node().end(), at));
         return at.moved(round.first(), at.round() + 1, made, withRound(round.node(), at));
     }
 
     private Position afterLoop(EndOfRound round, Position at) {
-        SortedMap<Integer, String> made = new TreeMap<>(at.made());
+        SortedMap<Integer, String> made = withoutBody(round.node(), at);
         made.put(nodes.number(round.node()), result(round.node().end(), at));
-        made.remove(nodes.number(round.node().input()));
         return at.moved(at.next() + 1, 0, made, withRound(round.node(), at));
+    }
+
+    /** Returns the results that outlast a round. Those of the body are dropped, so that no later step can read a stale one. */
+    private SortedMap<Integer, String> withoutBody(Node.Loop loop, Position at) {
+        SortedMap<Integer, String> made = new TreeMap<>(at.made());
+        made.subMap(nodes.number(loop.input()), nodes.number(loop)).clear();
+        return made;
     }
 
     /** What has to be written of a round that has just ended. */
@@ -342,7 +362,7 @@ public final class JobGraph {
     /** Lets functions ask for shared values in a step at a position that was {@link #resolve resolved}. */
     public void bind(Position position, StepResults results) {
         this.results = results;
-        bind(new StepOrigin(this, position, results));
+        bind(new StepOrigin(this, position, schedule.loopAt(position.next()), results));
     }
 
     /** Lets functions ask for shared values. */

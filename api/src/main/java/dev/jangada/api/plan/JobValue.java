@@ -18,10 +18,17 @@ import org.jspecify.annotations.Nullable;
  * @param <T> what it is
  */
 public abstract sealed class JobValue<T> implements Shared<T> {
+    /** Stands for the part of a job that is outside all loops. */
+    public static final int NO_LOOP = -1;
+
     /** How many nodes the graph had when it was defined: functions in those that follow may ask for it. */
     private final int definedBefore;
     /** What to read it from. */
     private @Nullable Origin origin;
+
+    private int loop = NO_LOOP;
+    /** Whether the conditions of a loop are being tested. */
+    private boolean isRoundOver;
 
     private JobValue(int definedBefore) {
         this.definedBefore = definedBefore;
@@ -30,6 +37,47 @@ public abstract sealed class JobValue<T> implements Shared<T> {
     /** How many data sets were defined before it. */
     public int definedBefore() {
         return definedBefore;
+    }
+
+    /** Returns the loop outside whose body the value does not exist: the number of its {@link Node.RoundInput}, or {@link #NO_LOOP}. */
+    public int loop() {
+        return loop;
+    }
+
+    /** Notes in which loop it was defined. Counters and notes belong to the whole job wherever they are defined. */
+    void definedIn(int body) {
+        loop = this instanceof JobCounter || this instanceof JobNotes ? NO_LOOP : body;
+    }
+
+    /** Whether it exists in the body of a loop, or outside all loops if that is {@link #NO_LOOP}. */
+    public boolean isVisibleIn(int body) {
+        return loop == NO_LOOP || loop == body;
+    }
+
+    /** Tests the conditions of a loop. Meanwhile all counters among the values tell what was counted in the round. */
+    static boolean anyHolds(List<Node.Until> conditions, List<JobValue<?>> values) throws Exception {
+        values.forEach(value -> value.isRoundOver = true);
+        try {
+            for (Node.Until until : conditions) {
+                if (until.enough().test(until.value().get())) {
+                    return true;
+                }
+            }
+            return false;
+        } finally {
+            values.forEach(value -> value.isRoundOver = false);
+        }
+    }
+
+    boolean isRoundOver() {
+        return isRoundOver;
+    }
+
+    /** Throws unless the function that is running may ask for this value. */
+    void checkVisible() {
+        if (!origin().isVisible(this)) {
+            throw notThere();
+        }
     }
 
     /** The data set that it is made of, if there is one. */
@@ -56,6 +104,9 @@ public abstract sealed class JobValue<T> implements Shared<T> {
 
     /** Says where the job is, and reads what it has computed. */
     public interface Origin {
+        /** Whether the function that is running may ask for a value. */
+        boolean isVisible(JobValue<?> value);
+
         /** How many rounds of the present loop are done. */
         int round();
 
@@ -90,6 +141,7 @@ public abstract sealed class JobValue<T> implements Shared<T> {
 
         @Override
         public Integer get() {
+            checkVisible();
             return origin().round() + 1;
         }
     }
@@ -136,6 +188,10 @@ public abstract sealed class JobValue<T> implements Shared<T> {
 
         @Override
         public void add(long n) {
+            if (isRoundOver()) {
+                throw new IllegalStateException(
+                        "a condition cannot add to counter '" + name + "': count in a function of the loop's body");
+            }
             sum = Math.addExact(sum, n);
         }
 
@@ -148,13 +204,11 @@ public abstract sealed class JobValue<T> implements Shared<T> {
 
         @Override
         public Long get() {
+            if (isRoundOver()) {
+                return origin().counted(name);
+            }
             throw new IllegalStateException("the value of counter '" + name
                     + "' is not known while functions count: only until(...) may ask for it");
-        }
-
-        /** What was counted in the round that has just ended. */
-        Long ofRound() {
-            return origin().counted(name);
         }
     }
 
@@ -189,6 +243,7 @@ public abstract sealed class JobValue<T> implements Shared<T> {
 
         @Override
         public T get() {
+            checkVisible();
             if (value == null) {
                 List<Object> all = origin().all(source);
                 try {

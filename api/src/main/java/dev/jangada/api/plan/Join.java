@@ -2,7 +2,6 @@ package dev.jangada.api.plan;
 
 import dev.jangada.api.ByteSink;
 import dev.jangada.api.Emitter;
-import dev.jangada.api.FlatMapFunction;
 import dev.jangada.api.JobDefinitionException;
 import dev.jangada.api.Output;
 import dev.jangada.api.PairMapper;
@@ -95,7 +94,7 @@ final class Join {
 
         /** The same before pairs are grouped, with the second data set in memory. */
         RecordStep step(Supplier<StepResults.Held> second) {
-            return new RecordStep.FlatMap(new FlatMapFunction<>() {
+            return new RecordStep.FlatMap(new RecordStep.Joining() {
                 private StepResults.@Nullable Held all;
 
                 @Override

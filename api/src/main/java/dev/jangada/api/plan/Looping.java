@@ -23,6 +23,7 @@ final class Looping implements Rounds {
         this.job = job;
         this.most = most;
         this.input = new Node.RoundInput(start);
+        job.beginLoop();
         this.number = job.value(new JobValue.RoundNumber(job.nodes().all().size()));
     }
 
@@ -31,15 +32,12 @@ final class Looping implements Rounds {
     }
 
     <D> D run(PairMapper<D, Rounds, D> body, D begin) {
-        job.beginLoop();
         try {
             return body.map(begin, this);
         } catch (RuntimeException e) {
             throw e;
         } catch (Exception e) {
             throw new JobDefinitionException("the body of rounds(...) failed: " + e, e);
-        } finally {
-            job.endLoop();
         }
     }
 
@@ -58,6 +56,7 @@ final class Looping implements Rounds {
                     "a round makes nothing of what it begins with, so each would be the same: return"
                             + " from the body of rounds(...) what it has made");
         }
+        job.endLoop();
         return new Node.Loop(input, last, most, conditions);
     }
 
@@ -68,9 +67,17 @@ final class Looping implements Rounds {
 
     @Override
     public <T> void until(Shared<T> value, Condition<? super T> enough) {
-        if (!(value instanceof JobValue<?>)) {
+        if (!(value instanceof JobValue<?> known)) {
             throw new JobDefinitionException(
                     "until(...) takes a counter of the job, or what toList, toMap or fold return");
+        }
+        if (job.loop() != number.loop()) {
+            throw new JobDefinitionException(
+                    Call.present() + " is called after its loop has ended: call it in the body of rounds(...)");
+        }
+        if (!known.isVisibleIn(job.loop())) {
+            throw new JobDefinitionException(Call.present() + " is given a value from the body of an earlier loop,"
+                    + " which is not there any more: compute it from what that loop returns");
         }
         conditions.add(new Node.Until(PlanBuilder.erase(value), PlanBuilder.erase(enough)));
     }

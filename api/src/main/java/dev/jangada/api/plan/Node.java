@@ -72,16 +72,5 @@ public sealed interface Node {
     }
 
     /** A condition that ends a loop, and the value that it is about. */
-    record Until(JobValue<Object> value, Condition<Object> enough) {
-
-        /**
-         * Whether the loop ends.
-         *
-         * @throws Exception what the condition throws
-         */
-        public boolean holds() throws Exception {
-            return enough.test(
-                    (JobValue<?>) value instanceof JobValue.JobCounter counter ? counter.ofRound() : value.get());
-        }
-    }
+    record Until(JobValue<Object> value, Condition<Object> enough) {}
 }

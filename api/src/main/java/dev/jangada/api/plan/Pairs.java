@@ -35,6 +35,8 @@ final class Pairs<K, V> implements Keyed<K, V> {
     private final Shuffling next;
     /** All pairs grouped as was said, if somebody wants them so. */
     private @Nullable Node each;
+    /** The loop in whose body {@link #each} was defined. It cannot be used outside that body. */
+    private int loopOfEach = JobValue.NO_LOOP;
 
     Pairs(PlanBuilder job, Node node, ElementType keyType, ElementType valueType) {
         this(job, node, keyType, valueType, Shuffling.PLAIN);
@@ -49,6 +51,10 @@ final class Pairs<K, V> implements Keyed<K, V> {
         job.nodes().add(node, Optional.of(keyType), valueType);
     }
 
+    Node node() {
+        return node;
+    }
+
     private Written types() {
         return new Written(Optional.of(keyType.type()), valueType.type());
     }
@@ -61,8 +67,9 @@ final class Pairs<K, V> implements Keyed<K, V> {
     }
 
     private Node each() {
-        if (each == null) {
-            Reduction asItIs = next.order().isPresent()
+        if (each == null || (loopOfEach != JobValue.NO_LOOP && loopOfEach != job.loop())) {
+            loopOfEach = job.loop();
+            Reduction asItIs = next.isOrdered()
                     ? Reduction.ByFunction.ofKeys(keyType, valueType, Reduction.ByFunction.EACH)
                     : new Reduction.Identity();
             each = next.group(node, keyType.type(), valueType.type(), asItIs);
@@ -157,8 +164,15 @@ final class Pairs<K, V> implements Keyed<K, V> {
 
     @Override
     public <C> Keyed<K, V> sortedBy(Mapper<? super V, ? extends C> order, C... type) {
-        return with(next.orderedBy(
-                new Shuffling.Order(erase(order), ElementType.inferred(type).type())));
+        Shuffling ordered = next.ordered();
+        return job.made(
+                new Pairs<>(job, tagged(erase(order), ElementType.inferred(type)), keyType, valueType, ordered));
+    }
+
+    /** Computes the order of each value in a node of its own, so that this happens once however the values are used. */
+    private Node tagged(Mapper<Object, Object> order, ElementType orderType) {
+        job.use(this);
+        return job.nodes().tagged(node, Tagged.order(order, orderType.type()));
     }
 
     @Override
@@ -251,17 +265,26 @@ final class Pairs<K, V> implements Keyed<K, V> {
 
     @Override
     public Keyed<K, V> top(int most) {
-        return top(TopValues.of(most, valueType.type()));
+        return top(most, node);
     }
 
     @Override
     public <C> Keyed<K, V> top(int most, Mapper<? super V, ? extends C> order, C... type) {
-        return top(TopValues.of(most, erase(order), ElementType.inferred(type).type(), valueType.type()));
+        return topBy(most, erase(order), ElementType.inferred(type));
     }
 
-    Keyed<K, V> top(TopValues greatest) {
+    Keyed<K, V> topBy(int most, Mapper<Object, Object> order, ElementType orderType) {
+        return top(most, tagged(order, orderType));
+    }
+
+    private Keyed<K, V> top(int most, Node candidates) {
         next.requireNoOrder("top");
-        return reduced(next.combining("top", greatest.combine()), valueType, greatest.reduce());
+        job.use(this);
+        Type<Object> values = job.nodes().types(candidates).valueType();
+        TopValues greatest = new TopValues(most, values);
+        Reduction reduction = Reduction.ByFunction.ofKeys(keyType, valueType, greatest.reduce());
+        Node top = next.combining("top", greatest.combine()).group(candidates, keyType.type(), values, reduction);
+        return job.made(new Pairs<>(job, top, keyType, valueType));
     }
 
     @Override
@@ -412,12 +435,12 @@ final class Pairs<K, V> implements Keyed<K, V> {
     @Override
     public void writeTextBy(PairMapper<? super K, ? super V, String> name) {
         PairMapper<Object, Object, String> function = erase(name);
-        RecordStep named = Named.by(element -> {
+        checkText();
+        Mapper<Object, String> ofPair = element -> {
             Pair pair = (Pair) element;
             return function.map(pair.key(), pair.value());
-        });
-        checkText();
-        job.end(Ending.of(use(), named, types()));
+        };
+        job.endBy(use(), ofPair, types());
     }
 
     private void checkText() {

@@ -7,6 +7,7 @@ import dev.jangada.api.Document;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinitionException;
 import dev.jangada.api.Keyed;
+import dev.jangada.api.Mapper;
 import dev.jangada.api.Notes;
 import dev.jangada.api.RecordType;
 import dev.jangada.api.Shared;
@@ -40,9 +41,10 @@ final class PlanBuilder implements JobBuilder {
 
     private final DataNodes nodes = new DataNodes();
     private final List<JobValue<?>> values = new ArrayList<>();
-    private boolean isInLoop;
-    /** How many nodes there were before the body of the present loop. */
-    private int roundBegin;
+    /** The loop whose body is being defined: the number of its {@link Node.RoundInput}. */
+    private int loop = JobValue.NO_LOOP;
+    /** The loop in whose body each data set was made, for those that were made in one. */
+    private final IdentityHashMap<Object, Integer> loops = new IdentityHashMap<>();
 
     private boolean reads;
     private boolean deterministic = true;
@@ -192,18 +194,26 @@ final class PlanBuilder implements JobBuilder {
         return made(new Records<>(this, new Node.Read(kind, List.of(inputs)), type));
     }
 
-    /** Notes that a round is defined. */
+    /** Begins the body of a loop. The next node has to be the input of its rounds. */
     void beginLoop() {
-        if (isInLoop) {
+        if (isInLoop()) {
             throw new JobDefinitionException(
                     "a loop stands in the body of another one, which can't be: make one loop of both, or two jobs");
         }
-        isInLoop = true;
-        roundBegin = nodes.all().size();
+        loop = nodes.all().size();
     }
 
     void endLoop() {
-        isInLoop = false;
+        loop = JobValue.NO_LOOP;
+    }
+
+    /** Returns the loop whose body is being defined, as {@link JobValue#loop} names it. */
+    int loop() {
+        return loop;
+    }
+
+    private boolean isInLoop() {
+        return loop != JobValue.NO_LOOP;
     }
 
     /** What the nodes of the job are. */
@@ -213,6 +223,7 @@ final class PlanBuilder implements JobBuilder {
 
     /** Notes a value that functions can ask for. */
     <V extends JobValue<?>> V value(V value) {
+        value.definedIn(loop);
         values.add(value);
         return value;
     }
@@ -220,17 +231,26 @@ final class PlanBuilder implements JobBuilder {
     /** Notes a data set that has to be used. */
     <S> S made(S dataSet) {
         unused.add(dataSet);
+        if (isInLoop()) {
+            loops.put(dataSet, loop);
+        }
         return dataSet;
     }
 
     /** Notes that a data set is used. */
     void use(Object dataSet) {
+        int madeIn = loops.getOrDefault(dataSet, loop);
+        if (madeIn != loop) {
+            throw new JobDefinitionException(Call.present() + " uses a data set of the body of "
+                    + nodes.call(nodes.all().get(madeIn)) + " after that loop has ended: only what the body returns"
+                    + " leaves the loop, so return it, or write it in the body with writeText(name)");
+        }
         unused.remove(dataSet);
     }
 
     /** Makes pairs that have been used for it a named data set. */
     void save(Node pairs, Written types, Saving target) {
-        if (isInLoop) {
+        if (isInLoop()) {
             throw new JobDefinitionException(
                     "a data set is saved when the job ends, not in each round: save what rounds(...) returns");
         }
@@ -244,18 +264,27 @@ final class PlanBuilder implements JobBuilder {
             throw new JobDefinitionException(
                     "a job that saves a data set has no other output, since the two could not appear at once: make two jobs of it");
         }
-        boolean isAlone = end.naming().isEmpty() || (isInLoop && end.format() != OutputFormat.TEXT_BY_NAME);
+        boolean isAlone = end.naming().isEmpty() || (isInLoop() && end.format() != OutputFormat.TEXT_BY_NAME);
         if (!ends.isEmpty() && (isAlone || ends.get(0).naming().isEmpty())) {
             throw new JobDefinitionException(
                     "a job has one output, or several with names: call one write method or discard(), once, or"
                             + " writeText(name) for each");
         }
-        if (isInLoop && isAlone) {
+        if (isInLoop() && isAlone) {
             throw new JobDefinitionException(
                     "each round would write the same output: give it a name with writeText(name)");
         }
         // What was made before the round is written by each round, too.
-        ends.add(isInLoop && nodes.number(end.data()) < roundBegin ? end.of(nodes.copy(end.data())) : end);
+        ends.add(isInLoop() && nodes.number(end.data()) <= loop ? end.of(nodes.copy(end.data())) : end);
+    }
+
+    /** Writes a data set that has been used for it to the outputs that a function names. */
+    void endBy(Node data, Mapper<Object, String> name, Written types) {
+        // Outputs are written by the last step of the job, but a function in a loop has to run in its round.
+        end(
+                isInLoop()
+                        ? Ending.of(nodes.tagged(data, Named.tag(name)), Named.byTag(), types)
+                        : Ending.of(data, Named.by(name), types));
     }
 
     /** Notes the name of an output, which no other data set may have. */

@@ -19,6 +19,9 @@ public sealed interface RecordStep {
     /** Replaces each record by others. */
     record FlatMap(FlatMapFunction<Object, Object> function) implements RecordStep {}
 
+    /** The function of a {@link FlatMap} that joins. Its results have no input location, as those of any other join. */
+    interface Joining extends FlatMapFunction<Object, Object> {}
+
     /**
      * Replaces each record by {@link Pair pairs}.
      *

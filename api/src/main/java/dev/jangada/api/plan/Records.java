@@ -35,7 +35,7 @@ final class Records<T> implements DataSet<T> {
         return new Written(Optional.empty(), type.type());
     }
 
-    private <R> DataSet<R> then(RecordStep step, ElementType next) {
+    private <R> Records<R> then(RecordStep step, ElementType next) {
         job.use(this);
         return job.made(new Records<>(job, new Node.Step(node, step), next));
     }
@@ -70,7 +70,9 @@ final class Records<T> implements DataSet<T> {
 
     @Override
     public <R> DataSet<R> flatMap(Type<R> result, FlatMapFunction<? super T, R> function) {
-        return then(new RecordStep.FlatMap(erase(function)), ElementType.of(result));
+        Records<R> next = then(new RecordStep.FlatMap(erase(function)), ElementType.of(result));
+        job.nodes().addContext(next.node);
+        return next;
     }
 
     @Override
@@ -89,7 +91,9 @@ final class Records<T> implements DataSet<T> {
 
     @Override
     public <K, V> Keyed<K, V> map(Type<K> keyType, Type<V> valueType, MapFunction<? super T, K, V> function) {
-        return pairs(erase(function), ElementType.of(keyType), ElementType.of(valueType));
+        Pairs<K, V> next = pairs(erase(function), ElementType.of(keyType), ElementType.of(valueType));
+        job.nodes().addContext(next.node());
+        return next;
     }
 
     @Override
@@ -116,9 +120,7 @@ final class Records<T> implements DataSet<T> {
         ElementType orderType = ElementType.inferred(result);
         Object all = 0L;
         Pairs<Long, T> pairs = pairs((record, out) -> out.emit(all, record), ElementType.of(Type.LONG), type);
-        return pairs.inOne()
-                .top(TopValues.of(most, erase(order), orderType.type(), type.type()))
-                .values();
+        return pairs.inOne().topBy(most, erase(order), orderType).values();
     }
 
     @Override
@@ -165,7 +167,7 @@ final class Records<T> implements DataSet<T> {
     public void writeTextBy(Mapper<? super T, String> name) {
         type.checkText(true);
         job.use(this);
-        job.end(Ending.of(node, Named.by(erase(name)), types()));
+        job.endBy(node, erase(name), types());
     }
 
     @Override

@@ -50,8 +50,9 @@ record ResultLifetimes(DataNodes nodes, Schedule schedule, List<Ending> ends, Li
         int order = index < schedule.entries().size()
                 ? schedule.entries().get(index).order()
                 : Integer.MAX_VALUE;
+        int loop = schedule.loopAt(index);
         for (JobValue<?> value : values) {
-            if (value.definedBefore() <= order) {
+            if (value.definedBefore() <= order && value.isVisibleIn(loop)) {
                 value.source().ifPresent(read::add);
             }
         }

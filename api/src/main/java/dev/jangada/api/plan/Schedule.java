@@ -27,6 +27,8 @@ final class Schedule {
     /** The second data sets of joins which each task can hold if they are small, by the join. */
     private final IdentityHashMap<Node, Node> small = new IdentityHashMap<>();
 
+    private final Locations locations;
+
     /** One or no step. */
     sealed interface Entry {
         /** Its place among all that was defined. */
@@ -73,6 +75,7 @@ final class Schedule {
         this.nodes = nodes;
         this.hasOneOutput = hasOneOutput;
         this.joined = CoPartitioned.joins(nodes);
+        this.locations = new Locations(nodes);
     }
 
     /**
@@ -84,8 +87,12 @@ final class Schedule {
     static Schedule of(DataNodes nodes, List<Node> written, Iterable<Node> shared) {
         Schedule schedule = new Schedule(nodes, written.size() == 1);
         shared.forEach(schedule.kept::add);
+        Set<Node> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         for (Node node : written) {
-            if (!nodes.users(node).isEmpty() || schedule.loopOf(node).isPresent()) {
+            boolean isWrittenTwice = !seen.add(node) && !(node instanceof Node.Read);
+            if (isWrittenTwice
+                    || !nodes.users(node).isEmpty()
+                    || schedule.loopOf(node).isPresent()) {
                 schedule.kept.add(node);
             }
         }
@@ -98,6 +105,20 @@ final class Schedule {
 
     List<Entry> entries() {
         return entries;
+    }
+
+    Locations locations() {
+        return locations;
+    }
+
+    /** Returns the loop that the entry with an index belongs to, as {@link JobValue#loop} names it. */
+    int loopAt(int index) {
+        for (int i = index; i < entries.size(); i++) {
+            if (entries.get(i) instanceof EndOfRound end && end.first() <= index) {
+                return nodes.number(end.node().input());
+            }
+        }
+        return JobValue.NO_LOOP;
     }
 
     private void findKept() {
@@ -190,7 +211,12 @@ final class Schedule {
 
     /** Whether an entry is only there so that tasks can hold what it computes. */
     boolean isForHolding(Entry entry) {
-        return !isOrigin(entry.node()) && small.containsValue(entry.node());
+        return isForHolding(entry.node());
+    }
+
+    /** Whether a node is computed in a step of its own only if its input is small, so that tasks can hold it. */
+    boolean isForHolding(Node node) {
+        return !isOrigin(node) && small.containsValue(node);
     }
 
     private void order() {

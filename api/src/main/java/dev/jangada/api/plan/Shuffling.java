@@ -2,7 +2,6 @@ package dev.jangada.api.plan;
 
 import dev.jangada.api.CombineFunction;
 import dev.jangada.api.JobDefinitionException;
-import dev.jangada.api.Mapper;
 import dev.jangada.api.Type;
 import java.util.List;
 import java.util.Optional;
@@ -11,37 +10,34 @@ import java.util.Optional;
  * Collects what a definition says about the next grouping of pairs.
  *
  * @param partitioning how keys are spread
- * @param order what the values of a key are sorted by
+ * @param isOrdered whether the values are {@link Tagged} with the order in which those of a key are sorted
  * @param combiner what makes fewer of them before they travel
  */
-record Shuffling(Partitioning partitioning, Optional<Order> order, Optional<CombineFunction<Object, Object>> combiner) {
+record Shuffling(Partitioning partitioning, boolean isOrdered, Optional<CombineFunction<Object, Object>> combiner) {
 
     /** Nothing was said. */
-    static final Shuffling PLAIN = new Shuffling(new Partitioning.ByHash(), Optional.empty(), Optional.empty());
-
-    /** What of a value decides its place, and how that is encoded. */
-    record Order(Mapper<Object, Object> function, Type<Object> type) {}
+    static final Shuffling PLAIN = new Shuffling(new Partitioning.ByHash(), false, Optional.empty());
 
     Shuffling partitionedBy(Partitioning other) {
         if (!(partitioning instanceof Partitioning.ByHash)) {
             throw new JobDefinitionException("a job has one partitioning: call partitionBy or totalOrder, once");
         }
-        return new Shuffling(other, order, combiner);
+        return new Shuffling(other, isOrdered, combiner);
     }
 
-    Shuffling orderedBy(Order other) {
-        if (order.isPresent()) {
+    Shuffling ordered() {
+        if (isOrdered) {
             throw new JobDefinitionException(
                     "values have one order: call sortedBy once; to sort by several things, make a record of them");
         }
-        return new Shuffling(partitioning, Optional.of(other), combiner);
+        return new Shuffling(partitioning, true, combiner);
     }
 
     Shuffling combinedBy(CombineFunction<Object, Object> function) {
         if (combiner.isPresent()) {
             throw new JobDefinitionException("a job has one combiner: call combine once");
         }
-        return new Shuffling(partitioning, order, Optional.of(function));
+        return new Shuffling(partitioning, isOrdered, Optional.of(function));
     }
 
     /** With the combiner of a method that has one of its own. */
@@ -64,7 +60,7 @@ record Shuffling(Partitioning partitioning, Optional<Order> order, Optional<Comb
     }
 
     void requireNoOrder(String method) {
-        if (order.isPresent()) {
+        if (isOrdered) {
             throw new JobDefinitionException(method + "() does not depend on an order: leave sortedBy(...) out");
         }
     }
@@ -78,15 +74,16 @@ record Shuffling(Partitioning partitioning, Optional<Order> order, Optional<Comb
 
     /** Brings together the pairs of each key. */
     Node group(Node pairs, Type<Object> keys, Type<Object> values, Reduction reduction) {
-        if (order.isEmpty()) {
+        if (!isOrdered) {
             MapStage stage = new MapStage(keys, values, partitioning, combiner);
             return new Node.Grouping(List.of(new Node.Side(pairs, StepCutter.AS_THEY_ARE)), stage, reduction);
         }
-        Order by = order.get();
-        MapStage stage = new MapStage(new OrderedKeyType(keys, by.type()), values, partitioning, combiner);
+        MapStage stage =
+                new MapStage(new OrderedKeyType(keys, PlanBuilder.erase(Type.TEXT)), values, partitioning, combiner);
         Node.Side side = new Node.Side(pairs, (element, out) -> {
             Pair pair = (Pair) element;
-            out.emit(new Pair(pair.key(), by.function().map(pair.value())), pair.value());
+            Tagged tagged = (Tagged) pair.value();
+            out.emit(new Pair(pair.key(), tagged.tag()), tagged.value());
         });
         return new Node.Grouping(List.of(side), stage, reduction);
     }

@@ -66,7 +66,7 @@ final class StepCutter {
             List<RecordStep> naming = end.naming().stream().toList();
             if (schedule.loopOf(end.data()).isPresent()) {
                 for (String step : rounds.getOrDefault(i, List.of())) {
-                    SourceKind result = new SourceKind.Result(step, nodes.types(end.data()));
+                    SourceKind result = new SourceKind.Result(step, types(end.data()));
                     branches.add(branch(result, List.of(), naming, Optional.empty()));
                 }
             } else {
@@ -89,7 +89,7 @@ final class StepCutter {
         Optional<Node.Grouping> grouped = schedule.grouping(entry.node());
         if (grouped.isEmpty()) {
             addWithin(entry.node(), List.of(), Optional.empty());
-            return new Cut(branches, merged, List.of(), new Sink.ForMaps(nodes.types(entry.node())));
+            return new Cut(branches, merged, List.of(), new Sink.ForMaps(types(entry.node())));
         }
         Node.Grouping grouping = grouped.get();
         Way way = entry.way();
@@ -105,7 +105,7 @@ final class StepCutter {
         if (way.grouping().isPresent()) {
             sink = forGrouping(way.grouping().get());
         } else if (way.end().isPresent()) {
-            sink = new Sink.ForMaps(nodes.types(way.end().get()));
+            sink = new Sink.ForMaps(types(way.end().get()));
         } else {
             List<RecordStep> all = new ArrayList<>(after);
             end.naming().ifPresent(all::add);
@@ -130,7 +130,7 @@ final class StepCutter {
 
     /** A join whose maps hold the second data set: nothing is grouped for it. */
     private Cut holding(Node.Grouping grouping, String held, Way way) {
-        Written types = nodes.types(schedule.small(grouping).orElseThrow());
+        Written types = types(schedule.small(grouping).orElseThrow());
         List<RecordStep> steps = new ArrayList<>();
         steps.add(Join.oneByOne(grouping).orElseThrow().step(() -> results.get().hold(held, types)));
         steps.addAll(way.steps());
@@ -150,7 +150,9 @@ final class StepCutter {
 
     /** Adds the branches that lead to a node, and go on with steps and a function. */
     private void add(Node node, List<RecordStep> steps, Optional<MapFunction<Object, Object, Object>> function) {
-        if (!schedule.isOrigin(node) || (node instanceof Node.Read && !schedule.isKept(node))) {
+        // What was computed for holding and turned out too large for it must not be computed again.
+        boolean isComputed = schedule.isForHolding(node) && made.containsKey(nodes.number(node));
+        if ((!schedule.isOrigin(node) && !isComputed) || (node instanceof Node.Read && !schedule.isKept(node))) {
             addWithin(node, steps, function);
         } else if (schedule.isSortedFor(node)) {
             merged.add(step(node));
@@ -160,7 +162,11 @@ final class StepCutter {
     }
 
     private SourceKind.Result result(Node node) {
-        return new SourceKind.Result(step(node), nodes.types(node));
+        return new SourceKind.Result(step(node), types(node));
+    }
+
+    private Written types(Node node) {
+        return schedule.locations().resultTypes(node, made);
     }
 
     private void addWithin(Node node, List<RecordStep> steps, Optional<MapFunction<Object, Object, Object>> function) {

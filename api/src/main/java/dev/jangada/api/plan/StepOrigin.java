@@ -3,8 +3,17 @@ package dev.jangada.api.plan;
 import dev.jangada.api.Notes;
 import java.util.List;
 
-/** Supplies shared values to the functions of a step. */
-record StepOrigin(JobGraph graph, Position position, StepResults results) implements JobValue.Origin {
+/**
+ * Supplies shared values to the functions of a step.
+ *
+ * @param loop the loop that the step is in, as {@link JobValue#loop} names it
+ */
+record StepOrigin(JobGraph graph, Position position, int loop, StepResults results) implements JobValue.Origin {
+    @Override
+    public boolean isVisible(JobValue<?> value) {
+        return value.isVisibleIn(loop);
+    }
+
     @Override
     public int round() {
         return position.round();
@@ -21,7 +30,7 @@ record StepOrigin(JobGraph graph, Position position, StepResults results) implem
         if (step == null) {
             throw JobValue.notThere();
         }
-        return results.read(step, graph.typesOf(node));
+        return results.read(step, graph.resultTypes(node, position));
     }
 
     @Override

@@ -3,9 +3,9 @@ package dev.jangada.api.plan;
 import dev.jangada.api.ByteSink;
 import dev.jangada.api.CombineFunction;
 import dev.jangada.api.JobDefinitionException;
-import dev.jangada.api.Mapper;
 import dev.jangada.api.ReduceFunction;
 import dev.jangada.api.Type;
+import dev.jangada.api.Utf8;
 import dev.jangada.api.Values;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -19,27 +19,15 @@ final class TopValues {
     private static final int MOST = 100_000;
 
     private final int most;
-    private final Mapper<Object, Object> order;
-    private final Type<Object> orderType;
     private final Type<Object> type;
 
-    private TopValues(int most, Mapper<Object, Object> order, Type<Object> orderType, Type<Object> type) {
-        this.most = most;
-        this.order = order;
-        this.orderType = orderType;
-        this.type = type;
-    }
-
-    static TopValues of(int most, Mapper<Object, Object> order, Type<Object> orderType, Type<Object> type) {
+    /** Takes values of a type that are {@link Tagged} with their order, or plain values, which are their own order. */
+    TopValues(int most, Type<Object> type) {
         if (most < 1 || most > MOST) {
             throw new JobDefinitionException("top(" + most + "): keep 1 to " + MOST + " values of a key");
         }
-        return new TopValues(most, order, orderType, type);
-    }
-
-    /** By the encoding alone. */
-    static TopValues of(int most, Type<Object> type) {
-        return of(most, value -> value, type, type);
+        this.most = most;
+        this.type = type;
     }
 
     CombineFunction<Object, Object> combine() {
@@ -47,15 +35,21 @@ final class TopValues {
     }
 
     ReduceFunction<Object, Object, Object, Object> reduce() {
-        return (key, values, out) -> emit(values, value -> out.emit(key, value));
+        return (key, values, out) ->
+                emit(values, value -> out.emit(key, value instanceof Tagged tagged ? tagged.value() : value));
     }
 
-    private void emit(Values<Object> values, Consumer<Object> out) throws Exception {
+    private void emit(Values<Object> values, Consumer<Object> out) {
         PriorityQueue<Ranked> greatest = new PriorityQueue<>();
         ByteSink encoded = new ByteSink(64);
         for (Object value : values) {
             encoded.clear();
-            orderType.encode(order.map(value), encoded);
+            if (value instanceof Tagged tagged) {
+                Utf8 order = tagged.tag();
+                encoded.write(order.bytes(), order.offset(), order.length());
+            } else {
+                type.encode(value, encoded);
+            }
             int ofOrder = encoded.length();
             type.encode(value, encoded);
             Ranked least = greatest.peek();

@@ -8,5 +8,12 @@ import java.util.Optional;
  *
  * @param keyType the type of keys; absent if there are records instead of pairs
  * @param valueType the type of values or records
+ * @param hasLocations whether the input location of each record is stored with it, as in some intermediate results
  */
-public record Written(Optional<Type<Object>> keyType, Type<Object> valueType) {}
+public record Written(Optional<Type<Object>> keyType, Type<Object> valueType, boolean hasLocations) {
+
+    /** Without locations. */
+    public Written(Optional<Type<Object>> keyType, Type<Object> valueType) {
+        this(keyType, valueType, false);
+    }
+}

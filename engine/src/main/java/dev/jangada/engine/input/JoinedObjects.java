@@ -58,6 +58,11 @@ public final class JoinedObjects extends RecordReader {
     }
 
     @Override
+    public boolean hasLocation() {
+        return false;
+    }
+
+    @Override
     public long offset() {
         return 0;
     }

@@ -3,17 +3,21 @@ package dev.jangada.engine.user;
 import dev.jangada.api.TaskContext;
 import dev.jangada.engine.task.CounterTally;
 import dev.jangada.engine.task.FailureLatch;
+import java.util.function.ObjLongConsumer;
 
 /** The context of combine and reduce functions: counters, but no place in the input. */
 public final class NoPlaceContext implements TaskContext {
 
-    private final CounterTally tally;
-    private final FailureLatch latch;
+    private final ObjLongConsumer<String> counters;
 
     /** Counts into a tally. */
     public NoPlaceContext(CounterTally tally, FailureLatch latch) {
-        this.latch = latch;
-        this.tally = tally;
+        this.counters = (name, n) -> PlaceContext.count(name, n, tally, latch);
+    }
+
+    /** Counts into another context. */
+    public NoPlaceContext(TaskContext other) {
+        this.counters = other::count;
     }
 
     @Override
@@ -33,10 +37,10 @@ public final class NoPlaceContext implements TaskContext {
 
     @Override
     public void count(String name, long n) {
-        PlaceContext.count(name, n, tally, latch);
+        counters.accept(name, n);
     }
 
-    private static IllegalStateException noPlace(String method) {
+    static IllegalStateException noPlace(String method) {
         return new IllegalStateException(
                 method + " is known in map functions only: a key's values come from many places");
     }

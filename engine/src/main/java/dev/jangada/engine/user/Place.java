@@ -6,6 +6,11 @@ import org.jspecify.annotations.Nullable;
 /** Locates the current input record; implemented by readers. */
 public interface Place {
 
+    /** Whether the record has a location in an input. The result of a grouping or a join has none. */
+    default boolean hasLocation() {
+        return true;
+    }
+
     /** The file as the user knows it, or null in a generated source. */
     @Nullable
     String fileOrNull();
@@ -16,7 +21,7 @@ public interface Place {
     /** The number of the line, or 0 when it is not known. */
     long lineNumber();
 
-    /** The object of a named data set that the record is of, as messages show it. */
+    /** How messages name a record that is not from a file or a generated source, such as an object of a named data set. */
     default Optional<String> object() {
         return Optional.empty();
     }

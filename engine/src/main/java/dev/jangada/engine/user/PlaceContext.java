@@ -21,7 +21,7 @@ public final class PlaceContext implements TaskContext {
 
     @Override
     public String file() {
-        latch.checkThread();
+        checkLocation("file()");
         String file = place.fileOrNull();
         if (file == null) {
             throw new IllegalStateException("file() is not known: the source of the job is generated");
@@ -31,13 +31,13 @@ public final class PlaceContext implements TaskContext {
 
     @Override
     public long offset() {
-        latch.checkThread();
+        checkLocation("offset()");
         return place.offset();
     }
 
     @Override
     public long lineNumber() {
-        latch.checkThread();
+        checkLocation("lineNumber()");
         long line = place.lineNumber();
         if (line == 0) {
             throw new IllegalStateException("lineNumber() is not known: read with readNumberedText()");
@@ -48,6 +48,13 @@ public final class PlaceContext implements TaskContext {
     @Override
     public void count(String name, long n) {
         count(name, n, tally, latch);
+    }
+
+    private void checkLocation(String method) {
+        latch.checkThread();
+        if (!place.hasLocation()) {
+            throw NoPlaceContext.noPlace(method);
+        }
     }
 
     /** Counts for user code. Beyond the limits the job fails, whatever that code makes of the exception. */

@@ -192,7 +192,7 @@ public final class WarmUp {
         TaskEnvironment environment =
                 new TaskEnvironment(directory, MEMORY, storage, storage, ProgressSink.NONE, check);
         new SequentialJob(environment, request, UnaryOperator.identity())
-                .run(JobGraph.of(definition, Arguments.none()));
+                .run(() -> JobGraph.of(definition, Arguments.none()));
     }
 
     private void job(JobDefinition definition, MemoryStorage storage) throws IOException, TaskException {

@@ -35,6 +35,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Runs one attempt in the calling thread, from assignment to outcome. */
 public final class AttemptRunner {
@@ -100,7 +101,7 @@ public final class AttemptRunner {
             case PLAN, MAP, REDUCE ->
                 CheckpointAttempt.isFor(job)
                         ? new CheckpointAttempt(job, attempt, control).run(sources)
-                        : runStep(graph());
+                        : runStep(graphs());
             case PUBLISH -> publish();
             case ABORT -> abort();
             case TASK_STAGE_UNSPECIFIED, UNRECOGNIZED ->
@@ -108,7 +109,9 @@ public final class AttemptRunner {
         };
     }
 
-    private AttemptOutcome runStep(JobGraph graph) throws TaskException, IOException {
+    private AttemptOutcome runStep(Supplier<JobGraph> graphs) throws TaskException, IOException {
+        JobGraph graph = graphs.get();
+        control.check();
         boolean needsFiles = !graph.isMapOnly() && (!graph.isOneStep() || attempt.getStage() != TaskStage.PLAN);
         Path work =
                 needsFiles ? job.directory().makeWork(attempt) : job.directory().makeIdleWork();
@@ -123,7 +126,7 @@ public final class AttemptRunner {
                     skips.mode(),
                     sources,
                     job.site().cache());
-            return runStep(graph, environment);
+            return runStep(graph, graphs, environment);
         } finally {
             if (needsFiles) {
                 Trees.delete(work);
@@ -131,7 +134,8 @@ public final class AttemptRunner {
         }
     }
 
-    private AttemptOutcome runStep(JobGraph graph, TaskEnvironment environment) throws TaskException, IOException {
+    private AttemptOutcome runStep(JobGraph graph, Supplier<JobGraph> graphs, TaskEnvironment environment)
+            throws TaskException, IOException {
         SharedResults shared = new SharedResults(environment);
         try {
             if (attempt.getStage() == TaskStage.PLAN) {
@@ -143,7 +147,7 @@ public final class AttemptRunner {
                 JobInputs inputs = JobInputs.of(job.request(), graph.inputNames(), position, environment.storage());
                 int number = job.privateNumber(attempt.getNumber());
                 return SmallJob.run(
-                        graph,
+                        graphs,
                         inputs,
                         position,
                         environment,
@@ -164,14 +168,12 @@ public final class AttemptRunner {
         }
     }
 
-    /** The job's graph. User code then finds its own classes and services by the context class loader, as it expects. */
-    private JobGraph graph() throws IOException, TaskException {
+    /** Makes the job's graph. User code then finds its own classes and services by the context class loader, as it expects. */
+    private Supplier<JobGraph> graphs() throws IOException {
         JobClasses classes = job.classes();
         Class<?> definition = classes.definition(job.description(), attempt);
         Thread.currentThread().setContextClassLoader(definition.getClassLoader());
-        JobGraph graph = classes.graph(definition, job.request());
-        control.check();
-        return graph;
+        return () -> classes.graph(definition, job.request());
     }
 
     private AttemptOutcome publish() throws IOException {

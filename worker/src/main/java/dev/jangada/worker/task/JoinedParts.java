@@ -3,6 +3,7 @@ package dev.jangada.worker.task;
 import dev.jangada.storage.CheckpointFiles;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.PartFiles;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.PartWriter;
 import dev.jangada.storage.StorageException;
@@ -16,6 +17,7 @@ final class JoinedParts implements OutputArea, Closeable {
     private final String name;
     private final int attempt;
     private @Nullable PartWriter writer;
+    private @Nullable PartFiles files;
     private long records;
 
     /** With the name of the part, and the number of the attempt that writes it. */
@@ -30,15 +32,45 @@ final class JoinedParts implements OutputArea, Closeable {
         PartWriter joined = writer == null ? area.createPart(name, attempt) : writer;
         writer = joined;
         return new PartWriter() {
+            private long size;
+
             @Override
             public void write(byte[] bytes, int offset, int length) throws StorageException {
                 joined.write(bytes, offset, length);
+                size += length;
             }
 
             @Override
             public PartSummary commit(long written) {
                 records += written;
-                return new PartSummary(partName, number, written, 0, 0);
+                return new PartSummary(partName, number, written, size, 0);
+            }
+
+            @Override
+            public void close() {
+                // the next task goes on
+            }
+        };
+    }
+
+    @Override
+    public PartFiles createFiles(String partName, int number) throws StorageException {
+        PartFiles joined = files == null ? area.createFiles(name, attempt) : files;
+        files = joined;
+        return new PartFiles() {
+            private long written;
+            private long size;
+
+            @Override
+            public void append(String output, long more, byte[] bytes, int length) throws StorageException {
+                joined.append(output, more, bytes, length);
+                written += more;
+                size += length;
+            }
+
+            @Override
+            public PartSummary commit() {
+                return new PartSummary(partName, number, written, size, 0);
             }
 
             @Override
@@ -60,6 +92,9 @@ final class JoinedParts implements OutputArea, Closeable {
 
     /** Makes the part durable; empty if nobody has written one. */
     Optional<PartSummary> commit() throws StorageException {
+        if (files != null) {
+            return Optional.of(files.commit());
+        }
         return writer == null ? Optional.empty() : Optional.of(writer.commit(records));
     }
 
@@ -87,6 +122,9 @@ final class JoinedParts implements OutputArea, Closeable {
     public void close() throws StorageException {
         if (writer != null) {
             writer.close();
+        }
+        if (files != null) {
+            files.close();
         }
     }
 }

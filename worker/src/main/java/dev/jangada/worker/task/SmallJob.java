@@ -1,7 +1,6 @@
 package dev.jangada.worker.task;
 
 import dev.jangada.api.plan.JobGraph;
-import dev.jangada.api.plan.OutputFormat;
 import dev.jangada.api.plan.Position;
 import dev.jangada.engine.PartName;
 import dev.jangada.engine.PlanRequest;
@@ -13,6 +12,7 @@ import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.Part;
 import dev.jangada.protocol.v1.ReduceOutcome;
 import java.io.IOException;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -34,7 +34,6 @@ final class SmallJob {
         return !graph.isOneStep()
                 && graph.deterministic()
                 && !graph.generates()
-                && graph.output() != OutputFormat.TEXT_BY_NAME
                 && bytes <= MOST_INPUT_BYTES
                 && request.getOptions().getReducers() == 0
                 && request.getOptions().getSkippableRecords() == 0;
@@ -43,18 +42,24 @@ final class SmallJob {
     /**
      * Runs the job.
      *
+     * @param graphs defines the job again on each call
      * @param start says the state of the inputs, which must not change meanwhile
      * @param number the private number of the attempt
      * @param version of the map outputs, of which there are none
      */
     static AttemptOutcome run(
-            JobGraph graph, JobInputs inputs, Position start, TaskEnvironment environment, int number, long version)
+            Supplier<JobGraph> graphs,
+            JobInputs inputs,
+            Position start,
+            TaskEnvironment environment,
+            int number,
+            long version)
             throws TaskException, IOException {
         String name = PartName.ofReduce(0);
         try (JoinedParts parts = new JoinedParts(environment.output(), name, number)) {
             SequentialJob job = new SequentialJob(
                     environment.with(parts), new PlanRequest(inputs.patterns(), 1, 0, 1), UnaryOperator.identity());
-            job.run(graph);
+            job.run(graphs);
             inputs.checkUnchanged(start);
             Part part = parts.commit()
                     .map(ResultMessages::part)

@@ -1,0 +1,85 @@
+package dev.jangada.api.plan;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Decides which intermediate results store the input location of each record.
+ *
+ * <p>A record has the location of the input record that it was made from, until it is grouped or joined. Storing locations takes
+ * space, so a result has them only if a later function is given a {@link dev.jangada.api.TaskContext} and can ask for them.
+ */
+final class Locations {
+    private final DataNodes nodes;
+    /** The last node of each loop's body, by the input of its rounds. */
+    private final IdentityHashMap<Node, Node> roundEnds = new IdentityHashMap<>();
+    /** The nodes whose records may have a location. */
+    private final Set<Node> known;
+    /** The nodes whose records may be asked for their location later. */
+    private final Set<Node> wanted;
+
+    Locations(DataNodes nodes) {
+        this.nodes = nodes;
+        for (Node node : nodes.all()) {
+            if (node instanceof Node.Loop loop) {
+                roundEnds.put(loop.input(), loop.end());
+            }
+        }
+        IdentityHashMap<Node, List<Node>> upstream = new IdentityHashMap<>();
+        IdentityHashMap<Node, List<Node>> downstream = new IdentityHashMap<>();
+        for (Node node : nodes.all()) {
+            upstream.put(node, sources(node));
+            for (Node source : sources(node)) {
+                downstream.computeIfAbsent(source, absent -> new ArrayList<>()).add(node);
+            }
+        }
+        this.known = reachable(
+                nodes.all().stream().filter(Node.Read.class::isInstance).toList(), downstream);
+        this.wanted = reachable(
+                nodes.all().stream()
+                        .filter(nodes::hasContext)
+                        .flatMap(node -> node.madeOf().stream())
+                        .toList(),
+                upstream);
+    }
+
+    /** Returns the nodes from which the records of a node take their locations. */
+    private List<Node> sources(Node node) {
+        if (node instanceof Node.RoundInput input) {
+            return List.of(input.start(), roundEnds.getOrDefault(input, input.start()));
+        }
+        return node instanceof Node.Grouping ? List.of() : node.madeOf();
+    }
+
+    private static Set<Node> reachable(List<Node> from, IdentityHashMap<Node, List<Node>> edges) {
+        Set<Node> reached = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (Deque<Node> open = new ArrayDeque<>(from); !open.isEmpty(); ) {
+            Node node = open.remove();
+            if (reached.add(node)) {
+                open.addAll(edges.getOrDefault(node, List.of()));
+            }
+        }
+        return reached;
+    }
+
+    /**
+     * Returns how the result of a node is stored between steps.
+     *
+     * @param made the steps that have left results, by node number; this tells the first round of a loop from the others
+     */
+    Written resultTypes(Node node, Map<Integer, String> made) {
+        Node producer = node;
+        while (producer instanceof Node.RoundInput || producer instanceof Node.Loop) {
+            boolean isLaterRound = producer instanceof Node.RoundInput && made.containsKey(nodes.number(producer));
+            producer = sources(producer).get(isLaterRound ? 1 : 0);
+        }
+        Written types = nodes.types(node);
+        return new Written(types.keyType(), types.valueType(), known.contains(producer) && wanted.contains(producer));
+    }
+}
