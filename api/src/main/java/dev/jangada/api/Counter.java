@@ -6,6 +6,10 @@ package dev.jangada.api;
  */
 public interface Counter extends Shared<Long> {
 
-    /** Adds to it; {@code n} may be negative. */
+    /**
+     * Adds to it; {@code n} may be negative. A call from any other thread than the one that runs the function fails the job.
+     *
+     * @throws IllegalStateException in {@code define}, in a condition of {@link Rounds#until}, and in other threads
+     */
     void add(long n);
 }

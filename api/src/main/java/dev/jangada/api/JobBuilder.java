@@ -71,7 +71,11 @@ public interface JobBuilder {
      */
     Shared<Notes> notes();
 
-    /** A counter that functions can add to, and by which a loop can end. One with the same name is the same. */
+    /**
+     * A counter that functions can add to, and by which a loop can end. One with the same name is the same.
+     *
+     * @throws JobDefinitionException if the engine has a counter of this name, or the name starts with {@code jangada.}
+     */
     Counter counter(String name);
 
     /**

@@ -124,7 +124,10 @@ public interface Keyed<K, V> {
     /** Repeats what a function makes of the pairs, as {@link DataSet#rounds} does. */
     Keyed<K, V> rounds(int most, PairMapper<Keyed<K, V>, Rounds, Keyed<K, V>> body);
 
-    /** Gives all pairs to the functions that are defined after this, at most 64 MiB. Each key has one value, or the job fails. */
+    /**
+     * Gives all pairs to the functions that are defined after this, at most 64 MiB. Each key has one value, or the job fails. The map
+     * compares keys as a join does, by their encoding; a lookup with a key of another type throws {@link ClassCastException}.
+     */
     Shared<Map<K, V>> toMap();
 
     /** Writes lines of key, tab, value. A line break in them fails the job, as does a tab in a key that is text. */

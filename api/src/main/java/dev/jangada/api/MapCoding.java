@@ -12,6 +12,9 @@ final class MapCoding extends ListCoding {
     private final Component component;
     private final FieldCoding key;
 
+    /** Whether keys are equal exactly if their encodings are, so that a plain hash map finds them. */
+    private final boolean equalsFollowsEncoding;
+
     private record Entry(Object key, Object value) {}
 
     MapCoding(Component component, FieldCoding key, FieldCoding value) {
@@ -21,6 +24,7 @@ final class MapCoding extends ListCoding {
                 RecordCoding.of(Entry.class, List.of(key, value)));
         this.component = component;
         this.key = key;
+        this.equalsFollowsEncoding = key instanceof SingleCoding single && (Object) single.type() != Type.DOUBLE;
     }
 
     @Override
@@ -42,6 +46,13 @@ final class MapCoding extends ListCoding {
     /** In the order of the keys, so that what user code makes of them is the same each time. */
     @Override
     Object of(List<Object> elements) {
+        if (!equalsFollowsEncoding) {
+            List<Map.Entry<Object, Object>> entries = elements.stream()
+                    .map(element -> Map.entry(((Entry) element).key(), ((Entry) element).value()))
+                    .toList();
+            // encode has refused duplicates.
+            return new EncodedKeyMap<>(key.typeName(), key::encode, entries, duplicate -> {});
+        }
         Map<Object, Object> map = new LinkedHashMap<>();
         for (Object element : elements) {
             Entry entry = (Entry) element;

@@ -32,7 +32,7 @@ interface RecordAccess {
         try (InputStream code = Objects.requireNonNull(RecordAccess.class.getResourceAsStream("RecordHandles.class"))) {
             Handles handles = new Handles(
                     encode(lookup, fields),
-                    make(lookup, fields, constructor, "decode", FieldReader.class),
+                    make(lookup, fields, checked(lookup, fields, constructor), "decode", FieldReader.class),
                     make(lookup, fields, constructor, "read", ColumnReader.class));
             Class<?> copy = lookup.defineHiddenClassWithClassData(code.readAllBytes(), handles, true)
                     .lookupClass();
@@ -57,6 +57,28 @@ interface RecordAccess {
             all = MethodHandles.foldArguments(all, MethodHandles.foldArguments(encode.bindTo(field), field.getter()));
         }
         return all;
+    }
+
+    /** Calls the constructor, and then {@link RecordField#checkKept} for each component. */
+    private static MethodHandle checked(MethodHandles.Lookup lookup, List<RecordField> fields, MethodHandle constructor)
+            throws ReflectiveOperationException {
+        MethodHandle make = constructor.asType(constructor.type().changeReturnType(Object.class));
+        MethodHandle checkKept = lookup.findVirtual(
+                RecordField.class,
+                "checkKept",
+                MethodType.methodType(void.class, Object.class, Object.class, Object.class));
+        // Takes the record and all components, and returns the record.
+        MethodHandle all = MethodHandles.dropArguments(
+                MethodHandles.identity(Object.class), 1, make.type().parameterList());
+        for (int i = 0; i < fields.size(); i++) {
+            RecordField field = fields.get(i);
+            MethodHandle check = MethodHandles.foldArguments(checkKept.bindTo(field), field.getter())
+                    .asType(MethodType.methodType(
+                            void.class, Object.class, make.type().parameterType(i)));
+            all = MethodHandles.foldArguments(
+                    all, MethodHandles.permuteArguments(check, all.type().changeReturnType(void.class), 0, i + 1));
+        }
+        return MethodHandles.foldArguments(all, make);
     }
 
     /** Calls the constructor with what a method of the codings takes from a source for one component after the other. */

@@ -156,7 +156,11 @@ final class RecordCoding implements FieldCoding {
         for (int i = 0; i < values.length; i++) {
             values[i] = fields.get(i).coding().decode(in);
         }
-        return make(values);
+        Object record = make(values);
+        for (int i = 0; i < values.length; i++) {
+            fields.get(i).checkKept(fields.get(i).of(record), record, values[i]);
+        }
+        return record;
     }
 
     private Object make(Object[] values) {

@@ -7,6 +7,8 @@ import dev.jangada.cli.cluster.CommandProcess;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
 import dev.jangada.client.RefusedException;
+import dev.jangada.client.shipping.SourceFile;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -174,6 +176,43 @@ class EverydayJobsIT {
         assertThat(code).as(Files.readString(log)).isZero();
         assertThat(lines(output)).containsExactly("a\t2", "b\t1");
         assertThat(Files.readString(log)).contains("has succeeded: " + output);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    @Tag("nightly")
+    void sourceFileBringsTheLibrariesOfItsClassPath(boolean onCluster) throws IOException, InterruptedException {
+        Path library = SourceFile.compile(Files.writeString(
+                directory.resolve("Shout.java"),
+                "package loud; public class Shout { public static String of(Object text) { return text + \"!\"; } }"));
+        Path source = Files.writeString(directory.resolve("Loud.java"), """
+                import dev.jangada.api.*;
+                class Loud implements JobDefinition {
+                    public void define(JobBuilder job) { job.readText().map(line -> loud.Shout.of(line)).writeText(); }
+                    public static void main(String... words) { dev.jangada.client.Jangada.launch(Loud.class, words); }
+                }
+                """);
+        Path framework =
+                Path.of(System.getProperty("jangada.launcher")).resolve("../../cli/target/dist/lib/jangada-cli.jar");
+        Path output = directory.resolve("output-" + runs++);
+        Path log = directory.resolve("source.log");
+        ProcessBuilder java = new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                framework.normalize() + File.pathSeparator + library,
+                source.toString(),
+                directory.resolve("abc.txt").toString(),
+                "--output",
+                output.toString());
+        java.environment().put("JANGADA_MASTERS", onCluster ? masters : "");
+
+        int code = java.redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start()
+                .waitFor();
+
+        assertThat(code).as(Files.readString(log)).isZero();
+        assertThat(lines(output)).containsExactly("b a!", "a!");
     }
 
     private static String block(String[] blocks, String beginning) {

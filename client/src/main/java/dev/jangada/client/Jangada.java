@@ -12,7 +12,9 @@ import dev.jangada.data.NamedDataSet;
 import dev.jangada.storage.StorageException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +42,9 @@ public final class Jangada implements AutoCloseable {
     private final MasterClient masters;
     private final Duration waitPatience;
     private final @Nullable RunningCluster embedded;
+
+    /** Keeps the classes of embedded jobs from being unloaded: the worker finds them by a weak reference. */
+    private final Set<Class<?>> embeddedClasses = ConcurrentHashMap.newKeySet();
 
     private Jangada(MasterClient masters, Duration waitPatience, @Nullable RunningCluster embedded) {
         this.masters = masters;
@@ -88,7 +93,8 @@ public final class Jangada implements AutoCloseable {
      * }</pre>
      *
      * <p>The words are those of {@code jangada run}: {@code INPUT... --output DIR}, and if need be {@code --overwrite} or {@code --append}, {@code --home PLACE},
-     * {@code --reducers N}, {@code --arg KEY=VALUE} and {@code --masters HOST:PORT,...}. It says how the job has ended. If it has
+     * {@code --reducers N}, {@code --arg KEY=VALUE}, {@code --library FILE} and {@code --masters HOST:PORT,...}. The
+     * libraries on the class path travel with the job. It says how the job has ended. If it has
      * not succeeded, that ends the JVM, with exit code 2 when the words are wrong and 1 otherwise.
      */
     @SuppressWarnings("SystemExitOutsideMain") // it stands for the main method
@@ -117,6 +123,9 @@ public final class Jangada implements AutoCloseable {
      */
     public JobHandle submit(Job job) {
         JobSubmission shipment = JobSubmission.of(job, embedded != null, this::home);
+        if (embedded != null) {
+            job.type().ifPresent(embeddedClasses::add);
+        }
         String token = job.token().orElseGet(() -> UUID.randomUUID().toString());
         try {
             return job(masters.submit(token, shipment.request(), shipment.artifacts()));
@@ -188,6 +197,7 @@ public final class Jangada implements AutoCloseable {
         masters.close();
         if (embedded != null) {
             embedded.close();
+            embeddedClasses.clear();
         }
     }
 }

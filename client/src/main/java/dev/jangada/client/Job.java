@@ -1,6 +1,7 @@
 package dev.jangada.client;
 
 import dev.jangada.api.JobDefinition;
+import dev.jangada.client.shipping.ClassPathLibraries;
 import dev.jangada.client.shipping.SourceFile;
 import dev.jangada.data.Home;
 import java.nio.file.Path;
@@ -78,14 +79,16 @@ public final class Job {
 
     /**
      * The job that a class of this program defines; its classes travel to the cluster by themselves, also from a source file that
-     * {@code java} has started.
+     * {@code java} has started. A source file also brings the libraries on its class path.
      */
     public static Job of(Class<? extends JobDefinition> type) {
         Optional<Path> source = SourceFile.of(type);
         if (source.isPresent()) {
-            return jar(SourceFile.compile(source.get()), type.getName());
+            Job compiled = jar(SourceFile.compile(source.get()), type.getName());
+            compiled.libraries = ClassPathLibraries.ofThisProgram();
+            return compiled;
         }
-        Job job = new Job(type.getName(), simpleName(type.getName()));
+        Job job = new Job(type.getName(), type.isHidden() ? "lambda" : simpleName(type.getName()));
         job.type = type;
         return job;
     }

@@ -1,7 +1,9 @@
 package dev.jangada.client;
 
 import dev.jangada.api.JobDefinition;
+import dev.jangada.client.shipping.ClassPathLibraries;
 import dev.jangada.data.Home;
+import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 
@@ -9,7 +11,7 @@ import java.util.List;
 final class Launcher {
     private static final String USAGE =
             "write INPUT... --output DIR, and if you like --overwrite, --append, --home PLACE, --reducers N,"
-                    + " --arg KEY=VALUE and --masters HOST:PORT,...";
+                    + " --arg KEY=VALUE, --library FILE and --masters HOST:PORT,...";
 
     private final Iterator<String> words;
     private Job job;
@@ -29,8 +31,20 @@ final class Launcher {
     static JobStatus launch(Class<? extends JobDefinition> program, List<String> words) {
         Launcher launcher = new Launcher(Job.of(program), words);
         launcher.read();
+        launcher.addClassPath();
         try (Jangada jangada = launcher.masters.isEmpty() ? Jangada.connect() : Jangada.connect(launcher.masters)) {
             return jangada.run(launcher.job);
+        }
+    }
+
+    /** A source file has its libraries already, and an embedded cluster has the class path itself. */
+    private void addClassPath() {
+        boolean isEmbedded = masters.isEmpty()
+                && System.getenv().getOrDefault(Jangada.MASTERS_VARIABLE, "").isBlank();
+        if (!isEmbedded && job.type().isPresent()) {
+            for (Path library : ClassPathLibraries.ofThisProgram()) {
+                job = job.library(library);
+            }
         }
     }
 
@@ -59,6 +73,7 @@ final class Launcher {
             case "--output" -> job = job.output(value);
             case "--reducers" -> job = job.reducers(number(value));
             case "--home" -> job = job.home(Home.at(value));
+            case "--library" -> job = job.library(Path.of(value));
             case "--masters" -> masters = value;
             case "--arg" -> {
                 int equals = value.indexOf('=');

@@ -54,18 +54,20 @@ public final class MapRunner {
         try (FailureLatch latch = new FailureLatch()) {
             MapRunner attempt = new MapRunner(plan, task, environment, latch);
             environment.cancellation().check();
-            MapResult result;
-            if (plan.shuffle().isPresent()) {
-                result = attempt.writeRun(plan.shuffle().get());
-            } else {
-                Optional<Sink.Parts> parts = plan.parts(task.split().source());
-                result = parts.isPresent() ? attempt.writePart(parts.get()) : attempt.writeResult();
-            }
+            MapResult result = attempt.tally.counting(plan.graph(), attempt::write);
             latch.end(); // As late as can be: threads of user code may still emit.
             return result;
         } catch (IOException e) {
             throw IoFailures.of(e);
         }
+    }
+
+    private MapResult write() throws IOException, TaskException {
+        if (plan.shuffle().isPresent()) {
+            return writeRun(plan.shuffle().get());
+        }
+        Optional<Sink.Parts> parts = plan.parts(task.split().source());
+        return parts.isPresent() ? writePart(parts.get()) : writeResult();
     }
 
     private MapResult writePart(Sink.Parts parts) throws IOException, TaskException {
@@ -137,7 +139,7 @@ public final class MapRunner {
             }
             try {
                 first.accept(reader.record());
-            } catch (Exception | Error e) {
+            } catch (Throwable e) {
                 latch.check();
                 throw UserCodeException.atRecord(
                         "the map function failed at", records, PlaceContext.describe(reader), e);
@@ -154,6 +156,5 @@ public final class MapRunner {
         tally.add(Counter.MAP_INPUT_RECORDS, records + reader.passedOver());
         tally.add(Counter.MAP_INPUT_BYTES, reader.bytesRead());
         tally.add(Counter.DATA_FETCHED_BYTES, reader.fetchedBytes());
-        plan.graph().takeCounts().forEach(tally::addUser);
     }
 }

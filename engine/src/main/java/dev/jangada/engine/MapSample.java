@@ -34,10 +34,16 @@ final class MapSample {
     static long run(JobPlan plan, Split probe, PairTaker pairs, TaskEnvironment environment)
             throws IOException, TaskException {
         environment.cancellation().check();
+        CounterTally discarded = new CounterTally();
+        return discarded.counting(plan.graph(), () -> run(plan, probe, pairs, environment, discarded));
+    }
+
+    private static long run(JobPlan plan, Split probe, PairTaker pairs, TaskEnvironment environment, CounterTally tally)
+            throws IOException, TaskException {
         Branch branch = plan.branches().get(probe.source());
         try (FailureLatch latch = new FailureLatch();
                 RecordReader reader = RecordSource.of(branch.source()).open(probe, environment, latch)) {
-            TaskContext context = new PlaceContext(reader, new CounterTally(), latch);
+            TaskContext context = new PlaceContext(reader, tally, latch);
             First taker = new First(pairs);
             PairEmitter emitter = PairEmitter.of(
                     Collectors.form(plan.shuffle().orElseThrow()), taker, context, environment.cancellation(), latch);
@@ -58,9 +64,9 @@ final class MapSample {
         } catch (Exception | StackOverflowError | LinkageError e) {
             // A sample does without it; the map task that meets it fails as it should, or skips it.
             latch.check();
-        } catch (Error e) {
+        } catch (Throwable e) {
             latch.check();
-            throw new UserCodeException("the map function failed at " + PlaceContext.describe(reader) + ": " + e, e);
+            throw UserCodeException.of("the map function failed at " + PlaceContext.describe(reader), e);
         }
         latch.check();
     }

@@ -65,17 +65,13 @@ public final class ReduceRunner {
             throws TaskException {
         ReduceRunner attempt = new ReduceRunner(plan, environment);
         try {
-            return attempt.run(task, segments);
+            return attempt.tally.counting(plan.graph(), () -> attempt.run(task, segments));
         } catch (IOException e) {
             throw IoFailures.of(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new TaskCancelledException("the attempt was interrupted");
         }
     }
 
-    private ReduceResult run(ReduceTask task, SegmentSource source)
-            throws IOException, TaskException, InterruptedException {
+    private ReduceResult run(ReduceTask task, SegmentSource source) throws IOException, TaskException {
         Shuffle shuffle = plan.shuffle().orElseThrow();
         Combination combination = Combinations.of(shuffle, tally, environment.cancellation());
         try (ShuffledSegments segments = new ShuffledSegments(task, environment, combination, tally)) {
@@ -83,6 +79,9 @@ public final class ReduceRunner {
             segmentBytes = Math.max(1, segments.bytes());
             RecordCursor sorted = PartitionCheck.of(segments.merged(), stage, task);
             return plan.sink() instanceof Sink.Parts parts ? writePart(parts, sorted, task) : writeResult(sorted);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new TaskCancelledException("the attempt was interrupted");
         }
     }
 
@@ -119,7 +118,6 @@ public final class ReduceRunner {
     }
 
     private void end() throws TaskException {
-        plan.graph().takeCounts().forEach(tally::addUser);
         environment.progress().progress(1);
     }
 
@@ -193,11 +191,11 @@ public final class ReduceRunner {
                 checkDiffers(key, before);
                 before = key;
                 reduction.function().reduce(key, values.ofGroup(), emitter);
-            } catch (Exception | Error e) {
+            } catch (Throwable e) {
                 latch.check();
                 String key = KeyText.of(stage.keyType(), groups.key(), 0, groups.keyLength());
                 long position = SkipMode.hash(groups.key(), groups.keyLength());
-                throw UserCodeException.atRecord("the reduce function failed for", position, "key " + key, e);
+                throw UserCodeException.atRecord(stage.reduceFailed(), position, stage.describeGroup(key), e);
             }
             latch.check();
             heavy.end();

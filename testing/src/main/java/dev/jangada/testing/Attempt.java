@@ -5,10 +5,13 @@ import dev.jangada.api.Notes;
 import dev.jangada.api.Output;
 import dev.jangada.api.TaskContext;
 import dev.jangada.api.Utf8;
+import dev.jangada.api.plan.CounterNames;
+import dev.jangada.api.plan.CountingScope;
 import dev.jangada.api.plan.JobGraph;
 import dev.jangada.api.plan.JobValue;
 import dev.jangada.api.plan.Node;
 import dev.jangada.api.plan.RecordStep;
+import dev.jangada.api.plan.Throwables;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -20,10 +23,6 @@ import org.jspecify.annotations.Nullable;
  * the task ends.
  */
 final class Attempt implements TaskContext {
-    private static final int MOST_COUNTERS = 100;
-    private static final int LONGEST_NAME = 100;
-    private static final int SHOWN = 20;
-
     private final Thread owner = Thread.currentThread();
     private final Program program;
     private final JobGraph graph;
@@ -72,8 +71,9 @@ final class Attempt implements TaskContext {
         graph.bind(origin);
         try {
             return graph.isEnough(own(loop));
-        } catch (Exception e) {
-            throw new LocalRunException("the condition that ends the loop failed after round " + round + ": " + e, e);
+        } catch (Throwable e) {
+            throw new LocalRunException(
+                    "the condition that ends the loop failed after round " + round + ": " + Throwables.describe(e), e);
         }
     }
 
@@ -101,20 +101,20 @@ final class Attempt implements TaskContext {
 
     void end() {
         ended = true;
-        graph.takeCounts().forEach(this::add);
+        CountingScope.open(graph, this::add).close(); // reports the counters that nothing was added to
     }
 
     /** Calls functions with a record or a key; {@code failed} begins the sentence that says that they have failed. */
     void call(Stage functions, Object element, Supplier<String> failed) {
         try {
-            functions.accept(element);
-        } catch (Exception | Error e) {
+            count(functions, element);
+        } catch (Throwable e) {
             IllegalStateException misuse = Utf8.takeMisuse();
             check();
             if (e instanceof LocalRunException known) {
                 throw known;
             }
-            Object what = e instanceof JobDefinitionException ? e.getMessage() : e;
+            Object what = e instanceof JobDefinitionException ? e.getMessage() : Throwables.describe(e);
             throw new LocalRunException(failed.get() + ": " + what + (misuse == null ? "" : usedAt(misuse)), e);
         }
         IllegalStateException misuse = Utf8.takeMisuse();
@@ -125,6 +125,18 @@ final class Attempt implements TaskContext {
                     misuse);
         }
         check();
+    }
+
+    private void count(Stage functions, Object element) throws Exception {
+        CountingScope scope = CountingScope.open(graph, this::add);
+        try {
+            functions.accept(element);
+        } finally {
+            scope.close();
+            if (failure == null) {
+                failure = scope.failure().map(LocalRunException::new).orElse(null);
+            }
+        }
     }
 
     private void check() {
@@ -232,12 +244,10 @@ final class Attempt implements TaskContext {
     }
 
     private void add(String name, long n) {
-        if (name.isEmpty() || name.length() > LONGEST_NAME) {
-            throw keep("the name of a counter has 1 to " + LONGEST_NAME + " characters, not " + name.length() + ": '"
-                    + name.substring(0, Math.min(SHOWN, name.length())) + "...'");
-        } else if (!counters.containsKey(name) && counters.size() == MOST_COUNTERS) {
-            throw keep(
-                    "counter '" + name + "' is one too many: a job counts under at most " + MOST_COUNTERS + " names");
+        if (!counters.containsKey(name)) {
+            CounterNames.refusal(name, counters.size()).ifPresent(refusal -> {
+                throw keep(refusal);
+            });
         }
         try {
             counters.merge(name, n, Math::addExact);

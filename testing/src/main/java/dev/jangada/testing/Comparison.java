@@ -7,24 +7,52 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Compares the records that two runs have written. Their order says nothing: it follows from the number of parts. Numbers with a
- * point or an exponent are alike if their sum in another order may have made the difference.
- */
+/** Compares the records and counters of two runs. The order of records says nothing: it follows from the number of parts. */
 final class Comparison {
     private static final Pattern FRACTION =
             Pattern.compile("(?<![\\w.])-?\\d+(?:\\.\\d+(?:E-?\\d+)?|E-?\\d+)(?![\\w.])");
-    /** What sums of numbers of one size may lose of the 16 digits of a double, by far. */
+
+    /** The relative difference that is taken for rounding, whatever the size of the numbers. */
     private static final double ROUNDING = 1e-9;
 
     private Comparison() {}
 
-    /** What the second run has written in another way; empty if nothing. */
-    static Optional<String> difference(List<OutputRecord> first, List<OutputRecord> second) {
+    /**
+     * Describes a difference between two runs; empty if there is none.
+     *
+     * @param allowsRounding whether numbers with a fraction may differ by {@link #ROUNDING}
+     */
+    static Optional<String> difference(Interpreter.Outcome first, Interpreter.Outcome second, boolean allowsRounding) {
+        Optional<String> beyondRounding = ofRecords(first.records(), second.records(), true)
+                .or(() -> ofCounters(first.counters(), second.counters()));
+        if (allowsRounding || beyondRounding.isPresent()) {
+            return beyondRounding;
+        }
+        return ofRecords(first.records(), second.records(), false)
+                .map(difference ->
+                        difference + " (if that is rounding, add with sum(), average() or ExactSum, which are"
+                                + " exact, or accept it with LocalRun.allowRounding())");
+    }
+
+    private static Optional<String> ofCounters(Map<String, Long> first, Map<String, Long> second) {
+        Set<String> names = new TreeSet<>(first.keySet());
+        names.addAll(second.keySet());
+        return names.stream()
+                .filter(name -> !Objects.equals(first.get(name), second.get(name)))
+                .findFirst()
+                .map(name -> "counter '" + name + "' is " + Objects.toString(first.get(name), "absent")
+                        + " in one run and " + Objects.toString(second.get(name), "absent") + " in another");
+    }
+
+    private static Optional<String> ofRecords(
+            List<OutputRecord> first, List<OutputRecord> second, boolean allowsRounding) {
         Map<String, Integer> missing = new HashMap<>();
         second.forEach(record -> missing.merge(text(record), 1, Integer::sum));
         List<String> onlyFirst = new ArrayList<>();
@@ -37,7 +65,9 @@ final class Comparison {
         }
         List<String> onlySecond = new ArrayList<>();
         missing.forEach((text, times) -> onlySecond.addAll(Collections.nCopies(times, text)));
-        removeAlike(onlyFirst, onlySecond);
+        if (allowsRounding) {
+            removeAlike(onlyFirst, onlySecond);
+        }
         Collections.sort(onlyFirst);
         Collections.sort(onlySecond);
         if (onlyFirst.isEmpty() && onlySecond.isEmpty()) {
@@ -95,7 +125,7 @@ final class Comparison {
         while (ours.find() && theirs.find()) {
             double a = Double.parseDouble(ours.group());
             double b = Double.parseDouble(theirs.group());
-            if (Math.abs(a - b) > ROUNDING * Math.max(1, Math.max(Math.abs(a), Math.abs(b)))) {
+            if (Math.abs(a - b) > ROUNDING * Math.max(Math.abs(a), Math.abs(b))) {
                 return false;
             }
         }

@@ -218,8 +218,8 @@ final class Interpreter {
             int number = i + 1;
             attempt.moveTo(all.get(i).place());
             attempt.call(
-                    out,
-                    Computed.decode(types, all.get(i).encoded()),
+                    encoded -> out.accept(Computed.decode(types, (Shuffle.Encoded) encoded)),
+                    all.get(i).encoded(),
                     () -> "a function failed at record " + number + " of " + what);
         }
     }
@@ -278,21 +278,20 @@ final class Interpreter {
         Reduction.ByFunction reduction = attempt.own(grouping).reduction().asFunction(stage);
         Output<Object> output = attempt.output(out);
         Emitter<Object, Object> emitter = reduction.emitter(output);
-        Object before = partition; // which equals no key
+        Object[] before = {partition}; // which equals no key
         for (List<Shuffle.Encoded> group : partition) {
             Utf8 encoded = group.get(0).key();
-            Object key = Shuffle.decode(stage.keyType(), encoded);
-            Object last = before;
             attempt.call(
-                    each -> {
-                        checkDiffers(each, last);
+                    bytes -> {
+                        Object key = Shuffle.decode(stage.keyType(), encoded);
+                        checkDiffers(key, before[0]);
+                        before[0] = key;
                         try (GroupValues values = new GroupValues(group, stage.valueType(), attempt)) {
-                            reduction.function().reduce(each, values, emitter);
+                            reduction.function().reduce(key, values, emitter);
                         }
                     },
-                    key,
-                    () -> "the reduce function failed for key " + shuffle.shown(encoded));
-            before = key;
+                    encoded,
+                    () -> stage.reduceFailed() + " " + stage.describeGroup(shuffle.shown(encoded)));
         }
     }
 

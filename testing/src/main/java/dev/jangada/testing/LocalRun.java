@@ -29,19 +29,23 @@ import java.util.TreeSet;
  * <p><b>A view ends with its record</b>, as on a cluster: a program that keeps a {@link dev.jangada.api.Utf8} in a field or a
  * collection, and uses it later, fails with the line that does so. Keys and values of a reduce or a combiner may be kept.
  *
- * <p><b>Sums of {@code double}</b> that a program adds up itself depend on their order in the last digits, on a cluster too. So numbers
- * with a fraction are taken for the same in both runs when they differ by less than a billionth, or by less than 1e-9 near zero. What
- * a program makes of them, such as an order or a whole number, has to be the same. {@code sum()} and {@code average()} are exact.
+ * <p><b>Outputs and counters must be exactly the same</b> in both runs. Sums of {@code double} that a program adds up itself depend on
+ * their order in the last digits, on a cluster too: use {@code sum()} and {@code average()}, which are exact, or {@link #allowRounding}.
  *
  * <p>Not thread-safe.
  */
 public final class LocalRun {
+    /** In a smaller program, a stack overflow is the fault of one of its functions. */
+    private static final int MANY_OPERATIONS = 200;
+
     private final JobDefinition definition;
     private final Map<String, String> arguments = new TreeMap<>();
     private final Set<String> inputNames = new TreeSet<>();
     private final List<InputFile> inputs = new ArrayList<>();
 
     private final Map<String, Map<?, ?>> dataSets = new TreeMap<>();
+
+    private boolean allowsRounding;
 
     private LocalRun(JobDefinition definition) {
         this.definition = definition;
@@ -102,6 +106,15 @@ public final class LocalRun {
     }
 
     /**
+     * Accepts runs in which numbers with a fraction differ by at most a billionth of their size. The output on a cluster may then
+     * differ from this one in its last digits. What a program derives from such numbers, such as an order, must still be the same.
+     */
+    public LocalRun allowRounding() {
+        allowsRounding = true;
+        return this;
+    }
+
+    /**
      * Runs the program.
      *
      * @throws JobDefinitionException when the definition is refused, as it would be before a job begins
@@ -113,7 +126,7 @@ public final class LocalRun {
         checkInputs(program.inputNames());
         Utf8.takeMisuse(); // of an earlier run
         InputReader reader = new InputReader(program.inputNames(), inputs, new StoredObjects(dataSets));
-        Interpreter.Outcome first = Interpreter.run(program, reader, Variation.NONE);
+        Interpreter.Outcome first = interpret(program, reader, Variation.NONE);
         Optional<LocalRunException> difference = difference(program, reader, first, Variation.ALL);
         if (difference.isPresent()) {
             String cause = Variation.SINGLE.stream()
@@ -129,6 +142,23 @@ public final class LocalRun {
         return LocalResult.of(first, program.outputNames());
     }
 
+    /** The interpreter recurses through all groupings of a program, which a cluster runs one after the other. */
+    private static Interpreter.Outcome interpret(Program program, InputReader reader, Variation variation) {
+        try {
+            return Interpreter.run(program, reader, variation);
+        } catch (StackOverflowError | LocalRunException e) {
+            int operations = program.graph().nodes().size();
+            if (e instanceof StackOverflowError
+                    || (e.getCause() instanceof StackOverflowError && operations > MANY_OPERATIONS)) {
+                throw new LocalRunException(
+                        "the stack overflowed in a chain of up to " + operations
+                                + " operations: repeat the work with rounds(...), or give the test a larger stack with -Xss",
+                        e);
+            }
+            throw e;
+        }
+    }
+
     private void checkInputs(InputNames names) {
         String job = definition.getClass().getSimpleName();
         inputNames.forEach(name -> names.checkRead(job, name));
@@ -136,16 +166,16 @@ public final class LocalRun {
     }
 
     /** What comes out differently in another run, with its cause if that fails. */
-    private static Optional<LocalRunException> difference(
+    private Optional<LocalRunException> difference(
             Program program, InputReader reader, Interpreter.Outcome first, Variation variation) {
-        List<OutputRecord> second;
+        Interpreter.Outcome second;
         try {
-            second = Interpreter.run(program, reader, variation).records();
+            second = interpret(program, reader, variation);
         } catch (LocalRunException e) {
             return Optional.of(new LocalRunException("one run succeeds, and in another one " + e.getMessage(), e));
         }
         return program.graph().deterministic()
-                ? Comparison.difference(first.records(), second).map(LocalRunException::new)
+                ? Comparison.difference(first, second, allowsRounding).map(LocalRunException::new)
                 : Optional.empty();
     }
 }

@@ -1,5 +1,6 @@
 package dev.jangada.testing;
 
+import dev.jangada.api.plan.Throwables;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,6 @@ public final class LocalRunException extends RuntimeException {
     }
 
     LocalRunException(String message, @Nullable Throwable cause) {
-        super(message, cause);
+        super(message, cause == null ? null : Throwables.readable(cause));
     }
 }

@@ -9,6 +9,7 @@ import dev.jangada.api.Type;
 import dev.jangada.api.Utf8;
 import dev.jangada.api.plan.MapStage;
 import dev.jangada.api.plan.Partitioning;
+import dev.jangada.api.plan.Throwables;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -80,17 +81,17 @@ final class Shuffle {
         Utf8 key = same.get(0).key();
         List<Encoded> results = new ArrayList<>();
         attempt.call(
-                decoded -> {
+                bytes -> {
                     try (GroupValues values = new GroupValues(same, stage.valueType(), attempt)) {
                         function.combine(
-                                decoded,
+                                decode(stage.keyType(), key),
                                 values,
                                 attempt.output(
                                         value -> results.add(new Encoded(key, encode(stage.valueType(), value)))));
                     }
                 },
-                decode(stage.keyType(), key),
-                () -> "the combine function failed for key " + shown(key));
+                key,
+                () -> stage.combineFailed() + " " + stage.describeGroup(shown(key)));
         return results;
     }
 
@@ -160,8 +161,9 @@ final class Shuffle {
         int partition;
         try {
             partition = function.partitioner().partition(decode(stage.keyType(), key), PARTITIONS);
-        } catch (RuntimeException | Error e) {
-            throw new LocalRunException("the partitioner failed for key " + shown(key) + ": " + e, e);
+        } catch (Throwable e) {
+            throw new LocalRunException(
+                    "the partitioner failed for key " + shown(key) + ": " + Throwables.describe(e), e);
         }
         if (partition < 0 || partition >= PARTITIONS) {
             throw new LocalRunException("the partitioner gave partition " + partition + " for key " + shown(key)

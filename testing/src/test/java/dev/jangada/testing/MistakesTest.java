@@ -85,6 +85,36 @@ class MistakesTest {
     }
 
     @Test
+    void aCombinerThatIsNotAssociativeFailsAtAnyScale() {
+        for (String input : List.of("1e-10\n2e-10\n8e-10", "1000000000001\n1000000000002\n1000000000008")) {
+            assertFails(
+                    job -> job.readText()
+                            .map(line -> Double.valueOf(line.toString()))
+                            .keyBy(x -> "p")
+                            .reduce((a, b) -> (a + b) / 2)
+                            .writeText(),
+                    input,
+                    "combined in other groups");
+        }
+    }
+
+    @Test
+    void aCounterThatDependsOnTheTasksFails() {
+        assertFails(
+                job -> {
+                    Set<String> seen = new HashSet<>();
+                    job.readText()
+                            .flatMap(
+                                    STRING,
+                                    (line, out) -> out.context().count("new", seen.add(line.toString()) ? 1 : 0))
+                            .writeText();
+                },
+                "a\nb\na",
+                "counter 'new' is 2 in one run and 3 in another",
+                "a function keeps something from one to the next");
+    }
+
+    @Test
     void stateThatIsKeptBetweenRecordsFails() {
         assertFails(
                 job -> {
@@ -166,12 +196,27 @@ class MistakesTest {
     }
 
     @Test
-    void sumsMayBeRoundedInAnotherWay() {
+    void sumsMayBeRoundedInAnotherWayOnlyIfTheTestAllowsIt() {
         JobDefinition sum = job -> job.readText()
                 .map(TEXT, DOUBLE, (line, out) -> out.emit(Utf8.of("sum"), Double.valueOf(line.toString())))
                 .reduce(Double::sum)
                 .writeText();
-        assertThat(LocalRun.of(sum).input("0.1\n0.2\n0.3").run().output()).containsExactly("sum\t0.6000000000000001");
+        assertFails(sum, "0.1\n0.2\n0.3", "allowRounding()");
+        assertThat(LocalRun.of(sum).allowRounding().input("0.1\n0.2\n0.3").run().output())
+                .containsExactly("sum\t0.6000000000000001");
+    }
+
+    @Test
+    void allowedRoundingIsRelativeToTheNumbers() {
+        JobDefinition mean = job -> job.generate(4)
+                .flatMap(n -> List.of(n * 2e-10, n * 2e-10 + 1e-10))
+                .keyBy(x -> "p")
+                .reduce((a, b) -> (a + b) / 2)
+                .writeText();
+
+        assertThatExceptionOfType(LocalRunException.class)
+                .isThrownBy(() -> LocalRun.of(mean).allowRounding().run())
+                .withMessageContaining("combined in other groups");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.jangada.api.plan;
 
+import dev.jangada.api.JobDefinitionException;
 import dev.jangada.api.Mapper;
 import dev.jangada.api.Utf8;
 import java.util.ArrayList;
@@ -11,13 +12,16 @@ import java.util.Set;
 
 /** Numbers the nodes of a graph in the order in which they were defined, and knows the types of what they are. */
 final class DataNodes {
+    /** The most operations between two groupings. Each calls the next, and about twice as many overflow the default stack. */
+    private static final int MAX_CHAIN = 600;
+
     private final IdentityHashMap<Node, Entry> entries = new IdentityHashMap<>();
     private final List<Node> inOrder = new ArrayList<>();
 
     private final Set<Node> withContext = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private record Entry(
-            int number, Optional<ElementType> keyType, ElementType valueType, Call call, List<Node> users) {}
+            int number, int chain, Optional<ElementType> keyType, ElementType valueType, Call call, List<Node> users) {}
 
     /** Adds a node, after those that it is made of; does nothing if it is known. */
     void add(Node node, Optional<ElementType> keyType, ElementType valueType) {
@@ -27,7 +31,19 @@ final class DataNodes {
     /** Adds a node for an earlier call of the program. */
     void add(Node node, Optional<ElementType> keyType, ElementType valueType, Call call) {
         if (!entries.containsKey(node)) {
-            entries.put(node, new Entry(inOrder.size(), keyType, valueType, call, new ArrayList<>()));
+            int chain = node instanceof Node.Grouping
+                    ? 0
+                    : 1
+                            + node.madeOf().stream()
+                                    .mapToInt(source -> entry(source).chain())
+                                    .max()
+                                    .orElse(0);
+            if (chain > MAX_CHAIN) {
+                throw new JobDefinitionException(call + " makes a chain of more than " + MAX_CHAIN
+                        + " operations without a grouping, each on the result of the one before: repeat the work inside one function, or"
+                        + " with rounds(...)");
+            }
+            entries.put(node, new Entry(inOrder.size(), chain, keyType, valueType, call, new ArrayList<>()));
             inOrder.add(node);
             node.madeOf().forEach(source -> entry(source).users().add(node));
         }

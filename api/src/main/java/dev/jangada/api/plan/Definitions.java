@@ -14,9 +14,9 @@ final class Definitions {
             definition.define(builder);
         } catch (JobDefinitionException e) {
             throw e;
-        } catch (RuntimeException | Error e) {
-            throw new JobDefinitionException(
-                    "the define method of " + definition.getClass().getName() + " failed: " + e, e);
+        } catch (Throwable e) {
+            throw Throwables.inDefinition(
+                    "the define method of " + definition.getClass().getName() + " failed", e);
         }
         if (!arguments.unknown().isEmpty()) {
             throw new JobDefinitionException(unknownArgument(arguments));
@@ -40,19 +40,25 @@ final class Definitions {
         if (!JobDefinition.class.isAssignableFrom(definitionClass)) {
             throw new JobDefinitionException("class " + name + " is not a job: it does not implement JobDefinition");
         }
+        return run(instantiate(definitionClass), arguments);
+    }
+
+    private static JobDefinition instantiate(Class<?> definitionClass) {
+        String name = definitionClass.getName();
         try {
             var constructor = definitionClass.getDeclaredConstructor();
             constructor.setAccessible(true);
-            return run((JobDefinition) constructor.newInstance(), arguments);
+            return (JobDefinition) constructor.newInstance();
         } catch (NoSuchMethodException e) {
             throw new JobDefinitionException(
-                    "class " + name + " needs a constructor without parameters (and, if nested, must be static)", e);
+                    definitionClass.isHidden()
+                            ? "a lambda that captures variables cannot be a job: pass their values as arguments"
+                            : "class " + name
+                                    + " needs a constructor without parameters (and, if nested, must be static)",
+                    e);
         } catch (ReflectiveOperationException | RuntimeException | Error e) {
-            if (e instanceof JobDefinitionException known) {
-                throw known;
-            }
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            throw new JobDefinitionException("class " + name + " could not be instantiated: " + cause, cause);
+            throw Throwables.inDefinition("class " + name + " could not be instantiated", cause);
         }
     }
 

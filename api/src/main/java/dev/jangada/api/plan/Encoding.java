@@ -21,6 +21,13 @@ public final class Encoding {
         return Utf8.wrap(bytes.bytes(), 0, bytes.length());
     }
 
+    /** Returns an encoded value as messages quote it. */
+    static String shown(Type<?> type, Utf8 encoded) {
+        ByteSink text = new ByteSink(32);
+        type.render(encoded.bytes(), encoded.offset(), encoded.length(), text);
+        return PrintableText.quoted(text.bytes(), 0, text.length());
+    }
+
     /**
      * Decodes values for one thread. Text may have been saved as any bytes, and texts that differ in what is not UTF-8 would become one
      * {@code String}: for those the function throws {@link JobDefinitionException}.

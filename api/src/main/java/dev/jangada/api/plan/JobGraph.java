@@ -304,9 +304,8 @@ public final class JobGraph {
     private boolean isEnough(Node.Loop loop, Position at) {
         try {
             return isEnough(loop);
-        } catch (Exception e) {
-            throw new JobDefinitionException(
-                    "the condition that ends the loop failed after round " + (at.round() + 1) + ": " + e, e);
+        } catch (Throwable e) {
+            throw Throwables.inDefinition("the condition that ends the loop failed after round " + (at.round() + 1), e);
         }
     }
 
@@ -368,11 +367,6 @@ public final class JobGraph {
     /** Lets functions ask for shared values. */
     public void bind(JobValue.Origin origin) {
         values.forEach(value -> value.bind(origin));
-    }
-
-    /** What functions have counted since this was last asked for, by name. */
-    public Map<String, Long> takeCounts() {
-        return JobValue.takeCounts(values);
     }
 
     /**

@@ -6,9 +6,7 @@ import dev.jangada.api.Notes;
 import dev.jangada.api.PrintableText;
 import dev.jangada.api.Shared;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,17 +89,6 @@ public abstract sealed class JobValue<T> implements Shared<T> {
                 + " defined after it, and in the same body of rounds(...), can ask for it");
     }
 
-    /** What was counted since this was last asked for, by name. */
-    static Map<String, Long> takeCounts(Iterable<JobValue<?>> values) {
-        Map<String, Long> counts = new TreeMap<>();
-        for (JobValue<?> value : values) {
-            if (value instanceof JobCounter counter) {
-                counts.merge(counter.name(), counter.take(), Math::addExact);
-            }
-        }
-        return counts;
-    }
-
     /** Says where the job is, and reads what it has computed. */
     public interface Origin {
         /** Whether the function that is running may ask for a value. */
@@ -175,7 +162,7 @@ public abstract sealed class JobValue<T> implements Shared<T> {
     /** Counts what user code adds. */
     static final class JobCounter extends JobValue<Long> implements Counter {
         private final String name;
-        private long sum;
+        private volatile @Nullable CountingScope home;
 
         JobCounter(String name, int definedBefore) {
             super(definedBefore);
@@ -192,14 +179,12 @@ public abstract sealed class JobValue<T> implements Shared<T> {
                 throw new IllegalStateException(
                         "a condition cannot add to counter '" + name + "': count in a function of the loop's body");
             }
-            sum = Math.addExact(sum, n);
+            CountingScope.add(name, n, home);
         }
 
-        /** What was added since it was last asked for. */
-        long take() {
-            long taken = sum;
-            sum = 0;
-            return taken;
+        /** Names the scope of the task that this counter's graph runs now. */
+        void reportFailuresTo(CountingScope scope) {
+            home = scope;
         }
 
         @Override
@@ -251,7 +236,7 @@ public abstract sealed class JobValue<T> implements Shared<T> {
                 } catch (RuntimeException e) {
                     throw e;
                 } catch (Exception e) {
-                    throw new JobDefinitionException("what is shared can't be made: " + e, e);
+                    throw Throwables.inDefinition("what is shared can't be made", e);
                 }
             }
             return value;

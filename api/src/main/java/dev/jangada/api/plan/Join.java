@@ -67,7 +67,7 @@ final class Join {
         public void reduce(Object key, Values<Object> values, Emitter<Object, Object> out) throws Exception {
             Passing passing = new Passing(values.iterator());
             List<Object> held = passing.takeHeld();
-            matching.match(passing, held, result -> out.emit(key, result));
+            matching.match(passing, held, result -> out.emit(key, Returned.by("join", result)));
         }
     }
 
@@ -116,7 +116,7 @@ final class Join {
     static Matching inner(PairMapper<Object, Object, Iterable<Object>> function) {
         return new Each(false, (passing, held, out) -> {
             for (Object other : held) {
-                function.map(passing, other).forEach(out);
+                Returned.by("flatJoin", function.map(passing, other)).forEach(out);
             }
         });
     }

@@ -37,7 +37,7 @@ final class Looping implements Rounds {
         } catch (RuntimeException e) {
             throw e;
         } catch (Exception e) {
-            throw new JobDefinitionException("the body of rounds(...) failed: " + e, e);
+            throw Throwables.inDefinition("the body of rounds(...) failed", e);
         }
     }
 

@@ -1,7 +1,9 @@
 package dev.jangada.api.plan;
 
 import dev.jangada.api.CombineFunction;
+import dev.jangada.api.Output;
 import dev.jangada.api.Type;
+import dev.jangada.api.Values;
 import java.util.Optional;
 
 /**
@@ -17,6 +19,31 @@ public record MapStage(
         Type<Object> valueType,
         Partitioning partitioning,
         Optional<CombineFunction<Object, Object>> combiner) {
+
+    /** A combiner that a method such as {@code reduce(merge)} adds by itself, and that the program does not know of. */
+    record ImpliedCombiner(CombineFunction<Object, Object> function) implements CombineFunction<Object, Object> {
+        @Override
+        public void combine(Object key, Values<Object> values, Output<Object> out) throws Exception {
+            function.combine(key, values, out);
+        }
+    }
+
+    /** Returns the start of the message for a failure in the combiner; {@link #describeGroup} follows it. */
+    public String combineFailed() {
+        return combiner.filter(ImpliedCombiner.class::isInstance).isPresent()
+                ? reduceFailed()
+                : "the combine function failed for";
+    }
+
+    /** Returns the start of the message for a failure in or after the reduction; {@link #describeGroup} follows it. */
+    public String reduceFailed() {
+        return partitioning instanceof Partitioning.InOne ? "a function failed for" : "the reduce function failed for";
+    }
+
+    /** Names the group of a key, given as messages quote it. A key that the program did not choose is not shown. */
+    public String describeGroup(String key) {
+        return partitioning instanceof Partitioning.InOne ? "the records of top(...) or fold(...)" : "key " + key;
+    }
 
     /** What of an encoded key makes its group; absent when that is all of it. */
     public Optional<OrderedKeyType> grouping() {

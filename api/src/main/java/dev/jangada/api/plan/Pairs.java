@@ -4,6 +4,7 @@ import static dev.jangada.api.plan.PlanBuilder.erase;
 
 import dev.jangada.api.CombineFunction;
 import dev.jangada.api.DataSet;
+import dev.jangada.api.EncodedKeyMap;
 import dev.jangada.api.FlatMapFunction;
 import dev.jangada.api.JobDefinitionException;
 import dev.jangada.api.Keyed;
@@ -18,7 +19,6 @@ import dev.jangada.api.Type;
 import dev.jangada.api.Values;
 import java.util.Collections;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -92,7 +92,7 @@ final class Pairs<K, V> implements Keyed<K, V> {
         return thenPairs(
                 new RecordStep.Filter(element -> {
                     Pair pair = (Pair) element;
-                    return function.map(pair.key(), pair.value());
+                    return Returned.by("filter", function.map(pair.key(), pair.value()));
                 }),
                 valueType);
     }
@@ -119,8 +119,8 @@ final class Pairs<K, V> implements Keyed<K, V> {
         PairMapper<Object, Object, Iterable<Object>> both = erase(function);
         FlatMapFunction<Object, Object> each = (element, out) -> {
             Pair pair = (Pair) element;
-            for (Object result : both.map(pair.key(), pair.value())) {
-                out.emit(result);
+            for (Object result : Returned.by("flatMap", both.map(pair.key(), pair.value()))) {
+                out.emit(Returned.by("flatMap", result));
             }
         };
         return thenRecords(new RecordStep.FlatMap(each), ElementType.inferred(type));
@@ -310,7 +310,7 @@ final class Pairs<K, V> implements Keyed<K, V> {
         Iterator<Object> all = values.iterator();
         Object result = all.next();
         while (all.hasNext()) {
-            result = merge.merge(result, all.next());
+            result = Returned.by("merge", merge.merge(result, all.next()));
         }
         return result;
     }
@@ -326,7 +326,10 @@ final class Pairs<K, V> implements Keyed<K, V> {
     @Override
     public <R> Keyed<K, R> mapGroups(PairMapper<? super K, Values<V>, ? extends R> function, R... type) {
         PairMapper<Object, Values<Object>, Object> group = erase(function);
-        return reduced(next, ElementType.inferred(type), (key, values, out) -> out.emit(key, group.map(key, values)));
+        return reduced(
+                next,
+                ElementType.inferred(type),
+                (key, values, out) -> out.emit(key, Returned.by("mapGroups", group.map(key, values))));
     }
 
     @Override
@@ -334,8 +337,8 @@ final class Pairs<K, V> implements Keyed<K, V> {
             PairMapper<? super K, Values<V>, ? extends Iterable<? extends R>> function, R... type) {
         PairMapper<Object, Values<Object>, Iterable<Object>> group = erase(function);
         return reduced(next, ElementType.inferred(type), (key, values, out) -> {
-            for (Object result : group.map(key, values)) {
-                out.emit(key, result);
+            for (Object result : Returned.by("flatMapGroups", group.map(key, values))) {
+                out.emit(key, Returned.by("flatMapGroups", result));
             }
         });
     }
@@ -399,19 +402,18 @@ final class Pairs<K, V> implements Keyed<K, V> {
 
     @Override
     public Shared<Map<K, V>> toMap() {
-        return job.value(new JobValue.Collected<>(use(), Pairs::<K, V>map, job.nodes()));
+        return job.value(new JobValue.Collected<>(use(), this::asMap, job.nodes()));
     }
 
-    private static <K, V> Map<K, V> map(List<Object> pairs) {
-        Map<K, V> map = new LinkedHashMap<>();
-        for (Object each : pairs) {
-            Pair pair = (Pair) each;
-            if (map.put(erase(pair.key()), erase(pair.value())) != null) {
-                throw new JobDefinitionException(
-                        "toMap() has two values for the key " + pair.key() + ": reduce them to one before");
-            }
-        }
-        return Collections.unmodifiableMap(map);
+    private Map<K, V> asMap(List<Object> pairs) {
+        Type<Object> keys = keyType.type();
+        List<Map.Entry<K, V>> entries = pairs.stream()
+                .map(pair -> Map.<K, V>entry(erase(((Pair) pair).key()), erase(((Pair) pair).value())))
+                .toList();
+        return new EncodedKeyMap<>(keys.name(), keys::encode, entries, key -> {
+            throw new JobDefinitionException(
+                    "toMap() has two values for the key " + Encoding.shown(keys, key) + ": reduce them to one before");
+        });
     }
 
     /** The value of the only key, for functions; {@code none} if there is no key. */

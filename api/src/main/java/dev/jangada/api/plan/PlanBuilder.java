@@ -168,6 +168,11 @@ final class PlanBuilder implements JobBuilder {
                 return counter; // Two would count twice.
             }
         }
+        long inUse =
+                values.stream().filter(JobValue.JobCounter.class::isInstance).count();
+        CounterNames.refusal(name, (int) inUse).ifPresent(refusal -> {
+            throw new JobDefinitionException(refusal);
+        });
         return value(new JobValue.JobCounter(name, nodes.all().size()));
     }
 

@@ -61,8 +61,8 @@ final class Records<T> implements DataSet<T> {
     public <R> DataSet<R> flatMap(Mapper<? super T, ? extends Iterable<? extends R>> function, R... result) {
         Mapper<Object, Iterable<Object>> all = erase(function);
         FlatMapFunction<Object, Object> each = (record, out) -> {
-            for (Object next : all.map(record)) {
-                out.emit(next);
+            for (Object next : Returned.by("flatMap", all.map(record))) {
+                out.emit(Returned.by("flatMap", next));
             }
         };
         return then(new RecordStep.FlatMap(each), ElementType.inferred(result));
@@ -86,7 +86,10 @@ final class Records<T> implements DataSet<T> {
     @Override
     public <K> Keyed<K, T> keyBy(Mapper<? super T, ? extends K> key, K... result) {
         Mapper<Object, Object> function = erase(key);
-        return pairs((record, out) -> out.emit(function.map(record), record), ElementType.inferred(result), type);
+        return pairs(
+                (record, out) -> out.emit(Returned.by("key", function.map(record)), record),
+                ElementType.inferred(result),
+                type);
     }
 
     @Override
@@ -110,8 +113,10 @@ final class Records<T> implements DataSet<T> {
     @Override
     public <C> DataSet<T> sortedBy(Mapper<? super T, ? extends C> order, C... result) {
         Mapper<Object, Object> function = erase(order);
-        Pairs<C, T> pairs =
-                pairs((record, out) -> out.emit(function.map(record), record), ElementType.inferred(result), type);
+        Pairs<C, T> pairs = pairs(
+                (record, out) -> out.emit(Returned.by("order", function.map(record)), record),
+                ElementType.inferred(result),
+                type);
         return pairs.totalOrder().sorted().values();
     }
 

@@ -43,7 +43,7 @@ record Shuffling(Partitioning partitioning, boolean isOrdered, Optional<CombineF
     /** With the combiner of a method that has one of its own. */
     Shuffling combining(String method, CombineFunction<Object, Object> function) {
         requireNoCombiner(method);
-        return combinedBy(function);
+        return combinedBy(new MapStage.ImpliedCombiner(function));
     }
 
     void requireNoCombiner(String method) {

@@ -10,14 +10,21 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Enumeration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
- * Loads the classes and resources of a job from its own jars first, then from the JDK. Of everything else that the process
+ * Loads the classes and resources of a job as a plain class path does: packages of the JDK from the JDK, the rest from its jars.
+ * Of everything else that the process
  * has on its class path only classes of the framework are visible: neither libraries nor service files of ours reach a job.
  */
 public final class UserClassLoader extends URLClassLoader {
     private static final String FRAMEWORK = "dev.jangada.";
+
+    private static final ClassLoader JDK = ClassLoader.getPlatformClassLoader();
+
+    private static final Set<String> JDK_PACKAGES = jdkPackages();
 
     static {
         registerAsParallelCapable();
@@ -33,7 +40,10 @@ public final class UserClassLoader extends URLClassLoader {
     }
 
     private UserClassLoader(List<Path> jars, List<Path> copies, ClassLoader framework) {
-        super("job", urls(jars), ClassLoader.getPlatformClassLoader());
+        // Nothing is loaded from the parent. ServiceLoader looks along the parents for modules, and the system class
+        // loader
+        // has some of the JDK's, such as jdk.random in Java 17.
+        super("job", urls(jars), ClassLoader.getSystemClassLoader());
         this.copies = copies;
         this.framework = framework;
     }
@@ -48,6 +58,16 @@ public final class UserClassLoader extends URLClassLoader {
         List<Path> copies = new ArrayList<>(files);
         copies.add(directory);
         return new UserClassLoader(files, copies, framework);
+    }
+
+    private static Set<String> jdkPackages() {
+        Set<String> packages = new HashSet<>();
+        for (Module module : ModuleLayer.boot().modules()) {
+            if (module.getName().startsWith("java.") || module.getName().startsWith("jdk.")) {
+                packages.addAll(module.getPackages());
+            }
+        }
+        return packages;
     }
 
     private static URL[] urls(List<Path> jars) {
@@ -72,8 +92,8 @@ public final class UserClassLoader extends URLClassLoader {
         if (isShared(name)) {
             return framework.loadClass(name);
         }
-        if (name.startsWith("java.")) {
-            return super.loadClass(name, resolve);
+        if (JDK_PACKAGES.contains(name.substring(0, Math.max(0, name.lastIndexOf('.'))))) {
+            return JDK.loadClass(name);
         }
         synchronized (getClassLoadingLock(name)) {
             Class<?> loaded = findLoadedClass(name);
@@ -92,22 +112,20 @@ public final class UserClassLoader extends URLClassLoader {
             return findClass(name);
         } catch (ClassNotFoundException e) {
             // A job's class often has a main method, which names the client that submits it.
-            return name.startsWith(FRAMEWORK)
-                    ? framework.loadClass(name)
-                    : getParent().loadClass(name);
+            return name.startsWith(FRAMEWORK) ? framework.loadClass(name) : JDK.loadClass(name);
         }
     }
 
     @Override
     public URL getResource(String name) {
         URL own = findResource(name);
-        return own == null ? super.getResource(name) : own;
+        return own == null ? JDK.getResource(name) : own;
     }
 
     @Override
     public Enumeration<URL> getResources(String name) throws IOException {
         List<URL> all = new ArrayList<>(Collections.list(findResources(name)));
-        all.addAll(Collections.list(getParent().getResources(name)));
+        all.addAll(Collections.list(JDK.getResources(name)));
         return Collections.enumeration(all);
     }
 

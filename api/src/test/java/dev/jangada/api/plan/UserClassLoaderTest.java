@@ -13,11 +13,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.ServiceLoader;
+import java.util.random.RandomGenerator;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import javax.xml.parsers.DocumentBuilderFactory;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.w3c.dom.Document;
 
 class UserClassLoaderTest {
     private static final String SERVICES = "META-INF/services/com.example.Rule";
@@ -54,6 +58,27 @@ class UserClassLoaderTest {
         try (URLClassLoader framework = framework();
                 UserClassLoader loader = new UserClassLoader(List.of(), framework)) {
             assertThat(loader.getResource(SERVICES)).isNull();
+        }
+    }
+
+    /** Old libraries such as xml-apis bring copies of these classes, which a plain class path ignores. */
+    @Test
+    void packagesOfTheJdkComeFromTheJdk() throws IOException, ClassNotFoundException {
+        for (Class<?> type : List.of(DocumentBuilderFactory.class, Document.class)) {
+            Path fat = jar(type.getSimpleName() + ".jar", type.getName().replace('.', '/') + ".class", "a copy");
+            try (UserClassLoader loader =
+                    new UserClassLoader(List.of(fat), UserClassLoaderTest.class.getClassLoader())) {
+                assertThat(loader.loadClass(type.getName())).isEqualTo(type);
+            }
+        }
+    }
+
+    @Test
+    void servicesOfAllModulesOfTheJdkAreFound() throws IOException {
+        try (UserClassLoader loader = new UserClassLoader(List.of(), UserClassLoaderTest.class.getClassLoader())) {
+            assertThat(ServiceLoader.load(RandomGenerator.class, loader).stream()
+                            .map(provider -> provider.type().getSimpleName()))
+                    .contains("L64X128MixRandom");
         }
     }
 

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
@@ -22,10 +23,15 @@ final class ClassDirectoryJar {
 
     /** The bytes of a jar with all files below a directory. */
     static byte[] of(Path directory) throws IOException {
+        return of(directory, file -> true);
+    }
+
+    /** The bytes of a jar with some of the files below a directory. */
+    static byte[] of(Path directory, Predicate<Path> wanted) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
             zip.setLevel(Deflater.BEST_SPEED);
-            for (Path file : filesSortedByName(directory)) {
+            for (Path file : filesSortedByName(directory, wanted)) {
                 ZipEntry entry = new ZipEntry(nameOf(directory, file));
                 entry.setTimeLocal(FIXED_TIME);
                 zip.putNextEntry(entry);
@@ -36,9 +42,10 @@ final class ClassDirectoryJar {
         return bytes.toByteArray();
     }
 
-    private static List<Path> filesSortedByName(Path directory) throws IOException {
+    private static List<Path> filesSortedByName(Path directory, Predicate<Path> wanted) throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
-            return files.filter(Files::isRegularFile)
+            return files.filter(wanted)
+                    .filter(Files::isRegularFile)
                     .sorted((a, b) -> nameOf(directory, a).compareTo(nameOf(directory, b)))
                     .toList();
         }

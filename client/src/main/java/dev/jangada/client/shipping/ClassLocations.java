@@ -58,6 +58,12 @@ final class ClassLocations {
     }
 
     private static Path locationOf(Class<?> type) {
+        if (type.isHidden()) {
+            throw new InvalidJobException(
+                    Fault.DEFINITION,
+                    "a lambda runs only in an embedded cluster: write a class that implements JobDefinition",
+                    null);
+        }
         CodeSource source = type.getProtectionDomain().getCodeSource();
         if (source == null || source.getLocation() == null) {
             throw unknown(type, null);
@@ -78,7 +84,7 @@ final class ClassLocations {
                 cause);
     }
 
-    private static boolean isFramework(Path place) {
+    static boolean isFramework(Path place) {
         if (Files.isDirectory(place)) {
             return ANCHORS.stream().anyMatch(anchor -> Files.exists(place.resolve(anchor)));
         }

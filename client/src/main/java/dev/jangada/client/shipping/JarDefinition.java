@@ -25,6 +25,8 @@ final class JarDefinition {
     private static final Pattern CLASS_FILE_VERSION = Pattern.compile("class file version (\\d+)");
     private static final int CLASS_FILE_VERSION_OF_JAVA_0 = 44;
     private static final int SUGGESTIONS = 3;
+    private static final String BOOT_CLASSES = "BOOT-INF/classes/";
+    private static final String WAR_CLASSES = "WEB-INF/classes/";
     private static final ClassLoader OURS = JarDefinition.class.getClassLoader();
 
     private static final LoadedJars LOADED = new LoadedJars();
@@ -95,13 +97,35 @@ final class JarDefinition {
 
     private static void checkHolds(Path jar, String className) {
         try (ZipFile zip = new ZipFile(jar.toFile())) {
-            if (zip.getEntry(className.replace('.', '/') + ".class") == null) {
+            String entry = className.replace('.', '/') + ".class";
+            if (zip.getEntry(entry) == null || entry.startsWith(BOOT_CLASSES) || entry.startsWith(WAR_CLASSES)) {
+                checkLayout(jar, zip, entry);
                 throw new JobDefinitionException(jar + " has no class " + className + suggestion(zip, className));
             }
         } catch (ZipException e) {
             throw new JobDefinitionException(jar + " is not a jar file: " + e.getMessage(), e);
         } catch (IOException e) {
             throw new JobDefinitionException("cannot read the jar " + jar + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Refuses an archive whose classes are in a directory, where a class path does not look for them. */
+    private static void checkLayout(Path jar, ZipFile zip, String entry) {
+        List<String> names = zip.stream().map(ZipEntry::getName).toList();
+        if (names.stream().anyMatch(name -> name.startsWith(BOOT_CLASSES))) {
+            throw new JobDefinitionException(
+                    jar + " is a Spring Boot executable jar, whose classes only its own launcher can"
+                            + " load: use the plain jar of the same build (NAME.jar.original with Maven, NAME-plain.jar with Gradle)"
+                            + " and add its libraries with --library, or build one jar with the Shade or Shadow plugin");
+        }
+        for (String name : names) {
+            boolean isBelow = name.endsWith("/classes/" + entry);
+            if (isBelow || name.startsWith(WAR_CLASSES)) {
+                String directory = isBelow ? name.substring(0, name.length() - entry.length()) : WAR_CLASSES;
+                throw new JobDefinitionException(jar + " has its classes under " + directory
+                        + ", where a class path does not find them: pack the contents of that directory, with jar --create"
+                        + " --file job.jar -C " + directory + " .");
+            }
         }
     }
 

@@ -5,6 +5,7 @@ import dev.jangada.api.JobDefinitionException;
 import dev.jangada.api.plan.JobGraph;
 import dev.jangada.api.plan.JobPlan;
 import dev.jangada.api.plan.LinkageAdvice;
+import dev.jangada.api.plan.LocalClasses;
 import dev.jangada.api.plan.PlannedClasses;
 import dev.jangada.client.InvalidJobException;
 import dev.jangada.client.InvalidJobException.Fault;
@@ -167,7 +168,8 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts) {
                 .setName(job.name())
                 .setSubmitter(System.getProperty("user.name", ""))
                 .putAllLabels(job.labels())
-                .setDefinition(job.definition())
+                .setDefinition(
+                        embedded ? job.type().map(LocalClasses::nameOf).orElse(job.definition()) : job.definition())
                 .addAllArtifacts(artifacts.keySet())
                 .setOptions(options(job, embedded).setFailureBudget(attempts(job, embedded)));
         job.arguments()

@@ -161,6 +161,27 @@ class JobSubmissionTest {
     }
 
     @Test
+    void aJarWithItsClassesInADirectorySaysWhichJarToBuild() throws IOException {
+        Path boot = Files.write(directory.resolve("boot.jar"), jarOfClasses("boot", "BOOT-INF/classes/a/X.class"));
+        for (String name : List.of("a.X", "X", "BOOT-INF.classes.a.X")) {
+            assertInvalid(Job.jar(boot, name), Fault.DEFINITION, "is a Spring Boot executable jar");
+        }
+        Path war = Files.write(directory.resolve("app.war"), jarOfClasses("war", "WEB-INF/classes/a/X.class"));
+        assertInvalid(Job.jar(war, "a.X"), Fault.DEFINITION, "under WEB-INF/classes/");
+        Path deep = Files.write(directory.resolve("deep.jar"), jarOfClasses("deep", "target/classes/a/X.class"));
+        assertInvalid(Job.jar(deep, "a.X"), Fault.DEFINITION, "under target/classes/");
+    }
+
+    @Test
+    void aLambdaIsRefusedForACluster() {
+        JobDefinition lambda = job -> job.readText().writeText();
+        assertInvalid(
+                Job.of(lambda.getClass()).input("a").output("b"),
+                Fault.DEFINITION,
+                "a lambda runs only in an embedded");
+    }
+
+    @Test
     void jarOfADirectoryHoldsItsFiles() throws IOException {
         Path jar = directory.resolve("made.jar");
         Files.write(jar, jarOfClasses("classes", "b/B.class", "a/A.class"));

@@ -125,10 +125,10 @@ public final class Combinations {
                 cancellation.check();
                 try {
                     function.combine(keys.decode(groups.key(), 0, groups.keyLength()), values.ofGroup(), output);
-                } catch (Exception | Error e) {
+                } catch (Throwable e) {
                     latch.check();
                     String key = KeyText.of(stage.keyType(), groups.key(), 0, groups.keyLength());
-                    throw new UserCodeException("the combine function failed for key " + key + ": " + e, e);
+                    throw UserCodeException.of(stage.combineFailed() + " " + stage.describeGroup(key), e);
                 }
                 latch.check();
             }

@@ -123,9 +123,9 @@ public abstract class KeyPartitioner {
             int partition;
             try {
                 partition = function.partition(decoder.decode(bytes, offset, length), partitions());
-            } catch (RuntimeException | Error e) {
-                throw new UserCodeException(
-                        "the partitioner failed for key " + KeyText.of(type, bytes, offset, length) + ": " + e, e);
+            } catch (Throwable e) {
+                throw UserCodeException.of(
+                        "the partitioner failed for key " + KeyText.of(type, bytes, offset, length), e);
             }
             if (partition < 0 || partition >= partitions()) {
                 String key = KeyText.of(type, bytes, offset, length);

@@ -1,19 +1,18 @@
 package dev.jangada.engine.task;
 
-import dev.jangada.api.Utf8;
+import dev.jangada.api.plan.CounterNames;
+import dev.jangada.api.plan.CountingScope;
+import dev.jangada.api.plan.JobGraph;
+import java.io.IOException;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The counts of a running task. Owned by the task's thread. */
 public final class CounterTally {
-
-    /** How many names user code may count under. */
-    public static final int MOST_NAMES = 100;
-    /** How long such a name may be, in characters. */
-    public static final int LONGEST_NAME = 100;
 
     private final Map<Counter, Long> counts = new EnumMap<>(Counter.class);
     private final Map<String, long[]> user = new HashMap<>();
@@ -42,18 +41,45 @@ public final class CounterTally {
     }
 
     private long[] define(String name) {
-        if (name.isEmpty() || name.length() > LONGEST_NAME) {
-            throw new IllegalArgumentException("the name of a counter has 1 to " + LONGEST_NAME + " characters, not "
-                    + name.length() + ": '" + name.substring(0, Math.min(20, name.length())) + "...'");
-        }
-        Utf8.of(name); // refuses lone surrogates, which messages would make all alike
-        if (user.size() == MOST_NAMES) {
-            throw new IllegalArgumentException(
-                    "counter '" + name + "' is one too many: a job counts under at most " + MOST_NAMES + " names");
-        }
+        CounterNames.refusal(name, user.size()).ifPresent(refusal -> {
+            throw new IllegalArgumentException(refusal);
+        });
         long[] count = new long[1];
         user.put(name, count);
         return count;
+    }
+
+    /** The part of a task that calls the program's functions. */
+    @FunctionalInterface
+    public interface Work<R> {
+        /** Runs it in the calling thread. */
+        R run() throws IOException, TaskException;
+    }
+
+    /**
+     * Runs work while the counters of {@code job.counter(name)} add to this tally.
+     *
+     * @throws JobContractException if an addition was refused, even if the program caught the exception
+     */
+    public <R> R counting(JobGraph graph, Work<R> work) throws IOException, TaskException {
+        try (CountingScope scope = CountingScope.open(graph, this::addUser)) {
+            R result;
+            try {
+                result = work.run();
+            } catch (UserCodeException e) {
+                check(scope); // No record is at fault, so none must be skipped.
+                throw e;
+            }
+            check(scope);
+            return result;
+        }
+    }
+
+    private static void check(CountingScope scope) throws JobContractException {
+        Optional<String> failure = scope.failure();
+        if (failure.isPresent()) {
+            throw new JobContractException(failure.get());
+        }
     }
 
     /** The counts so far. */

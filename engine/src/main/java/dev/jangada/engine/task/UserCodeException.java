@@ -1,6 +1,7 @@
 package dev.jangada.engine.task;
 
 import dev.jangada.api.JobDefinitionException;
+import dev.jangada.api.plan.Throwables;
 import java.util.OptionalLong;
 
 /** The user's code threw; the message names the place in the input or the key, and the cause is what it threw. */
@@ -24,6 +25,11 @@ public final class UserCodeException extends TaskException {
         this.where = where;
     }
 
+    /** At no record that could be skipped; {@code failed} says what threw and where. */
+    public static UserCodeException of(String failed, Throwable cause) {
+        return new UserCodeException(failed + ": " + Throwables.describe(cause), Throwables.readable(cause));
+    }
+
     /**
      * At one record.
      *
@@ -35,8 +41,9 @@ public final class UserCodeException extends TaskException {
         String hint = cause instanceof StackOverflowError
                 ? "; if a regular expression went so deep, match with Utf8.find, which gives it a larger stack"
                 : "";
-        Object what = cause instanceof JobDefinitionException ? cause.getMessage() : cause;
-        return new UserCodeException(failed + " " + where + ": " + what + hint, cause, position, where);
+        Object what = cause instanceof JobDefinitionException ? cause.getMessage() : Throwables.describe(cause);
+        return new UserCodeException(
+                failed + " " + where + ": " + what + hint, Throwables.readable(cause), position, where);
     }
 
     /** What tells the record from others of its task; empty if the failure is at no record. */

@@ -78,6 +78,8 @@ public final class AttemptRunner {
         OutputCapture.begin(log);
         RetryCounts retries = new RetryCounts(log);
         StorageRetries.begin(retries);
+        StartedProcesses.Watch processes =
+                job.isBuiltIn() ? null : job.classes().processes().watchThisThread();
         Outcome outcome;
         try {
             listener.started(attempt);
@@ -89,6 +91,9 @@ public final class AttemptRunner {
             StorageRetries.end();
             OutputCapture.end();
             control.leave();
+            if (processes != null) {
+                processes.close();
+            }
             thread.setContextClassLoader(before);
             closeLog();
         }

@@ -2,6 +2,7 @@ package dev.jangada.worker.task;
 
 import dev.jangada.api.JobDefinitionException;
 import dev.jangada.api.plan.LinkageAdvice;
+import dev.jangada.api.plan.Throwables;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.task.UserCodeException;
 import dev.jangada.protocol.v1.FailureKind;
@@ -63,9 +64,12 @@ final class FailureClassifier {
             return new FailureCause(FailureKind.ENVIRONMENT, "the worker's disk or network failed: " + thrown);
         }
         if (thrown instanceof StackOverflowError || thrown instanceof LinkageError) {
-            return new FailureCause(FailureKind.USER_CODE, "user code failed: " + thrown + advice(thrown));
+            return new FailureCause(
+                    FailureKind.USER_CODE, "user code failed: " + Throwables.describe(thrown) + advice(thrown));
         }
-        return new FailureCause(FailureKind.ENVIRONMENT, "the worker failed in a way that it should not: " + thrown);
+        return new FailureCause(
+                FailureKind.ENVIRONMENT,
+                "the worker failed in a way that it should not: " + Throwables.describe(thrown));
     }
 
     private static String advice(Throwable thrown) {

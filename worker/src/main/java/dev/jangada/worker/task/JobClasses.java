@@ -32,6 +32,7 @@ final class JobClasses implements Closeable {
 
     private final ArtifactPaths artifacts;
     private final TaskHistory seen = new TaskHistory();
+    private final StartedProcesses processes = new StartedProcesses();
     private @Nullable Class<?> definition;
     /** The first, if the job was planned in this JVM. */
     private @Nullable UserClassLoader planned;
@@ -84,6 +85,11 @@ final class JobClasses implements Closeable {
         }
     }
 
+    /** The processes that these classes have started. They end when the classes are closed, with the job. */
+    StartedProcesses processes() {
+        return processes;
+    }
+
     /** The planner has given records to user code. */
     synchronized void sampled(String job) {
         seen.addSample(job);
@@ -122,6 +128,7 @@ final class JobClasses implements Closeable {
 
     @Override
     public synchronized void close() throws IOException {
+        processes.end();
         if (planned != null) {
             planned.close();
         }

@@ -57,6 +57,13 @@ record JobInputs(List<InputPattern> patterns, Storage storage) {
                     + dataSets.values().stream().mapToLong(Version::bytes).sum();
         }
 
+        /** The same with each file once, however many inputs lead to it. */
+        Listing distinct() {
+            Map<String, InputFile> once = new TreeMap<>();
+            files.forEach(file -> once.putIfAbsent(file.identity(), file));
+            return new Listing(List.copyOf(once.values()), dataSets);
+        }
+
         /** Where a job begins that reads all this. */
         Position start(int reduces, JobGraph graph) {
             SortedMap<String, Long> versions = new TreeMap<>();

@@ -1,11 +1,13 @@
 package dev.jangada.worker.task;
 
 import dev.jangada.api.JobDefinitionException;
+import dev.jangada.api.plan.LocalClasses;
 import dev.jangada.protocol.v1.JobRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -39,8 +41,9 @@ public final class JobLoader {
         String definition = request.getDefinition();
         String name = definition.startsWith(BUILT_IN) ? builtIn(definition.substring(BUILT_IN.length())) : definition;
         String where = request.getArtifactsCount() == 0 ? "on the worker's class path" : "in the job's jar";
+        Optional<Class<?>> local = request.getArtifactsCount() == 0 ? LocalClasses.find(name) : Optional.empty();
         try {
-            return Class.forName(name, false, loader);
+            return local.isPresent() ? local.get() : Class.forName(name, false, loader);
         } catch (ClassNotFoundException e) {
             throw new JobDefinitionException(
                     "class " + name + " is not " + where + ": check the class name and that the jar has it", e);

@@ -61,14 +61,16 @@ final class PlanAttempt {
 
         StepDescription step = job.description().getStep();
         Position position = Position.decode(step.getFrom().toByteArray());
+        JobInputs.Listing wholeInput = null;
         if (position.partitions() == 0) {
             JobInputs.Listing listing = begin(graph, environment.storage());
+            wholeInput = listing.distinct();
             long bytes = listing.bytes();
             if (!job.description().hasStep() && SmallJob.is(graph, job.request(), bytes)) {
                 return AttemptOutcome.newBuilder()
                         .setPlanned(planned(graph, 0, 1, StepPlan.whole(listing.start(1, graph)))
-                                .setInputFiles(listing.count())
-                                .setInputBytes(bytes)
+                                .setInputFiles(wholeInput.count())
+                                .setInputBytes(wholeInput.bytes())
                                 .setLabel(StepLabel.newBuilder().setCall("all").setLeft(0)))
                         .build();
             }
@@ -95,6 +97,9 @@ final class PlanAttempt {
                 .setInputBytes(result.inputBytes());
         if (!graph.isOneStep()) {
             planned.setLabel(label(graph, plan, position));
+            if (wholeInput != null) { // Masters report the numbers of the first step as those of the job.
+                planned.setInputFiles(wholeInput.count()).setInputBytes(wholeInput.bytes());
+            }
         }
         Counters counters = Counters.of(Counter.LOOPS_UNSETTLED, graph.unsettled());
         return outcome(ResultMessages.counted(counters), planned.build(), plan.next());

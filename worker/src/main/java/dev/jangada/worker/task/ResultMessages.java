@@ -10,14 +10,11 @@ final class ResultMessages {
 
     private ResultMessages() {}
 
-    /** A result with counters; a user's counter named like one of ours gets a prefix. */
+    /** A result with counters. Their names cannot collide, because a program cannot use those of the engine. */
     static AttemptOutcome.Builder counted(Counters counters) {
         AttemptOutcome.Builder outcome = AttemptOutcome.newBuilder();
         counters.builtIn().forEach(outcome::putCounters);
-        counters.user().forEach((name, count) -> {
-            boolean taken = counters.builtIn().containsKey(name);
-            outcome.putCounters(taken ? "user." + name : name, count);
-        });
+        counters.user().forEach(outcome::putCounters);
         return outcome;
     }
 

@@ -54,6 +54,14 @@ class PlanAttemptTest {
         }
     }
 
+    /** Reads each of two inputs in a step of its own. */
+    public static final class JoinBoth implements JobDefinition {
+        @Override
+        public void define(JobBuilder job) {
+            job.readText("more").count().join(job.readText().count(), Long::sum).writeText();
+        }
+    }
+
     /** Cannot be described. */
     public static final class Broken implements JobDefinition {
         @Override
@@ -164,6 +172,25 @@ class PlanAttemptTest {
         assertThat(splits)
                 .extracting(split -> split.ranges().get(0).displayName())
                 .containsExactly("more.txt", "in.txt");
+    }
+
+    @Test
+    void theFirstStepReportsTheInputsOfAllStepsAndEachFileOnce() throws IOException {
+        InputPath more = InputPath.newBuilder()
+                .setPath(Files.writeString(root.resolve("more.txt"), "three\n").toString())
+                .setDisplayName("more=more.txt")
+                .build();
+        JobRequest.Builder both =
+                copy().setDefinition(JoinBoth.class.getName()).addInputs(more).addInputs(more);
+
+        Plan inOneTask = plan(both).getCommitted().getPlanned();
+        both.setOptions(JobOptions.newBuilder().setReducers(2));
+        Plan inSteps = plan(both).getCommitted().getPlannedStep().getPlan();
+
+        assertThat(List.of(inSteps, inOneTask)).allSatisfy(plan -> {
+            assertThat(plan.getInputFiles()).isEqualTo(2);
+            assertThat(plan.getInputBytes()).isEqualTo(14);
+        });
     }
 
     @Test
