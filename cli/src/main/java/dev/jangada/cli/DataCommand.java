@@ -3,6 +3,8 @@ package dev.jangada.cli;
 import dev.jangada.api.JobDefinitionException;
 import dev.jangada.api.plan.DataSetNames;
 import dev.jangada.client.Job;
+import dev.jangada.client.rpc.MasterAddresses;
+import dev.jangada.data.DataSetAddress;
 import dev.jangada.data.Home;
 import dev.jangada.data.Maintenance;
 import dev.jangada.data.Snapshot;
@@ -11,6 +13,7 @@ import dev.jangada.data.VersionLog;
 import dev.jangada.storage.StorageException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -139,10 +142,21 @@ final class DataCommand {
         new DataReport(console.out(), form.json()).describe(log, log.snapshot().version());
     }
 
-    @Command(name = "rm", description = "Remove a data set and delete its objects; jobs that still read them fail.")
-    void remove(@Mixin Target target) throws StorageException {
+    @Command(
+            name = "rm",
+            description =
+                    "Remove a data set and delete its objects; jobs that still read them fail. If a cluster is named, its workers do it, and only for the owner or an operator.")
+    int remove(@Mixin Target target) throws StorageException {
+        String name = "the data set '" + target.name() + "'";
+        Optional<MasterAddresses> masters = target.cluster.masters(console);
+        if (masters.isPresent()) {
+            DataSetAddress address =
+                    new DataSetAddress(target.home.find(console, masters).place(), target.name(), false);
+            return RemovalJob.run(console, masters.get(), target.cluster.verbose(), address.toString(), name);
+        }
         new Maintenance(open(target)).remove();
-        console.say("removed the data set '" + target.name() + "'");
+        console.say("removed " + name);
+        return ExitCode.SUCCEEDED;
     }
 
     @Command(

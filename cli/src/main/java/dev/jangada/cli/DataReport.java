@@ -47,6 +47,9 @@ record DataReport(PrintStream out, boolean asJson) {
         out.println("  keys     " + version.schemas().keys());
         out.println("  values   " + version.schemas().values());
         out.println("  written  " + Format.dateTime(version.time()));
+        if (!version.owner().isEmpty()) {
+            out.println("  owner    " + version.owner());
+        }
         out.println("  place    " + log.directory());
         out.println();
         Table table = new Table("RUN, THE OLDEST FIRST", "PARTS#", "OBJECTS#", "SIZE#");
@@ -64,6 +67,9 @@ record DataReport(PrintStream out, boolean asJson) {
                 .put("keys", version.schemas().keys().toString())
                 .put("values", version.schemas().values().toString())
                 .put("bytes", version.bytes());
+        if (!version.owner().isEmpty()) {
+            node.put("owner", version.owner());
+        }
         ArrayNode runs = node.putArray("runs");
         version.runs()
                 .forEach(run -> runs.addObject()

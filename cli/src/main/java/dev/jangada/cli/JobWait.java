@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Waits for one job in the foreground and reports its end. */
 final class JobWait {
@@ -22,6 +23,7 @@ final class JobWait {
     private final MasterClient client;
     private final String job;
     private final Optional<String> commandSuffix;
+    private Consumer<JobStatus> successReport;
     private boolean mustSettle;
     private volatile boolean isWaiting;
 
@@ -35,6 +37,13 @@ final class JobWait {
         this.client = client;
         this.job = job;
         this.commandSuffix = commandSuffix;
+        this.successReport = end -> JobReport.success(end, console.out());
+    }
+
+    /** Replaces the usual summary of a job that has succeeded. */
+    JobWait reportingSuccess(Consumer<JobStatus> report) {
+        successReport = report;
+        return this;
     }
 
     /** Takes a loop that has not settled for a failure, which the exit code says. */
@@ -92,7 +101,7 @@ final class JobWait {
         JobStatus end = StatusDecoder.job(info);
         form.print(console, info, () -> {
             if (end.state() == dev.jangada.client.JobState.SUCCEEDED) {
-                JobReport.success(end, console.out());
+                successReport.accept(end);
             }
         });
         return switch (end.state()) {

@@ -2,6 +2,8 @@ package dev.jangada.cli;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.jangada.api.plan.DataSetNames;
+import dev.jangada.storage.AbsolutePaths;
 import dev.jangada.storage.OutputVerification;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.Storages;
@@ -17,9 +19,13 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "output",
         addMethodSubcommands = false,
-        description = "Look at what jobs have written.",
+        description = "Verify or remove what jobs have written.",
         footerHeading = "%nExamples:%n",
-        footer = {"  jangada output verify counts", "  jangada output verify counts -o json"})
+        footer = {
+            "  jangada output verify counts",
+            "  jangada output verify counts -o json",
+            "  jangada output rm counts --masters PROFILE"
+        })
 final class OutputCommand {
     private final Console console;
 
@@ -60,6 +66,25 @@ final class OutputCommand {
         }
         console.out().flush();
         return found.isIntact() ? ExitCode.SUCCEEDED : ExitCode.FAILED;
+    }
+
+    @Command(
+            name = "rm",
+            description =
+                    "Delete the output of a job through a cluster, without access to its storage. Only its owner or an operator may.")
+    int remove(
+            @Parameters(paramLabel = "DIR", description = "the directory given to the job as its output")
+                    String directory,
+            @Mixin ClusterOptions cluster) {
+        if (directory.isBlank() || directory.startsWith(DataSetNames.PREFIX)) {
+            throw CommandException.usage("name the directory of an output; jangada data rm removes a data set");
+        }
+        return RemovalJob.run(
+                console,
+                cluster.required(console),
+                cluster.verbose(),
+                AbsolutePaths.of(directory),
+                "the output " + directory);
     }
 
     private static String json(OutputVerification found) {

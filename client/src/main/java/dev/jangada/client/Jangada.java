@@ -1,17 +1,22 @@
 package dev.jangada.client;
 
 import dev.jangada.api.JobDefinition;
+import dev.jangada.api.plan.DataSetNames;
 import dev.jangada.client.rpc.MasterAddresses;
 import dev.jangada.client.rpc.MasterClient;
 import dev.jangada.client.rpc.StatusDecoder;
 import dev.jangada.client.shipping.JobSubmission;
 import dev.jangada.client.spi.EmbeddedClusterProvider;
 import dev.jangada.client.spi.EmbeddedClusterProvider.RunningCluster;
+import dev.jangada.data.DataSetAddress;
 import dev.jangada.data.Home;
 import dev.jangada.data.NamedDataSet;
+import dev.jangada.protocol.Removal;
+import dev.jangada.storage.AbsolutePaths;
 import dev.jangada.storage.StorageException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -164,6 +169,22 @@ public final class Jangada implements AutoCloseable {
     /** A named data set in the {@link #home}, to read or add objects without a job. This program has to reach that storage itself. */
     public <K, V> NamedDataSet<K, V> data(String name, Class<K> keyClass, Class<V> valueClass) throws StorageException {
         return home().data(name, keyClass, valueClass);
+    }
+
+    /**
+     * Deletes the output of a job or a named data set, and waits until that is done. Workers do it, so this program needs no access to
+     * the storage. On a cluster with certificates, only the owner or an operator may.
+     *
+     * @param output a directory as it was given to {@link Job#output(String)}, or {@code data:NAME} for a data set in the {@link #home}
+     * @throws JobFailedException when there is no such output, it belongs to another user, or it holds files that no job wrote
+     * @throws RefusedException when a job is writing there, or the caller may not submit jobs
+     */
+    public void remove(String output) {
+        String place = output.startsWith(DataSetNames.PREFIX)
+                ? new DataSetAddress(home().place(), output.substring(DataSetNames.PREFIX.length()), false).toString()
+                : AbsolutePaths.of(output);
+        job(masters.submit(UUID.randomUUID().toString(), Removal.of(place), Map.of()))
+                .await();
     }
 
     /** A job that was submitted before, here or elsewhere. */

@@ -69,7 +69,11 @@ final class Narrator {
                     + (spec.origin().equals(JobOrigin.NONE)
                             ? ""
                             : " of " + spec.origin().submitter() + " "
-                                    + spec.origin().labels());
+                                    + spec.origin().labels())
+                    + (spec.origin().principal().isEmpty()
+                            ? ""
+                            : " as " + spec.origin().principal())
+                    + (spec.origin().isOperator() ? " (operator)" : "");
         }
         if (value instanceof PoisonRecord record) {
             return record.position() + " '" + record.where() + "'";

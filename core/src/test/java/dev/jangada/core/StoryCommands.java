@@ -134,7 +134,13 @@ final class StoryCommands {
                 .filter(word -> word.startsWith("label="))
                 .map(word -> word.split("=", 3))
                 .forEach(label -> labels.put(label[1], label[2]));
-        return new Command.SubmitJob(token, spec.with(new JobOrigin(value(words, "by", ""), labels)));
+        return new Command.SubmitJob(
+                token,
+                spec.with(new JobOrigin(
+                        value(words, "by", ""),
+                        labels,
+                        value(words, "principal", ""),
+                        value(words, "role", "").equals("operate"))));
     }
 
     private static AttemptStatistics statistics(List<String> words) {

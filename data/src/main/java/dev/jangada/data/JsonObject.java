@@ -40,6 +40,15 @@ final class JsonObject {
         return field(name, String.class);
     }
 
+    /** Adds a text field unless the text is empty. */
+    JsonObject withOptional(String name, String text) {
+        return text.isEmpty() ? this : with(name, text);
+    }
+
+    String optionalText(String name) {
+        return fields.containsKey(name) ? text(name) : "";
+    }
+
     long number(String name) {
         return field(name, Long.class);
     }

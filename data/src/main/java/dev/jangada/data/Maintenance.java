@@ -90,17 +90,22 @@ public final class Maintenance {
                     Version.Operation.REMOVE,
                     latest -> Version.Content.NONE);
             state = "is removed, but not all of its files are";
-            for (Run run : base.runs()) {
-                log.deleteRun(run.tag());
-            }
-            expire(Duration.ZERO);
-            abortWriters(GRACE);
+            afterRemoval(base);
         } catch (StorageException e) {
             throw StorageException.permanent(
                     "The data set '" + log.name() + "' " + state + "; while nobody writes to it, you may delete "
                             + log.directory() + " yourself. " + e.getMessage(),
                     e);
         }
+    }
+
+    /** Deletes the runs of a data set that was removed in the version after {@code last}. */
+    void afterRemoval(Version last) throws StorageException {
+        for (Run run : last.runs()) {
+            log.deleteRun(run.tag());
+        }
+        expire(Duration.ZERO);
+        abortWriters(GRACE);
     }
 
     private void merge(Version base, List<Run> runs) throws StorageException {
@@ -148,7 +153,7 @@ public final class Maintenance {
         }
         runs.subList(first, first + old.size()).clear();
         runs.add(first, merged);
-        return new Version.Content(latest.schemas(), runs);
+        return new Version.Content(latest.schemas(), runs, latest.owner());
     }
 
     /** Goes from the oldest version on, so that the chain from the latest one has no gap. Writers need that for a day in any case. */

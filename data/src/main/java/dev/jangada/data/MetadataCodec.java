@@ -17,6 +17,7 @@ final class MetadataCodec {
                 .with("writer", version.writer())
                 .with("parent", version.parent())
                 .with("changed", version.changed())
+                .withOptional("owner", version.owner())
                 .with("runs", version.runs().stream().map(MetadataCodec::ofRun).toList())
                 .encode();
     }
@@ -62,7 +63,7 @@ final class MetadataCodec {
                 json.text("writer"),
                 json.text("parent"),
                 json.number("changed"),
-                new Version.Content(schemas(json), runs));
+                new Version.Content(schemas(json), runs, json.optionalText("owner")));
     }
 
     static Intent intent(JsonObject json) {

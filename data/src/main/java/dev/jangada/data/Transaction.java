@@ -62,6 +62,7 @@ public final class Transaction {
      */
     public void prepare(Mode mode, Schemas schemas) throws StorageException {
         Version base = log.latest();
+        checkOwner(base);
         boolean appends = mode == Mode.APPEND || mode == Mode.UPDATE;
         if (appends) {
             checkAppend(base, schemas);
@@ -76,6 +77,46 @@ public final class Transaction {
             throws StorageException {
         log.announce(new Intent(job, log.home().now(), operation, base.number(), isExclusive, schemas));
         area().prepare(false);
+    }
+
+    private void checkOwner(Version version) throws StorageException {
+        if (version.exists()) {
+            job.principal().checkMayChange("The data set '" + log.name() + "'", version.owner());
+        }
+    }
+
+    /**
+     * Begins to remove the data set; {@link #remove} does it.
+     *
+     * @throws StorageException if there is no such data set, or the job's user may not change it
+     */
+    public void prepareRemoval() throws StorageException {
+        Version base = log.snapshot().version();
+        checkOwner(base);
+        log.announce(new Intent(job, log.home().now(), Version.Operation.REMOVE, base.number(), false, base.schemas()));
+    }
+
+    /**
+     * Removes the data set and deletes its runs.
+     *
+     * @return false if the removal is not prepared, which is also the case after an earlier call has finished
+     * @throws StorageException if the data set now belongs to another user, the job was aborted, or the storage fails
+     */
+    public boolean remove() throws StorageException {
+        Optional<Intent> intent = log.intent(job.tag());
+        if (intent.isEmpty()) {
+            return false;
+        }
+        Version own = log.commit(job.tag(), intent.get().base(), Version.Operation.REMOVE, latest -> {
+            checkOwner(latest);
+            return Version.Content.NONE;
+        });
+        if (own.operation() != Version.Operation.REMOVE) {
+            throw over();
+        }
+        new Maintenance(log).afterRemoval(log.read(own.number() - 1).orElse(Version.NONE));
+        log.deleteRun(job.tag());
+        return true;
     }
 
     private void checkAppend(Version to, Schemas schemas) throws StorageException {
@@ -99,6 +140,7 @@ public final class Transaction {
         Intent intent = intent();
         Run run = new Run(job.tag(), manifest.parts());
         commit(intent, manifest, latest -> {
+            checkOwner(latest);
             if (intent.isExclusive() && latest.changed() > intent.base()) {
                 throw conflict(log.read(latest.changed()).orElse(latest));
             }
@@ -108,7 +150,11 @@ public final class Transaction {
                 runs.addAll(latest.runs());
             }
             runs.add(run);
-            return new Version.Content(intent.schemas(), runs);
+            boolean keepsOwner = intent.operation() == Version.Operation.APPEND && latest.exists();
+            return new Version.Content(
+                    intent.schemas(),
+                    runs,
+                    keepsOwner ? latest.owner() : job.principal().name());
         });
         new Maintenance(log).afterCommit();
     }
@@ -149,7 +195,7 @@ public final class Transaction {
         if (intent.isEmpty()) {
             return;
         }
-        if (log.isPublished(writer)) {
+        if (intent.get().operation() == Version.Operation.REMOVE || log.isPublished(writer)) {
             long beforeOldest = log.numbers().stream().findFirst().orElse(1L) - 1;
             Version own = log.commit(
                     writer, Math.max(intent.get().base(), beforeOldest), Version.Operation.ABANDON, Version::content);

@@ -40,9 +40,10 @@ public record Version(
      *
      * @param schemas how its objects are encoded
      * @param runs the oldest first; none if there is no such data set
+     * @param owner the name of the {@link dev.jangada.storage.Principal principal} that created or last replaced it; empty if it has no owner
      */
-    public record Content(Schemas schemas, List<Run> runs) {
-        static final Content NONE = new Content(new Schemas(Schema.TEXT, Schema.TEXT), List.of());
+    public record Content(Schemas schemas, List<Run> runs, String owner) {
+        static final Content NONE = new Content(new Schemas(Schema.TEXT, Schema.TEXT), List.of(), "");
 
         /** Copies the list. */
         public Content {
@@ -67,6 +68,11 @@ public record Version(
     /** Its runs, the oldest first. */
     public List<Run> runs() {
         return content.runs();
+    }
+
+    /** The user that it belongs to, as {@code USER@CA}; empty if it has no owner. */
+    public String owner() {
+        return content.owner();
     }
 
     /** How its objects are encoded. */

@@ -3,6 +3,7 @@ package dev.jangada.data;
 import dev.jangada.api.plan.DataSetNames;
 import dev.jangada.storage.MetadataStore;
 import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +13,9 @@ import java.util.regex.Pattern;
 
 /** Orders the changes of one data set, whoever makes them: a version is a file that only one writer can create. Thread-safe. */
 public final class VersionLog {
+    /** The directories of a data set. */
+    static final List<String> DIRECTORIES = List.of("versions", "writers", "runs");
+
     private static final String JSON = ".json";
 
     /** Ends the name of an empty file that says that a version was made, so that its loss is noticed. */
@@ -86,6 +90,12 @@ public final class VersionLog {
         long number = Version.numberOf(id);
         return new Snapshot(
                 this, read(number).filter(version -> version.id() == id).orElseThrow(() -> superseded(number)), cache);
+    }
+
+    /** Whether a directory holds the versions of a data set, which may have been removed. */
+    static boolean isAt(String directory, Storage storage) throws StorageException {
+        return storage.metadata(directory).names(directory + "/versions").stream()
+                .anyMatch(VERSION_FILE.asMatchPredicate());
     }
 
     /** The numbers of the versions that are kept, the oldest first. */

@@ -18,13 +18,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What must hold for data sets in any storage. Most tests let something happen before each request of a writer in turn. */
-public abstract class HomeContract {
+public abstract class HomeContract extends OwnershipContract {
     private static final Map<String, String> OLD = Map.of("a", "old", "b", "old");
     private static final Map<String, String> NEW = Map.of("b", "new", "c", "new");
     private static final Map<String, String> OTHER = Map.of("d", "other");
-
-    /** A place that nothing was written to. */
-    protected abstract String freshPlace();
 
     private interface Story {
         SteppedStorage tell(Home home, int step) throws IOException;

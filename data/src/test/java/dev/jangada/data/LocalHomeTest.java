@@ -10,6 +10,7 @@ import dev.jangada.api.Utf8;
 import dev.jangada.data.Transaction.Mode;
 import dev.jangada.storage.Requests;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.Storages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -244,5 +245,21 @@ class LocalHomeTest extends HomeContract {
         assertThat(home().list()).hasSize(10_000);
         assertThat(home().data("set9999", Integer.class, Integer.class).get(9999))
                 .contains(9999);
+    }
+
+    @Test
+    void linkDoesNotLeadInsideAnotherUsersOutput() throws IOException {
+        Path output = directory.resolve("out");
+        publish(output.toString(), ANA);
+        Path link = Files.createSymbolicLink(directory.resolve("link"), output);
+
+        for (Path inside :
+                List.of(link.resolve("a"), directory.resolve("none/../out/a"), output.resolve("_SUCCESS/a/b"))) {
+            assertThatThrownBy(() -> OutputNesting.check(inside.toString(), BOB, Storages.byPath()))
+                    .hasMessageContaining("belongs to ana@blue");
+        }
+        // An output that is named like a manifest does not lock others out of its directory.
+        publish(directory.resolve("_manifest.json").toString(), BOB);
+        OutputNesting.check(directory.resolve("other").toString(), ANA, Storages.byPath());
     }
 }

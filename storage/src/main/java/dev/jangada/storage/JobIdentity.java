@@ -8,8 +8,19 @@ package dev.jangada.storage;
  * @param incarnation the life of the cluster that the job belongs to, which never comes again; job ids are unique
  *     within it. Empty where a master of an earlier release leads, which does not know it
  * @param job the job's id; ids of one incarnation are given out in the order of their length and letters
+ * @param principal the user on whose behalf it runs, who owns what it publishes
  */
-public record JobIdentity(String cluster, String incarnation, String job) {
+public record JobIdentity(String cluster, String incarnation, String job, Principal principal) {
+
+    /** Identifies a job whose submitter was not authenticated. */
+    public JobIdentity(String cluster, String incarnation, String job) {
+        this(cluster, incarnation, job, Principal.NONE);
+    }
+
+    /** Whether both name the same job. Files do not keep all of the principal, so {@code equals} does not tell. */
+    boolean isSameJob(JobIdentity other) {
+        return isOfTheSameLife(other) && job.equals(other.job);
+    }
 
     /** What tells this job from all others, as a part of a file's name; throws if it could not be one. */
     public String tag() {

@@ -6,6 +6,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -91,6 +92,7 @@ final class LocalOutputArea implements OutputArea {
             if (!LocalPaths.leadsToDirectory(output)) {
                 throw StorageException.permanent(named + " is a file, not a directory; remove it or choose another.");
             }
+            OldOutput.checkOwner(places);
             Optional<String> objection = OldOutput.objection(output);
             if (objection.isPresent()) {
                 throw StorageException.permanent(named + " exists, and " + objection.get()
@@ -196,6 +198,11 @@ final class LocalOutputArea implements OutputArea {
     @Override
     public void publish(Manifest manifest) throws StorageException {
         new LocalPublication(places, manifest, observer).run();
+    }
+
+    @Override
+    public boolean remove() throws StorageException {
+        return new LocalPublication(places, new Manifest(places.job(), "", List.of()), observer).remove();
     }
 
     @Override

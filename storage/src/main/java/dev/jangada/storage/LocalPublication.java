@@ -59,13 +59,40 @@ final class LocalPublication {
         clean();
     }
 
+    /** Implements {@link OutputArea#remove}. An abort puts the old output back only while {@code final} exists, so deleting that commits. */
+    boolean remove() throws StorageException {
+        try {
+            if (!LocalPaths.present(staging.directory())) {
+                return false;
+            }
+            if (LocalPaths.isDirectory(staging.complete())) {
+                takeOld();
+                if (!LocalPaths.isDirectory(Staging.old(staging.sealed()))) {
+                    checkVacant(places.output());
+                }
+                Durable.deleteTree(staging.complete());
+                Durable.syncDirectory(staging.directory());
+                observer.after(PublishStep.DURABLE);
+            }
+        } catch (IOException e) {
+            throw LocalPaths.failure(
+                    "Cannot remove the output " + places.displayAs(),
+                    e,
+                    "check the disk and the rights in its directory");
+        }
+        clean();
+        return true;
+    }
+
     /** Whether the output is this job's. */
     private boolean published() throws IOException {
         return isOurs(places.output());
     }
 
     private boolean isOurs(Path directory) throws IOException {
-        return ManifestJson.ownerOf(directory).equals(Optional.of(committed.owner()));
+        return ManifestJson.ownerOf(directory)
+                .filter(committed.owner()::isSameJob)
+                .isPresent();
     }
 
     /** Whether a step failed because another publisher of this job was faster. */
@@ -191,14 +218,19 @@ final class LocalPublication {
     /** Makes {@code final} the output, in place of what may be replaced. */
     private void swap() throws IOException {
         keepPermissions();
+        takeOld();
+        checkVacant(places.output());
+        Durable.rename(staging.complete(), places.output());
+        observer.after(PublishStep.RENAMED);
+    }
+
+    /** Moves the old output into the staging directory, and makes sure that this job may delete it. */
+    private void takeOld() throws IOException {
         moveOldAside();
         Durable.renameIfPresent(staging.replaceable(), staging.sealed());
         Durable.syncDirectory(staging.directory());
         observer.after(PublishStep.SEALED);
         checkOld();
-        checkVacant(places.output());
-        Durable.rename(staging.complete(), places.output());
-        observer.after(PublishStep.RENAMED);
     }
 
     /** Who could not enter the directory that is replaced must not enter the new one. */
@@ -224,6 +256,7 @@ final class LocalPublication {
         if (!occupied(output) || published() || !LocalPaths.isDirectory(staging.replaceable())) {
             return;
         }
+        OldOutput.checkOwner(places); // checkOld decides; this keeps another user's output from disappearing meanwhile.
         Path old = Staging.old(staging.replaceable());
         try {
             Durable.rename(output, old);
@@ -250,7 +283,10 @@ final class LocalPublication {
         if (!LocalPaths.isDirectory(old)) {
             return;
         }
-        Optional<String> objection = OldOutput.objection(old);
+        Optional<String> refusal = OldOutput.refusal(old, places.job());
+        Optional<String> objection = refusal.isPresent()
+                ? Optional.of("another was published there, which " + refusal.get())
+                : OldOutput.objection(old);
         if (objection.isEmpty()) {
             return;
         }

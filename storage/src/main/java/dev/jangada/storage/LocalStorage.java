@@ -2,6 +2,7 @@ package dev.jangada.storage;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -79,5 +80,18 @@ final class LocalStorage implements Storage {
     @Override
     public MetadataStore metadata(String place) {
         return new LocalMetadata(paths);
+    }
+
+    @Override
+    public List<Ancestor> ancestors(String path) throws StorageException {
+        List<Ancestor> ancestors = new ArrayList<>();
+        try {
+            for (Path at = LocalPaths.canonical(paths.absolute(path, path)); at != null; at = at.getParent()) {
+                ancestors.add(new Ancestor(at.toString(), OldOutput.publisher(at)));
+            }
+        } catch (IOException e) {
+            throw LocalPaths.failure("Cannot look at the directories above " + path, e, "check the path");
+        }
+        return ancestors;
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,7 +30,10 @@ public final class ManifestJson {
     /** Knows no incarnation of the cluster. */
     private static final int FIRST_FORMAT = 1;
 
-    private static final int FORMAT = 2;
+    /** Knows no owner. */
+    private static final int SECOND_FORMAT = 2;
+
+    private static final int FORMAT = 3;
     private static final JsonFactory JSON = new JsonFactory();
 
     private ManifestJson() {}
@@ -44,7 +48,7 @@ public final class ManifestJson {
         try (JsonGenerator json = JSON.createGenerator(bytes)) {
             json.setPrettyPrinter(printer);
             json.writeStartObject();
-            json.writeNumberField("format", manifest.owner().incarnation().isEmpty() ? FIRST_FORMAT : FORMAT);
+            json.writeNumberField("format", format(manifest.owner()));
             writeIdentity(json, manifest.owner());
             json.writeStringField("definition", manifest.definition());
             json.writeNumberField("records", manifest.records());
@@ -60,6 +64,13 @@ public final class ManifestJson {
             throw new IllegalStateException("writing to memory cannot fail", e);
         }
         return bytes.toByteArray();
+    }
+
+    private static int format(JobIdentity job) {
+        if (!job.principal().name().isEmpty()) {
+            return FORMAT;
+        }
+        return job.incarnation().isEmpty() ? FIRST_FORMAT : SECOND_FORMAT;
     }
 
     private static void writePart(JsonGenerator json, PartSummary part) throws IOException {
@@ -103,6 +114,7 @@ public final class ManifestJson {
         String cluster = "";
         String incarnation = "";
         String job = "";
+        String owner = "";
         String definition = "";
         List<PartSummary> parts = new ArrayList<>();
         json.nextToken();
@@ -113,6 +125,7 @@ public final class ManifestJson {
                 case "cluster" -> cluster = json.getText();
                 case "incarnation" -> incarnation = json.getText();
                 case "job" -> job = json.getText();
+                case "owner" -> owner = json.getText();
                 case "definition" -> definition = json.getText();
                 case "parts" -> {
                     while (json.nextToken() == JsonToken.START_OBJECT) {
@@ -122,7 +135,7 @@ public final class ManifestJson {
                 default -> json.skipChildren();
             }
         }
-        return new Manifest(new JobIdentity(cluster, incarnation, job), definition, parts);
+        return new Manifest(new JobIdentity(cluster, incarnation, job, new Principal(owner, false)), definition, parts);
     }
 
     private static PartSummary part(JsonParser json) throws IOException {
@@ -149,6 +162,15 @@ public final class ManifestJson {
         return owner(texts(directory.resolve(OutputArea.MANIFEST)));
     }
 
+    /** The job that the bytes of a manifest name; empty if another program wrote them. Unlike {@link #decode}, checks nothing else. */
+    public static Optional<JobIdentity> ownerOf(byte[] manifest) {
+        try {
+            return owner(texts(new ByteArrayInputStream(manifest)));
+        } catch (IOException e) {
+            return Optional.empty(); // The bytes are in no encoding of JSON.
+        }
+    }
+
     /** Writes a job's identity as fields of an object. */
     static void writeIdentity(JsonGenerator json, JobIdentity job) throws IOException {
         json.writeStringField("cluster", job.cluster());
@@ -156,6 +178,9 @@ public final class ManifestJson {
             json.writeStringField("incarnation", job.incarnation());
         }
         json.writeStringField("job", job.job());
+        if (!job.principal().name().isEmpty()) {
+            json.writeStringField("owner", job.principal().name());
+        }
     }
 
     /** What {@link #writeIdentity} wrote. */
@@ -164,14 +189,25 @@ public final class ManifestJson {
         String job = texts.get("job");
         return cluster == null || job == null
                 ? Optional.empty()
-                : Optional.of(new JobIdentity(cluster, texts.getOrDefault("incarnation", ""), job));
+                : Optional.of(new JobIdentity(
+                        cluster,
+                        texts.getOrDefault("incarnation", ""),
+                        job,
+                        new Principal(texts.getOrDefault("owner", ""), false)));
     }
 
     /** The fields of the object in a file that are texts; none if it is no such file or not there. */
     static Map<String, String> texts(Path file) throws IOException {
+        try (InputStream bytes = Files.newInputStream(file)) {
+            return texts(bytes);
+        } catch (NoSuchFileException | NotDirectoryException e) {
+            return Map.of();
+        }
+    }
+
+    private static Map<String, String> texts(InputStream bytes) throws IOException {
         Map<String, String> texts = new HashMap<>();
-        try (InputStream bytes = Files.newInputStream(file);
-                JsonParser json = JSON.createParser(bytes)) {
+        try (JsonParser json = JSON.createParser(bytes)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
                 return Map.of();
             }
@@ -184,7 +220,7 @@ public final class ManifestJson {
                 }
             }
             return texts;
-        } catch (NoSuchFileException | NotDirectoryException | JsonProcessingException e) {
+        } catch (JsonProcessingException e) {
             return Map.of();
         }
     }

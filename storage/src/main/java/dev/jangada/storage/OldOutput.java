@@ -1,10 +1,12 @@
 package dev.jangada.storage;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +18,45 @@ import org.jspecify.annotations.Nullable;
 final class OldOutput {
 
     private OldOutput() {}
+
+    /** The job whose output a directory is; empty if it is no output, or this process may not read its manifest. */
+    static Optional<JobIdentity> publisher(Path directory) throws IOException {
+        try {
+            // Not Files.isRegularFile, which takes a failure of the storage for "no".
+            return Files.readAttributes(directory.resolve(OutputArea.MANIFEST), BasicFileAttributes.class)
+                            .isRegularFile()
+                    ? ManifestJson.ownerOf(directory)
+                    : Optional.empty();
+        } catch (NoSuchFileException | AccessDeniedException e) {
+            return Optional.empty();
+        } catch (IOException e) {
+            for (Path at = directory; at != null; at = at.getParent()) {
+                if (Files.isRegularFile(at)) {
+                    return Optional.empty(); // Linux reports a path below a file by a general error.
+                }
+            }
+            throw e;
+        }
+    }
+
+    /** Why a job may not change the output in a directory, as the predicate of a sentence; empty if it may, or there is no output. */
+    static Optional<String> refusal(Path directory, JobIdentity job) throws IOException {
+        return job.principal().isRestricted()
+                ? publisher(directory)
+                        .flatMap(other ->
+                                job.principal().refusal(other.principal().name()))
+                : Optional.empty();
+    }
+
+    /** Fails if there is an output at the job's path that the job may not change. */
+    static void checkOwner(OutputPlaces places) throws IOException {
+        Principal user = places.job().principal();
+        Optional<JobIdentity> other = user.isRestricted() ? publisher(places.output()) : Optional.empty();
+        if (other.isPresent()) {
+            user.checkMayChange(
+                    "The output " + places.displayAs(), other.get().principal().name());
+        }
+    }
 
     /**
      * Why a directory is not to be replaced, as the end of a sentence; empty if it may be, or is empty.

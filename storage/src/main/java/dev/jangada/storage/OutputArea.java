@@ -76,6 +76,18 @@ public interface OutputArea {
     void publish(Manifest manifest) throws StorageException;
 
     /**
+     * Deletes the old output and publishes nothing in its place. Takes the place of {@link #publish} in a job that was prepared with
+     * {@code overwrite}, and deletes only what that job could replace. Readers see all of the output or fail. May be repeated after a
+     * crash, and run by several processes at once.
+     *
+     * @return false if the area is not prepared, which is also the case after an earlier call has finished
+     * @throws StorageException if the output may not be replaced any more, or the storage fails
+     */
+    default boolean remove() throws StorageException {
+        throw StorageException.permanent("The storage of this output cannot remove it.");
+    }
+
+    /**
      * Discards everything that was not published. May be repeated; never touches a published output.
      *
      * @throws StorageException if something could not be removed

@@ -84,6 +84,11 @@ record OutputPlaces(Path output, String displayAs, JobIdentity job, Staging stag
         return STAGING.matcher(file.getFileName().toString()).matches();
     }
 
+    /** Whether a name is that of a staging directory, a draft of one, or its trash. */
+    static boolean isPrivateName(String name) {
+        return name.startsWith(".") && name.indexOf(MARK, 1) > 0;
+    }
+
     /** Whether a file has a name from {@link #freshDraft} or {@link #freshTrash}. */
     static boolean isLeftOver(Path file) {
         String name = file.getFileName().toString();

@@ -88,6 +88,16 @@ public interface Storage {
     }
 
     /**
+     * Lists a path and the directories above it, the path first, and says which of them are outputs. A manifest that this process
+     * has no permission to read is not reported.
+     *
+     * @throws StorageException if the storage fails, or holds no outputs
+     */
+    default List<Ancestor> ancestors(String path) throws StorageException {
+        throw StorageException.permanent("Cannot use " + path + ": its storage holds no outputs.");
+    }
+
+    /**
      * Small files at and below a place.
      *
      * @throws StorageException if files can't be created there so that only one of several writers succeeds

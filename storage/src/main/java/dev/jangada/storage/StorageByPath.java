@@ -59,4 +59,9 @@ final class StorageByPath implements Storage {
     public MetadataStore metadata(String place) throws StorageException {
         return Storages.forPath(place).metadata(place);
     }
+
+    @Override
+    public List<Ancestor> ancestors(String path) throws StorageException {
+        return Storages.forPath(path).ancestors(path);
+    }
 }

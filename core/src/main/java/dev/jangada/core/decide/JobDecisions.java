@@ -1,7 +1,6 @@
 package dev.jangada.core.decide;
 
 import dev.jangada.core.Command;
-import dev.jangada.core.JobOrigin;
 import dev.jangada.core.JobSpec;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.Refusal;
@@ -25,8 +24,7 @@ final class JobDecisions {
         ClusterState state = turn.state();
         // Before format 6 some masters don't see the interval; and a submit may be repeated after the format was
         // raised.
-        JobSpec said =
-                turn.format() >= LogFormat.V7 ? command.spec() : command.spec().with(JobOrigin.NONE);
+        JobSpec said = command.spec().with(command.spec().origin().inFormat(turn.format()));
         JobSpec asBefore = said.with(said.options().checkpointEvery(JobSpec.Options.CHECKPOINT_MILLIS));
         JobSpec spec = turn.format() >= LogFormat.V6 ? said : asBefore;
         Optional<Job> known = state.jobByToken(command.token());

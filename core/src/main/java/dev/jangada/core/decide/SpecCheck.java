@@ -67,6 +67,7 @@ final class SpecCheck {
 
     private void origin(JobOrigin origin) {
         text("the submitter", origin.submitter(), 0, SUBMITTER_LENGTH);
+        text("the principal", origin.principal(), 0, 2 * SUBMITTER_LENGTH + 1);
         text("the text of all labels", origin.labelText(), 0, LABELS_LENGTH);
         origin.labels()
                 .forEach((key, value) -> that(

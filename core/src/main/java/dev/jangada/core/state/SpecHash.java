@@ -38,6 +38,9 @@ public final class SpecHash {
         if (!spec.origin().equals(JobOrigin.NONE)) { // since log format 7
             hash.add(spec.origin().submitter()).add(spec.origin().labelText());
         }
+        if (!spec.origin().principal().isEmpty()) { // since log format 8
+            hash.add(spec.origin().principal()).add(spec.origin().isOperator());
+        }
     }
 
     /** Adds nothing for the defaults: the hashes of jobs forgotten before there were such options stay the same. */

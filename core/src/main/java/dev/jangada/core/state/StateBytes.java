@@ -23,6 +23,9 @@ public final class StateBytes {
                     + of(spec.origin().labelText())
                     + 2 * TEXT * spec.origin().labels().size();
         }
+        if (!spec.origin().principal().isEmpty()) {
+            bytes += of(spec.origin().principal());
+        }
         for (String artifact : spec.artifacts()) {
             bytes += of(artifact);
         }

@@ -23,6 +23,8 @@ public final class SpecCodec {
                 .addAllArtifacts(spec.artifacts())
                 .setOptions(encode(spec.options()))
                 .setSubmitter(spec.origin().submitter())
+                .setPrincipal(spec.origin().principal())
+                .setOperator(spec.origin().isOperator())
                 .putAllLabels(spec.origin().labels());
         for (JobSpec.Argument argument : spec.arguments()) {
             request.addArguments(Argument.newBuilder().setKey(argument.key()).setValue(argument.value()));
@@ -54,7 +56,11 @@ public final class SpecCodec {
                         inputs,
                         request.hasOutput() ? Optional.of(request.getOutput()) : Optional.empty(),
                         options,
-                        new JobOrigin(request.getSubmitter(), new TreeMap<>(request.getLabelsMap()))));
+                        new JobOrigin(
+                                request.getSubmitter(),
+                                new TreeMap<>(request.getLabelsMap()),
+                                request.getPrincipal(),
+                                request.getOperator())));
     }
 
     public static JobOptions encode(JobSpec.Options options) {

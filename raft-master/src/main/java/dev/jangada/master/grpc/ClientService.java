@@ -53,6 +53,7 @@ import dev.jangada.protocol.v1.TransferLeadershipResponse;
 import dev.jangada.protocol.v1.UploadArtifactResponse;
 import dev.jangada.protocol.v1.UsageResponse;
 import dev.jangada.security.Identity;
+import dev.jangada.security.Role;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -97,9 +98,14 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             if (token.isEmpty() || token.length() > TOKEN_LENGTH) {
                 throw new MalformedMessageException("a submit carries a token of 1 to " + TOKEN_LENGTH + " characters");
             }
-            Optional<String> person = Authorization.caller().map(Identity::name);
+            Optional<Identity> caller = Authorization.caller();
+            Optional<String> person = caller.map(Identity::name);
             JobSpec spec = SpecCodec.decode(request.getJob().toBuilder()
                     .setSubmitter(person.orElse(request.getJob().getSubmitter()))
+                    .setPrincipal(caller.map(user -> user.name() + "@" + user.domain())
+                            .orElse(""))
+                    .setOperator(
+                            caller.filter(user -> user.role() == Role.OPERATE).isPresent())
                     .build());
             // Each person has tokens of their own: a guessed one must not answer with another's job.
             String own = person.map(name -> name + "/" + UUID.nameUUIDFromBytes(token.getBytes(StandardCharsets.UTF_8)))

@@ -63,6 +63,7 @@ final class CommandSize {
     private static int of(JobSpec spec) {
         int bytes = 100 * spec.artifacts().size()
                 + of(spec.origin().submitter())
+                + of(spec.origin().principal())
                 + of(spec.origin().labelText());
         for (JobSpec.Argument argument : spec.arguments()) {
             bytes += of(argument.key()) + of(argument.value());

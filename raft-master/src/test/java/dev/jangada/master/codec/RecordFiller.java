@@ -44,7 +44,11 @@ final class RecordFiller {
         } else if (raw == CounterSet.class) {
             return new CounterSet(new TreeMap<>(Map.of("text " + count, (long) count)));
         } else if (raw == JobOrigin.class) {
-            return new JobOrigin("user " + count, new TreeMap<>(Map.of("key " + count, "value " + count)));
+            return new JobOrigin(
+                    "user " + count,
+                    new TreeMap<>(Map.of("key " + count, "value " + count)),
+                    "principal " + count,
+                    true);
         } else if (raw == Blob.class) {
             return Blob.copyOf(new byte[] {(byte) count, (byte) (count >> 8)});
         } else if (raw.isEnum()) {

@@ -1,5 +1,6 @@
 package dev.jangada.storage.hadoop;
 
+import dev.jangada.storage.Ancestor;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.MetadataStore;
@@ -57,6 +58,11 @@ final class HadoopStorage implements Storage {
     @Override
     public MetadataStore metadata(String place) throws StorageException {
         return isHdfs(place) ? files.metadata(place) : Storage.super.metadata(place);
+    }
+
+    @Override
+    public List<Ancestor> ancestors(String path) throws StorageException {
+        return files.ancestors(path);
     }
 
     private static boolean isHdfs(String path) {

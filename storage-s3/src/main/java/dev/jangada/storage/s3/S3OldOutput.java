@@ -39,6 +39,11 @@ final class S3OldOutput {
                 objects.head(places.manifest()).orElseThrow(this::unsettled).eTag();
         byte[] bytes = objects.get(places.manifest()).orElseThrow(this::unsettled);
         Manifest manifest = ManifestJson.decode(bytes, places.manifest().toString());
+        places.job()
+                .principal()
+                .checkMayChange(
+                        "The output " + places.displayAs(),
+                        manifest.owner().principal().name());
         checkNothingElse(manifest);
         checkUnchanged(manifest);
         objects.putOnce(places.oldManifest(etag), bytes);

@@ -146,6 +146,11 @@ final class S3OutputArea implements OutputArea {
     }
 
     @Override
+    public boolean remove() throws StorageException {
+        return new S3Publication(places, objects, new Manifest(places.job(), "", List.of()), observer).remove();
+    }
+
+    @Override
     public void abort() throws StorageException {
         new S3Publication(places, objects, new Manifest(places.job(), "", List.of()), observer).abort();
     }

@@ -84,6 +84,11 @@ record S3Places(S3Location output, String displayAs, JobIdentity job) {
         return part(PRIVATE + job.tag() + "/notes/" + name);
     }
 
+    /** Says that the job has claimed the output in order to remove it, so that an abort has to finish the removal. */
+    S3Location removal() {
+        return part(PRIVATE + job.tag() + "/replaced/removal");
+    }
+
     /** Whether a private object of this job is a ticket: all else lies in directories below them. */
     boolean isTicket(S3Location place) {
         return place.key().indexOf('/', tickets().key().length()) < 0;

@@ -66,6 +66,54 @@ final class S3Publication {
         }
     }
 
+    /** Implements {@link dev.jangada.storage.OutputArea#remove}. Deleting the old manifest commits. */
+    boolean remove() throws StorageException {
+        JobUploads job = tickets.job().orElse(null);
+        if (job == null) {
+            return false;
+        }
+        JobUploads.Replaced old = job.replaces();
+        if (old != null && isRemoving()) {
+            deleteOld(old);
+        } else if (old != null && objects.head(places.manifest()).isPresent()) {
+            claim(job);
+            unsettle(old);
+            objects.putOnce(places.removal(), tag());
+            deleteOld(old);
+        }
+        endRemoval(job);
+        return true;
+    }
+
+    private boolean isRemoving() throws StorageException {
+        return objects.head(places.removal()).isPresent();
+    }
+
+    /** Readers refuse a claimed output without a manifest, so the claim goes last. */
+    private void deleteOld(JobUploads.Replaced old) throws StorageException {
+        objects.deleteVersion(places.manifest(), old.manifest());
+        oldOutput.deleteParts(old, observer);
+        objects.delete(places.success(), places::isOurs); // An abort may have written it meanwhile.
+        objects.delete(places.claim(), places::isOurs);
+        objects.delete(places.removal()); // before the copy of the old manifest, which a repetition would need
+    }
+
+    private void endRemoval(JobUploads job) throws StorageException {
+        for (OpenUpload upload : job.all()) {
+            uploads.abort(upload);
+        }
+        clean(job);
+    }
+
+    private void claim(JobUploads job) throws StorageException {
+        JobUploads.Replaced old = job.replaces();
+        if (old != null) { // Some stores compare for If-Match first and write later, so that two jobs would both claim.
+            uploads.complete(old.successor(), places.mark(), tag(), null);
+        }
+        uploads.complete(job.claim(), places.mark(), tag(), old == null ? null : old.claim());
+        observer.after(S3PublishStep.CLAIMED);
+    }
+
     /** Takes back all that publishers have done, or finishes it if one has published. */
     void abort() throws StorageException {
         JobUploads job = tickets.job().orElse(null);
@@ -77,6 +125,10 @@ final class S3Publication {
         uploads.abort(job.claim());
         if (isPublished()) {
             run();
+            return;
+        }
+        if (job.replaces() != null && isRemoving()) {
+            remove();
             return;
         }
         boolean isClaimed = isOurs(places.claim());
@@ -150,11 +202,7 @@ final class S3Publication {
                 winners.stream().map(S3Tickets.Winner::file).toList());
 
         JobUploads.Replaced old = job.replaces();
-        if (old != null) { // Some stores compare for If-Match first and write later, so that two jobs would both claim.
-            uploads.complete(old.successor(), places.mark(), tag(), null);
-        }
-        uploads.complete(job.claim(), places.mark(), tag(), old == null ? null : old.claim());
-        observer.after(S3PublishStep.CLAIMED);
+        claim(job);
         Set<String> oldKeys = old == null ? Set.of() : unsettle(old);
         Requests.each(winners, Requests.MANY, winner -> {
             uploads.complete(winner.upload(), places.mark(winner.file().attempt()));

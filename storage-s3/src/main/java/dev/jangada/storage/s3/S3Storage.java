@@ -1,8 +1,10 @@
 package dev.jangada.storage.s3;
 
+import dev.jangada.storage.Ancestor;
 import dev.jangada.storage.GlobPattern;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
+import dev.jangada.storage.ManifestJson;
 import dev.jangada.storage.MetadataStore;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.OutputVerification;
@@ -10,6 +12,7 @@ import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -86,5 +89,30 @@ final class S3Storage implements Storage {
     @Override
     public MetadataStore metadata(String place) {
         return new S3Metadata(objects);
+    }
+
+    @Override
+    public List<Ancestor> ancestors(String path) throws StorageException {
+        S3Location place = S3Location.of(path);
+        List<Ancestor> ancestors = new ArrayList<>();
+        String directory = place.directory();
+        for (int end = directory.length() - 1; end >= 0; end = directory.lastIndexOf('/', end - 1)) {
+            S3Location at = place.with(directory.substring(0, end));
+            ancestors.add(new Ancestor(at.toString(), publisher(at)));
+        }
+        ancestors.add(new Ancestor("s3://" + place.bucket(), Optional.empty()));
+        return ancestors;
+    }
+
+    private Optional<JobIdentity> publisher(S3Location directory) throws StorageException {
+        try {
+            return objects.get(directory.with(directory.key() + "/" + OutputArea.MANIFEST))
+                    .flatMap(ManifestJson::ownerOf);
+        } catch (StorageException e) {
+            if (e.retryable()) {
+                throw e;
+            }
+            return Optional.empty(); // The permission to write an output need not cover the keys above it.
+        }
     }
 }

@@ -101,6 +101,35 @@ class S3OverwriteIT {
     }
 
     @Test
+    @Tag("nightly")
+    void removalThatDiesIsFinishedOrUndone() throws IOException {
+        boolean hasCrashed = true;
+        for (int n = 2; hasCrashed; n++) {
+            Manifest old = first();
+            Manifest job = new Manifest(nextJob(), "", List.of());
+            area(job).prepare(true);
+            Before crash = Before.crash(n / 2);
+            try {
+                area(job, crash).remove();
+            } catch (Crash e) {
+                // The next call takes over.
+            }
+            hasCrashed = crash.hasHappened();
+            if (n % 2 == 0) {
+                area(job).remove();
+            } else {
+                area(job).abort();
+            }
+            if (n % 2 == 1 && TestStore.keys(CLIENT, out).contains("_manifest.json")) {
+                assertRead(old);
+                published();
+            } else {
+                assertThat(TestStore.keys(CLIENT, out)).as("request %d", n / 2).isEmpty();
+            }
+        }
+    }
+
+    @Test
     void outputThatHasLostAPartIsRefusedAsAnInput() throws IOException {
         first();
         TestStore.clear(CLIENT, out + "BR/");

@@ -17,6 +17,7 @@ import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.Nothing;
 import dev.jangada.protocol.v1.Outcome;
+import dev.jangada.protocol.v1.Plan;
 import dev.jangada.protocol.v1.PoisonRecord;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WinningPart;
@@ -102,6 +103,9 @@ public final class AttemptRunner {
     }
 
     private AttemptOutcome work() throws TaskException, IOException, InterruptedException {
+        if (job.output().isRemoval() && attempt.getStage() != TaskStage.ABORT) {
+            return remove();
+        }
         return switch (attempt.getStage()) {
             case PLAN, MAP, REDUCE ->
                 CheckpointAttempt.isFor(job)
@@ -190,6 +194,17 @@ public final class AttemptRunner {
         }
         job.output().publish(parts);
         return done();
+    }
+
+    private AttemptOutcome remove() throws IOException {
+        if (attempt.getStage() == TaskStage.PUBLISH) {
+            job.output().remove(attempt.getNumber() > 0);
+            return done();
+        }
+        job.output().prepareRemoval();
+        return AttemptOutcome.newBuilder()
+                .setPlanned(Plan.newBuilder().setDeterministic(true).setPublishes(true))
+                .build();
     }
 
     private AttemptOutcome abort() throws IOException {

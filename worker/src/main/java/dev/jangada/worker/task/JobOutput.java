@@ -3,9 +3,11 @@ package dev.jangada.worker.task;
 import dev.jangada.api.JobDefinitionException;
 import dev.jangada.api.plan.JobGraph;
 import dev.jangada.data.DataSetAddress;
+import dev.jangada.data.OutputNesting;
 import dev.jangada.data.Schemas;
 import dev.jangada.data.Transaction;
 import dev.jangada.engine.InputPattern;
+import dev.jangada.protocol.Removal;
 import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;
@@ -43,6 +45,9 @@ record JobOutput(JobRequest request, JobIdentity job) {
             throw new JobDefinitionException("the job discards its output, so nothing would be written at "
                     + request.getOutput() + ": leave out --output");
         }
+        if (request.hasOutput()) {
+            OutputNesting.check(request.getOutput(), job.principal(), Storages.byPath());
+        }
         List<String> places =
                 inputs.ofFiles().stream().map(InputPattern::pattern).toList();
         if (dataSet().isPresent()) {
@@ -70,6 +75,41 @@ record JobOutput(JobRequest request, JobIdentity job) {
             transaction().publish(manifest);
         } else {
             area().publish(manifest);
+        }
+    }
+
+    /** Whether the job runs no program, and removes its output. */
+    boolean isRemoval() {
+        return request.getDefinition().equals(Removal.DEFINITION);
+    }
+
+    /** Checks that there is something to remove, and that the job's user may do so. Deletes nothing. */
+    void prepareRemoval() throws StorageException {
+        if (!request.hasOutput()) {
+            throw new JobDefinitionException("nothing was named to remove: use jangada output rm or jangada data rm");
+        }
+        if (dataSet().isPresent()) {
+            transaction().prepareRemoval();
+            return;
+        }
+        if (Storages.byPath().ancestors(request.getOutput()).get(0).publisher().isEmpty()) {
+            throw StorageException.permanent("There is no output of a job at " + request.getOutput()
+                    + ": name the directory that holds " + OutputArea.MANIFEST + ".");
+        }
+        area().prepare(true);
+    }
+
+    /**
+     * Removes the output or data set.
+     *
+     * @param isRetry whether an earlier attempt may have finished the removal
+     */
+    void remove(boolean isRetry) throws StorageException {
+        boolean wasPrepared = dataSet().isPresent() ? transaction().remove() : area().remove();
+        if (!wasPrepared && !isRetry) {
+            throw StorageException.permanent(
+                    "Cannot remove " + DataSetAddress.shown(request.getOutput())
+                            + ": this worker does not see what the worker that planned the removal sees there; the path must be on storage that all workers share.");
         }
     }
 

@@ -9,6 +9,7 @@ import dev.jangada.protocol.v1.JobRequest;
 import dev.jangada.protocol.v1.Plan;
 import dev.jangada.protocol.v1.ResultDescription;
 import dev.jangada.storage.JobIdentity;
+import dev.jangada.storage.Principal;
 import dev.jangada.worker.local.JobDirectory;
 import dev.jangada.worker.shuffle.JobOutputs;
 import dev.jangada.worker.shuffle.LocalSegments;
@@ -176,7 +177,11 @@ public final class JobRuntime implements Closeable {
 
     /** What the job is known by in all that it writes. */
     JobIdentity identity() {
-        return new JobIdentity(description.getClusterId(), description.getClusterIncarnation(), owner(description));
+        return new JobIdentity(
+                description.getClusterId(),
+                description.getClusterIncarnation(),
+                owner(description),
+                new Principal(request().getPrincipal(), request().getOperator()));
     }
 
     @Override

@@ -1,0 +1,125 @@
+package dev.jangada.chaos.operator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.jangada.chaos.junit.JangadaCluster;
+import dev.jangada.client.Jangada;
+import dev.jangada.client.Job;
+import dev.jangada.client.JobStatus;
+import dev.jangada.client.rpc.MasterAddresses;
+import dev.jangada.client.rpc.MasterClient;
+import dev.jangada.client.shipping.JobSubmission;
+import dev.jangada.data.Home;
+import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.security.CertificateAuthority;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Two users with the role {@code submit} share a cluster with certificates and the sandbox. */
+@Tag("processes")
+class IsolationIT {
+    @RegisterExtension
+    static final JangadaCluster cluster =
+            JangadaCluster.of(1, 2).secured().launchedWith(options -> options.withVariable("JANGADA_SANDBOX", "auto"));
+
+    private static final Operator OPERATOR = new Operator(cluster);
+    private static final Map<String, Path> PROFILES = new HashMap<>();
+
+    private static String masters(String user) {
+        Path profile = PROFILES.computeIfAbsent(
+                user,
+                name -> new CertificateAuthority(cluster.cluster().directory().resolve("security"))
+                        .issue(
+                                "user/" + name + "/submit",
+                                List.of(),
+                                Duration.ofDays(1),
+                                cluster.data().resolve("profile-" + name)));
+        return profile + "@" + cluster.cluster().master("m1").api();
+    }
+
+    private static JobStatus run(String user, Job job) {
+        try (Jangada jangada = Jangada.connect(masters(user))) {
+            return jangada.run(job);
+        }
+    }
+
+    private static Job count() throws IOException {
+        return Job.builtIn("wordcount").input(Files.writeString(cluster.data().resolve("words"), "a b a\n"));
+    }
+
+    private static Home home() {
+        return Home.at(cluster.data().resolve("home").toString());
+    }
+
+    @Test
+    void onlyTheOwnerOrAnOperatorReplacesAnOutput() throws IOException {
+        Path output = cluster.data().resolve("replaced");
+        Job job = count().output(output).overwrite();
+        run("ana", job);
+
+        assertThatThrownBy(() -> run("bob", job)).hasMessageContaining("belongs to ana");
+        assertThatThrownBy(() -> run("bob", count().output(output.resolve("inside"))))
+                .hasMessageContaining("belongs to ana");
+        run("ana", job);
+        cluster.client().run(job);
+    }
+
+    @Test
+    void whatAClientClaimsAboutItselfIsIgnored() throws IOException {
+        Job job = count().output(cluster.data().resolve("claimed")).overwrite();
+        run("ana", job);
+        JobRequest forged = JobSubmission.of(job, false, IsolationIT::home).request().toBuilder()
+                .setSubmitter("ana")
+                .setPrincipal("")
+                .setOperator(true)
+                .build();
+
+        try (MasterClient bob = new MasterClient(MasterAddresses.parse(masters("bob")), Duration.ofMinutes(1))) {
+            String id = bob.submit("forged", forged, Map.of());
+            assertThatThrownBy(() -> cluster.client().job(id).await()).hasMessageContaining("belongs to ana");
+        }
+    }
+
+    @Test
+    void onlyTheOwnerRemovesAnOutput() throws IOException {
+        Path output = cluster.data().resolve("removed");
+        run("ana", count().output(output));
+
+        Program ofBob = OPERATOR.jangada("output", "rm", output.toString(), "--masters", masters("bob"));
+        assertThat(ofBob.out()).contains("belongs to ana");
+        assertThat(ofBob.code()).isEqualTo(1);
+        assertThat(output.resolve("_SUCCESS")).exists();
+
+        try (Jangada ana = Jangada.connect(masters("ana"))) {
+            ana.remove(output.toString());
+            assertThat(output).doesNotExist();
+            assertThatThrownBy(() -> ana.remove(output.toString())).hasMessageContaining("no output of a job");
+        }
+    }
+
+    @Test
+    void onlyTheOwnerChangesOrRemovesADataSet() throws IOException {
+        Job job = count().output("data:counts").home(home());
+        run("ana", job);
+
+        assertThatThrownBy(() -> run("bob", job.overwrite())).hasMessageContaining("belongs to ana");
+        assertThatThrownBy(() -> run("bob", job.append())).hasMessageContaining("belongs to ana");
+        assertThat(removeDataSet("bob").out()).contains("belongs to ana");
+        assertThat(home().list()).containsKey("counts");
+        assertThat(removeDataSet("ana").out()).contains("removed the data set 'counts'");
+        assertThat(home().list()).isEmpty();
+    }
+
+    private static Program removeDataSet(String user) {
+        return OPERATOR.jangada("data", "rm", "counts", "--home", home().place(), "--masters", masters(user));
+    }
+}
