@@ -40,14 +40,27 @@ public final class Transport {
             "this cluster wants a certificate: name a profile as --masters, which 'jangada cluster start' prints or"
                     + " 'jangada security issue user NAME' makes; a server needs --security DIR";
 
+    /** The largest message of a leader to a worker. A list of all winners of a large job comes in one message. */
+    public static final int MAX_LEADER_MESSAGE_BYTES = 128 << 20;
+
     /** Netty's 30 s would keep a channel at the address of a container that is gone; this allows for one lost packet. */
     private static final int CONNECT_MILLIS = 2_000;
 
     private Transport() {}
 
-    /** The channel of {@code builder}; with certificates it talks only to a master of this cluster. */
+    /**
+     * Builds the channel of {@code builder}. With certificates it talks only to a master of this cluster. It replaces a
+     * connection on which calls time out and nothing arrives.
+     */
     public static ManagedChannel open(NettyChannelBuilder builder, Security security) {
-        builder.withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS);
+        SilentConnections silence = new SilentConnections(System::nanoTime);
+        builder.withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS).intercept(silence);
+        ManagedChannel channel = secured(builder, security);
+        silence.onSilence(channel::enterIdle);
+        return channel;
+    }
+
+    private static ManagedChannel secured(NettyChannelBuilder builder, Security security) {
         if (security.credentials().isEmpty()) {
             Metadata secret = new Metadata();
             secret.put(SECRET, security.secret());

@@ -155,7 +155,7 @@ public final class Master implements AutoCloseable {
         ArtifactStore store = openArtifacts(configuration);
         ArtifactTransfers artifacts = new ArtifactTransfers(gate, store, peers);
         parts.push(artifacts);
-        WorkerService workers = new WorkerService(gate, artifacts);
+        WorkerService workers = new WorkerService(gate, artifacts, peers);
         GroupChanges changes = new GroupChanges(replica, replica, peers, workers::tellMasters);
         ClientService clients = new ClientService(gate, peers, artifacts, watches, changes, workers.logs());
         parts.push(ApiServer.start(

@@ -10,6 +10,8 @@ abstract class Actor {
     private long life;
     private boolean isAlive;
     private int pauses;
+    private boolean isFrozen;
+    private boolean isWrittenOff;
 
     Actor(int node) {
         this.node = node;
@@ -30,7 +32,22 @@ abstract class Actor {
     }
 
     final boolean isPaused() {
-        return pauses > 0;
+        return pauses > 0 || isFrozen;
+    }
+
+    /** Stops this process, and every later one on its host, for good. */
+    final void freeze() {
+        isFrozen = true;
+        writeOff();
+    }
+
+    /** Declares that the host never takes part again, so that no check waits for it. */
+    final void writeOff() {
+        isWrittenOff = true;
+    }
+
+    final boolean isWrittenOff() {
+        return isWrittenOff;
     }
 
     /** What comes while it is paused. */

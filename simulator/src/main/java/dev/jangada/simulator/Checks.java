@@ -284,6 +284,7 @@ final class Checks {
     /** Whether all masters have the latest log format, and a name for the life of the cluster. */
     boolean isFormatAgreed() {
         return sim.masters().stream()
+                .filter(master -> !master.isWrittenOff())
                 .allMatch(master -> master.core()
                         .read(state -> state.format() == LogFormat.LATEST
                                 && !state.incarnation().name().isEmpty()));
@@ -309,7 +310,7 @@ final class Checks {
     Optional<String> leak() {
         for (SimWorker worker : sim.workers()) {
             SimSession session = worker.session();
-            if (session == null) {
+            if (session == null || worker.isWrittenOff()) {
                 continue;
             }
             SimExecutor executor = session.executor();

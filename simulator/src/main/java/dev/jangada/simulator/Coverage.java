@@ -15,6 +15,8 @@ public enum Coverage {
     STALE_EPOCH_REFUSED,
     /** A process was refused because another runs under its worker id. */
     WORKER_SUPERSEDED,
+    /** A follower relayed the session of a worker that could not reach the leader. */
+    SESSION_RELAYED,
     /** A committed reduce attempt was voided. */
     REDUCE_VOIDED,
     /** A running reduce was stopped because it may have read a lost output. */

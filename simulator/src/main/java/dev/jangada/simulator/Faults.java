@@ -6,11 +6,13 @@ import dev.jangada.core.EventKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.state.WorkerState;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Makes the faults of a schedule happen, and undoes them. */
 final class Faults {
     private static final long REPLACE = 2 * Agenda.SECOND;
+    private static final long FOR_GOOD = Long.MAX_VALUE / 4;
     private static final long FLAP = 80 * Agenda.MILLI;
 
     private final Simulation sim;
@@ -89,22 +91,62 @@ final class Faults {
             case CRASH_WORKER -> worker(fault).crash(length, false);
             case FORGET_WORKER -> worker(fault).crash(length, true);
             case KILL_WORKER -> worker(fault).leave("killed");
-            case PAUSE_WORKER -> pause(worker(fault), length);
-            case DOUBLE_WORKER -> sim.startDouble(worker(fault));
+            case PAUSE_WORKER -> pause(touched(fault), length);
+            case DOUBLE_WORKER -> sim.startDouble(touched(fault));
             case DRAIN_WORKER -> {
-                SimSession session = worker(fault).session();
+                SimSession session = touched(fault).session();
                 if (session != null) {
                     session.drain();
                 }
             }
-            case REST_WORKER -> rest(new WorkerId(worker(fault).id()), length);
-            case CUT -> cut(fault.target(), fault.other(), length);
-            case ISOLATE -> {
-                for (int node = 0; node < sim.network().nodes(); node++) {
-                    cut(fault.target(), node, length);
-                    cut(node, fault.target(), length);
+            case REST_WORKER -> rest(new WorkerId(touched(fault).id()), length);
+            case CUT, ISOLATE, SPLIT_MASTERS, FLAP -> breakNetwork(fault, length);
+            case FREEZE_LEADER -> leader(fault).freeze();
+            case UNPLUG_LEADER -> {
+                SimMaster leader = leader(fault);
+                leader.writeOff();
+                isolate(leader.node(), FOR_GOOD);
+            }
+            case CUT_LEADER_FROM_WORKERS -> {
+                int leader = leader(fault).node();
+                for (int node = sim.masters().size(); node < sim.network().nodes(); node++) {
+                    if (node != sim.masters().size() + sim.firstWorkers().size()) { // not the clients
+                        cut(leader, node, FOR_GOOD);
+                        cut(node, leader, FOR_GOOD);
+                    }
                 }
             }
+            case FREEZE_WORKER -> touched(fault).freeze();
+        }
+    }
+
+    private void isolate(int target, long length) {
+        for (int node = 0; node < sim.network().nodes(); node++) {
+            cut(target, node, length);
+            cut(node, target, length);
+        }
+    }
+
+    private SimMaster leader(SimFault fault) {
+        return sim.masters().stream()
+                .filter(master -> master.leadingTerm() > 0)
+                .max(Comparator.comparingLong(SimMaster::leadingTerm))
+                .orElse(master(fault));
+    }
+
+    private SimWorker touched(SimFault fault) {
+        sim.costs().touch(worker(fault));
+        return worker(fault);
+    }
+
+    private void breakNetwork(SimFault fault, long length) {
+        if (fault.kind() != SimFault.Kind.SPLIT_MASTERS) {
+            sim.costs()
+                    .touchLink(fault.target(), fault.kind() == SimFault.Kind.ISOLATE ? fault.target() : fault.other());
+        }
+        switch (fault.kind()) {
+            case CUT -> cut(fault.target(), fault.other(), length);
+            case ISOLATE -> isolate(fault.target(), length);
             case SPLIT_MASTERS -> split(fault.target(), length);
             case FLAP -> {
                 for (long at = 0; at < length; at += 2 * FLAP) {
@@ -114,6 +156,7 @@ final class Faults {
                     });
                 }
             }
+            default -> throw new IllegalArgumentException(fault + " is no fault of the network");
         }
     }
 

@@ -145,6 +145,7 @@ final class Ledger {
         }
         count(command, decision, speaker);
         for (Event event : decision.events()) {
+            sim.costs().take(event);
             steps.take(event);
             entries.take(event);
             checkpoints.take(event, millis);

@@ -63,6 +63,11 @@ final class RaftNode {
         return disk.term;
     }
 
+    /** When this node last heard from a leader, or restarted its election timer. */
+    long heardAt() {
+        return heard;
+    }
+
     long commit() {
         return commit;
     }

@@ -48,6 +48,7 @@ public final class ScheduleMaker {
         Map<Choice, Double> rates = isCalm ? Map.of() : rates();
         faults = new ScheduleMaker(seed + 0x4E57).withRest(faults, workers);
         faults = withUpgrade(faults, masters, new SplittableRandom(~seed));
+        faults = isCalm ? faults : new ScheduleMaker(seed + 0x511E).withLastingFault(faults, masters, workers);
         return new Schedule(seed, mode, masters, slots, machines, snapshotEvery, jobs, faults, rates, Map.of(), false);
     }
 
@@ -104,7 +105,10 @@ public final class ScheduleMaker {
     private List<SimFault> faults(int masters, int workers) {
         List<SimFault.Kind> kinds = new ArrayList<>();
         for (SimFault.Kind kind : SimFault.Kind.values()) {
-            if (kind != SimFault.Kind.UPGRADE_MASTER && kind != SimFault.Kind.REST_WORKER && random.nextInt(3) == 0) {
+            if (kind != SimFault.Kind.UPGRADE_MASTER
+                    && kind != SimFault.Kind.REST_WORKER
+                    && !kind.isLasting()
+                    && random.nextInt(3) == 0) {
                 kinds.add(kind);
             }
         }
@@ -149,6 +153,24 @@ public final class ScheduleMaker {
         return all;
     }
 
+    /** In one run in four, one host stays silent or cut off to the end. Upgrades need all masters, so they get no such fault. */
+    private List<SimFault> withLastingFault(List<SimFault> faults, int masters, int workers) {
+        SimFault.Kind kind = pick(
+                SimFault.Kind.FREEZE_LEADER,
+                SimFault.Kind.UNPLUG_LEADER,
+                SimFault.Kind.CUT_LEADER_FROM_WORKERS,
+                SimFault.Kind.FREEZE_WORKER);
+        boolean hasSpare = kind == SimFault.Kind.FREEZE_WORKER ? workers > 1 : masters > 2;
+        boolean hasUpgrade = faults.stream().anyMatch(fault -> fault.kind() == SimFault.Kind.UPGRADE_MASTER);
+        if (!hasSpare || hasUpgrade || random.nextInt(4) > 0) {
+            return faults;
+        }
+        List<SimFault> all = new ArrayList<>(faults);
+        all.add(fault(kind, masters, workers));
+        all.sort(Comparator.comparingLong(SimFault::at));
+        return all;
+    }
+
     private SimFault fault(SimFault.Kind kind, int masters, int workers) {
         long at = random.nextLong(FAULTS_UNTIL);
         long length = any(50, 300, 1_500, 3_000, 7_000) * Agenda.MILLI;
@@ -162,6 +184,8 @@ public final class ScheduleMaker {
             case CRASH_ALL_MASTERS -> new SimFault(at, kind, 0, 0, length);
             case CRASH_WORKER, FORGET_WORKER, KILL_WORKER, PAUSE_WORKER, DOUBLE_WORKER, DRAIN_WORKER, REST_WORKER ->
                 new SimFault(at, kind, worker, 0, length);
+            case FREEZE_LEADER, UNPLUG_LEADER, CUT_LEADER_FROM_WORKERS -> new SimFault(at, kind, master, 0, 0);
+            case FREEZE_WORKER -> new SimFault(at, kind, worker, 0, 0);
             case ISOLATE -> new SimFault(at, kind, random.nextInt(nodes), 0, length);
             case CUT, FLAP -> {
                 int from = random.nextInt(nodes);

@@ -349,7 +349,11 @@ final class SimAttempt {
         SimWorker.Output name = SimWorker.Output.of(executor.token().getEpoch(), attempt);
         // A worker deletes what it has of a job that it is to forget once the job's last attempt there has ended.
         if (executor.job(attempt.getJob()) == job) {
-            executor.worker().keep(name, goesWrong(Choice.CORRUPT_OUTPUT) ? file.corrupted() : file);
+            boolean isCorrupt = goesWrong(Choice.CORRUPT_OUTPUT);
+            if (isCorrupt) {
+                sim.costs().touch(executor.worker());
+            }
+            executor.worker().keep(name, isCorrupt ? file.corrupted() : file);
         }
         if (goesWrong(Choice.LOSE_OUTPUT)) {
             SimWorker worker = executor.worker();

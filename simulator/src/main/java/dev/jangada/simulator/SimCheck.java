@@ -44,7 +44,7 @@ public enum SimCheck {
     NO_MIXED_OUTPUTS,
     /** A job that ends differently than its kind allows. */
     OUTCOME_IS_POSSIBLE,
-    /** When faults have stopped, every job ends within a bound. */
+    /** Every job ends within a bound once a majority of masters and a usable worker exist, even if other hosts stay silent. */
     EVERY_JOB_ENDS,
     /** When every job has ended, workers hold no attempt, no slot and no output. */
     NOTHING_LEAKS,
@@ -116,6 +116,10 @@ public enum SimCheck {
     REVOKED_STAYS_REVOKED,
     /** One person gets their share of live jobs and of the state, no more and no less, whatever others have. */
     SHARES_ARE_KEPT,
+    /** A worker that no fault has touched is never fenced, whatever happens to the masters. */
+    HEALTHY_IS_NOT_FENCED,
+    /** No finished task runs again unless a fault has touched the worker that holds its output. */
+    FINISHED_WORK_IS_KEPT,
     /** The product does not throw. */
     NO_CRASH,
     /** The model of Raft keeps its own promise: what is committed stays. */

@@ -27,6 +27,9 @@ final class SimClient {
     private final SimJobPlan plan;
     private final int node;
     private int master;
+    /** The master of the call that ended last. Each sequence of retries goes through all masters by itself. */
+    private int asked;
+
     private long calls;
     private int submits;
     private @Nullable JobId job;
@@ -190,15 +193,21 @@ final class SimClient {
     }
 
     private void again(Runnable what) {
-        master = (master + 1) % sim.masters().size();
-        sim.agenda().in(PAUSE, "again", what);
+        int next = (asked + 1) % sim.masters().size();
+        sim.agenda().in(PAUSE, "again", () -> {
+            master = next;
+            what.run();
+        });
     }
 
     /** Asks the present master; {@code then} hears the answer, or neither answer nor error when none came in time. */
     private <T> void call(
             Function<SimMaster, CompletableFuture<T>> request, BiConsumer<@Nullable T, @Nullable Throwable> then) {
         SimMaster to = sim.masters().get(master);
-        Call<T> call = new Call<>(then);
+        Call<T> call = new Call<>((answer, error) -> {
+            asked = to.node();
+            then.accept(answer, error);
+        });
         sim.agenda().in(PATIENCE, "patience", () -> call.end(null, null));
         long number = 1_000L * plan.number() + calls++;
         if (!sim.network().reaches(node, to.node())

@@ -45,6 +45,19 @@ public record SimFault(long at, Kind kind, int target, int other, long length) {
         /** The masters before the target are cut off from those after it. */
         SPLIT_MASTERS,
         /** The link between two nodes comes and goes. */
-        FLAP
+        FLAP,
+        /** The leader's process stands still for good. */
+        FREEZE_LEADER,
+        /** The leader's host is unplugged for good. */
+        UNPLUG_LEADER,
+        /** The leader is cut off from all workers for good, and still reaches the other masters. */
+        CUT_LEADER_FROM_WORKERS,
+        /** A worker stands still for good. */
+        FREEZE_WORKER;
+
+        /** Returns whether the fault is never undone. Jobs must end all the same. */
+        boolean isLasting() {
+            return compareTo(FREEZE_LEADER) >= 0;
+        }
     }
 }

@@ -94,6 +94,9 @@ final class SimFetch {
         int there = holder.node();
         long number = sim.network().next(self.node(), there);
         boolean isDropped = sim.choices().goesWrong(Choice.DROP_FETCH, attempt.key(), map, self.node());
+        if (isDropped) {
+            sim.costs().touchLink(self.node(), there);
+        }
         if (isDropped || !sim.network().isWhole(self.node(), there)) {
             sim.agenda()
                     .in(

@@ -7,15 +7,17 @@ import dev.jangada.protocol.v1.ErrorDetail;
 import dev.jangada.protocol.v1.LeaderMessage;
 import dev.jangada.protocol.v1.WorkerMessage;
 import dev.jangada.worker.session.Instruction;
+import dev.jangada.worker.session.LeaderConnection;
 import dev.jangada.worker.session.WorkerCore;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a worker's real {@link WorkerCore} in touch with the leader, with the timing of the product's {@code Session}. */
-final class SimSession implements Instruction.Visitor {
-    private static final long ROUND_PAUSE = 100 * Agenda.MILLI;
-    private static final long HELLO_PATIENCE = 1_000 * Agenda.MILLI;
-    private static final long SMALL_NEWS = 500 * Agenda.MILLI;
+/** Runs a worker's real {@link WorkerCore} and {@link LeaderConnection}, as the product's {@code Session} does. */
+final class SimSession implements Instruction.Visitor, SimStream.Caller {
+    private static final long NANOS_PER_MICRO = 1_000;
     /** How long a worker that drains lets attempts run before it gives them back. */
     private static final long GRACE = 1_500 * Agenda.MILLI;
 
@@ -26,15 +28,8 @@ final class SimSession implements Instruction.Visitor {
     private final WorkerCore core;
     private final Simulation sim;
     private final Agenda agenda;
-    private @Nullable SimStream link;
+    private final LeaderConnection connection;
     private @Nullable SimExecutor executor;
-    private int master;
-    private int hint = -1;
-    private long triedSince;
-    private long connectDue;
-    private long helloDue = NEVER;
-    private long heartbeat = NEVER;
-    private long lastSent;
     private long leaveDue = NEVER;
     private boolean isDraining;
     private boolean isRunning = true;
@@ -45,7 +40,15 @@ final class SimSession implements Instruction.Visitor {
         this.core = core;
         this.sim = sim;
         this.agenda = sim.agenda();
-        this.master = (int) (self.life() % sim.masters().size());
+        List<String> masters =
+                new ArrayList<>(sim.masters().stream().map(SimMaster::id).toList());
+        Collections.rotate(masters, -1 - (int) self.life());
+        this.connection = new LeaderConnection(
+                core,
+                masters,
+                address -> SimStream.open(sim, sim.master(address), this, self),
+                LeaderConnection.Pauses.of(sim.schedule().seed() % 4 < 2, () -> 0),
+                this::beforeSending);
     }
 
     WorkerCore core() {
@@ -58,18 +61,12 @@ final class SimSession implements Instruction.Visitor {
     }
 
     void start() {
-        connectDue = agenda.now();
-        lastSent = agenda.now() - SMALL_NEWS;
         turn();
     }
 
     void died() {
         isRunning = false;
-        SimStream left = link;
-        link = null;
-        if (left != null) {
-            left.workerDied();
-        }
+        connection.close();
     }
 
     boolean isDraining() {
@@ -95,8 +92,9 @@ final class SimSession implements Instruction.Visitor {
         if (!isRunning) {
             return;
         }
-        sendDue();
-        connectDue();
+        if (connection.act(nanos()) && isDraining && leaveDue == NEVER) {
+            leaveDue = agenda.now() + LEAVE;
+        }
         if (isDraining && core.isAttached() && core.isIdle() && agenda.now() >= leaveDue) {
             self.leave("drained");
             return;
@@ -115,127 +113,50 @@ final class SimSession implements Instruction.Visitor {
 
     private long nextDue() {
         long due = leaveDue > agenda.now() ? leaveDue : NEVER;
-        SimStream current = link;
-        if (current == null) {
-            return Math.min(due, connectDue);
-        }
-        if (!core.isAttached()) {
-            return Math.min(due, helloDue);
-        }
-        due = Math.min(due, lastSent + heartbeat);
-        if (core.hasNews()) {
-            due = Math.min(due, lastSent + core.spacingMillis() * Agenda.MILLI);
-        } else if (core.hasSmallNews()) {
-            due = Math.min(due, lastSent + SMALL_NEWS);
-        }
-        return due;
+        return Math.min(due, (connection.dueAt() + NANOS_PER_MICRO - 1) / NANOS_PER_MICRO);
     }
 
-    private void sendDue() {
-        SimStream current = link;
-        if (current == null || !core.isAttached()) {
-            return;
-        }
-        long now = agenda.now();
-        boolean isNewsDue = (core.hasNews() && now - lastSent >= core.spacingMillis() * Agenda.MILLI)
-                || (core.hasSmallNews() && now - lastSent >= SMALL_NEWS);
-        if (isNewsDue) {
-            do {
-                core.nextReport().ifPresent(message -> report(current, message));
-            } while (core.hasNews());
-            lastSent = now;
-            if (isDraining && leaveDue == NEVER) {
-                leaveDue = now + LEAVE;
-            }
-        } else if (now - lastSent >= heartbeat) {
-            core.heartbeat().ifPresent(message -> report(current, message));
-            lastSent = now;
-        }
+    private long nanos() {
+        return agenda.now() * NANOS_PER_MICRO;
     }
 
-    private void report(SimStream stream, WorkerMessage message) {
+    private WorkerMessage beforeSending(WorkerMessage message) {
         int free = Math.max(0, self.slots() - current().busy());
         int offered = message.getReport().getFreeSlots();
         Ledger.require(
                 offered <= free,
                 SimCheck.OFFERED_SLOTS_ARE_FREE,
                 self.id() + " offers " + offered + " slots and has " + free);
-        stream.report(message);
         if (message.getReport().getOutcomesCount() > 0
                 && sim.choices().goesWrong(Choice.KILL_AFTER_REPORT, self.node(), agenda.done(), 0)) {
             agenda.in(Agenda.MILLI, self, "kill", () -> self.crash(0, false));
         }
+        return message;
     }
 
-    private void connectDue() {
-        if (link != null && !core.isAttached() && agenda.now() >= helloDue) {
-            dropLink();
-        }
-        if (link == null && agenda.now() >= connectDue) {
-            int next = nextMaster();
-            if (next < 0) {
-                connectDue = agenda.now() + ROUND_PAUSE;
-                return;
-            }
-            master = next;
-            triedSince |= 1L << next;
-            SimStream stream = new SimStream(sim, sim.masters().get(next), this, self);
-            link = stream;
-            helloDue = agenda.now() + HELLO_PATIENCE;
-            stream.open(core.hello());
-        }
+    @Override
+    public void ready() {
+        turn();
     }
 
-    private int nextMaster() {
-        int named = hint;
-        hint = -1;
-        if (named >= 0 && (triedSince & 1L << named) == 0) {
-            return named;
-        }
-        int masters = sim.masters().size();
-        for (int i = 1; i <= masters; i++) {
-            int next = (master + i) % masters;
-            if ((triedSince & 1L << next) == 0) {
-                return next;
-            }
-        }
-        triedSince = 0;
-        return -1;
-    }
-
-    private void dropLink() {
-        SimStream dropped = link;
-        if (dropped != null) {
-            link = null;
-            dropped.close();
-        }
-        core.streamLost();
-        connectDue = agenda.now();
-    }
-
-    /** A message came on a stream. */
-    void received(SimStream from, LeaderMessage message) {
-        if (from == link) {
-            receive(message);
+    @Override
+    public void received(SimStream from, LeaderMessage message) {
+        if (connection.listensTo(from)) {
+            receive(message, () -> connection.received(from, message, nanos()));
             turn();
         }
     }
 
-    /** A stream has ended. */
-    void closed(SimStream from, ErrorDetail why) {
-        if (from == link) {
-            if (core.isAttached()) {
-                triedSince = 1L << master;
-            }
-            receive(LeaderMessage.newBuilder().setRefused(why).build());
-            turn();
-        }
+    @Override
+    public void closed(SimStream from, ErrorDetail why) {
+        receive(LeaderMessage.getDefaultInstance(), () -> connection.closed(from, why, nanos()));
+        turn();
     }
 
-    private void receive(LeaderMessage message) {
+    private void receive(LeaderMessage message, Supplier<List<Instruction>> decide) {
         List<Instruction> instructions;
         try {
-            instructions = core.receive(message);
+            instructions = decide.get();
         } catch (RuntimeException e) {
             throw new Violation(SimCheck.NO_CRASH, "worker " + self.id() + " can't take in a message: " + e, e);
         }
@@ -287,7 +208,9 @@ final class SimSession implements Instruction.Visitor {
 
     @Override
     public void attach(Instruction.Attach attach) {
-        heartbeat = attach.welcome().getHeartbeatMillis() * Agenda.MILLI;
+        if (!attach.welcome().getRelayedBy().isEmpty()) {
+            sim.reach(Coverage.SESSION_RELAYED);
+        }
         if (attach.isNewEpoch()) {
             executor = new SimExecutor(self, core.token(), core, sim, this::turn);
         }
@@ -331,13 +254,7 @@ final class SimSession implements Instruction.Visitor {
 
     @Override
     public void reconnect(Instruction.Reconnect instruction) {
-        String leader = instruction.why().getLeaderAddress();
-        hint = leader.isEmpty() ? hint : Integer.parseInt(leader.substring(1));
-        if (instruction.isSameMaster()) {
-            triedSince = 0;
-            hint = master;
-        }
-        dropLink();
+        // the connection has done it
     }
 
     @Override

@@ -5,59 +5,87 @@ import dev.jangada.master.leader.WorkerChannel;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ErrorDetail;
+import dev.jangada.protocol.v1.Hello;
 import dev.jangada.protocol.v1.LeaderMessage;
 import dev.jangada.protocol.v1.WorkerMessage;
+import dev.jangada.worker.session.MasterStream;
 import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A stream between a worker's process and a master's: in order both ways, held up while a link is cut, reset at times.
- * Each end learns of the other's end in its own time.
+ * Each end learns of the other's end in its own time. An end that is cut off or paused closes nothing: it is only silent.
+ * The master's end follows the product's {@code WorkerService}: it holds Hellos, answers pings and relays sessions.
  */
-final class SimStream implements WorkerChannel {
+final class SimStream implements MasterStream {
     private static final long RETRANSMIT = 100 * Agenda.MILLI;
-    private static final long KEEP_ALIVE = 4 * Agenda.SECOND;
+    /** gRPC pings an idle connection after 10 s at the earliest, and the product then waits 5 s for the answer. */
+    private static final long KEEP_ALIVE = 15 * Agenda.SECOND;
+
+    private static final long CONNECT_TIMEOUT = 2 * Agenda.SECOND;
+    private static final long HOLD_HELLO = 800 * Agenda.MILLI;
+    private static final long LOOK_AT_HELLO = 50 * Agenda.MILLI;
     private static final int BUFFER = 3;
 
     private final Simulation sim;
     private final SimMaster master;
-    private final SimSession worker;
-    private final Actor workerProcess;
+    private final Caller caller;
+    private final Actor callerProcess;
     private final Way toMaster;
-    private final Way toWorker;
-    private final ArrayDeque<WorkerMessage> arrived = new ArrayDeque<>();
-    private boolean isWanted = true;
+    private final Way toCaller;
+    private final MasterEnd masterEnd = new MasterEnd();
+    private boolean isConnected;
     private boolean isMasterOpen;
-    private boolean isWorkerOpen = true;
-    /** The term of the leader that took it in; 0: none has. */
-    private long term;
+    private boolean isCallerOpen = true;
 
-    SimStream(Simulation sim, SimMaster master, SimSession worker, Actor workerProcess) {
+    /** The end that opened the stream: a worker, or a follower that relays for one. */
+    interface Caller {
+        /** The master has accepted the connection. */
+        void ready();
+
+        void received(SimStream from, LeaderMessage message);
+
+        void closed(SimStream from, ErrorDetail why);
+    }
+
+    private SimStream(Simulation sim, SimMaster master, Caller caller, Actor callerProcess) {
         this.sim = sim;
         this.master = master;
-        this.worker = worker;
-        this.workerProcess = workerProcess;
-        this.toMaster = new Way(workerProcess.node(), master, "to master");
-        this.toWorker = new Way(master.node(), workerProcess, "to worker");
+        this.caller = caller;
+        this.callerProcess = callerProcess;
+        this.toMaster = new Way(callerProcess.node(), master, "to master");
+        this.toCaller = new Way(master.node(), callerProcess, "to worker");
+    }
+
+    /** Starts to connect. */
+    static SimStream open(Simulation sim, SimMaster master, Caller caller, Actor callerProcess) {
+        SimStream stream = new SimStream(sim, master, caller, callerProcess);
+        stream.connect();
+        return stream;
     }
 
     /** One direction. */
     private final class Way {
         private final int from;
         private final Actor to;
+        private final long life;
         private final String what;
         private final ArrayDeque<Runnable> held = new ArrayDeque<>();
         private long lastAt;
         private boolean isRetrying;
+        private long closedAt = Long.MAX_VALUE;
 
         Way(int from, Actor to, String what) {
             this.from = from;
             this.to = to;
+            this.life = to.life();
             this.what = what;
         }
 
         void send(Runnable deliver) {
             long number = sim.network().next(from, to.node());
             if (sim.choices().goesWrong(Choice.RESET_STREAM, SimNetwork.link(from, to.node()), number, 0)) {
+                sim.costs().touchLink(from, to.node());
                 reset("the stream was reset");
                 return;
             }
@@ -66,7 +94,8 @@ final class SimStream implements WorkerChannel {
         }
 
         private void pump(long number) {
-            if (!sim.network().reaches(from, to.node())) {
+            long now = sim.agenda().now();
+            if (!sim.network().reaches(from, to.node()) && now - KEEP_ALIVE < closedAt) {
                 if (!isRetrying) {
                     isRetrying = true;
                     sim.agenda().in(RETRANSMIT, "retransmit", () -> {
@@ -78,169 +107,241 @@ final class SimStream implements WorkerChannel {
                 }
                 return;
             }
-            long now = sim.agenda().now();
             while (!held.isEmpty()) {
+                Runnable deliver = held.remove();
                 lastAt = Math.max(lastAt, now + sim.network().streamDelay(from, to.node(), number));
-                sim.agenda().in(lastAt - now, to, what, held.remove());
+                if (to.life() == life) {
+                    sim.agenda().in(lastAt - now, to, what, deliver);
+                }
             }
         }
 
-        /** Tells the end of the stream after all that was sent; late if the link is cut. */
+        /** Tells the other end that the stream has ended. Over a cut link it notices that by its keep-alive. */
         void close(Runnable tell) {
-            long now = sim.agenda().now();
-            long delay = sim.network().reaches(from, to.node())
-                    ? sim.network().delay(from, to.node(), sim.network().next(from, to.node()))
-                    : KEEP_ALIVE;
+            closedAt = Math.min(closedAt, sim.agenda().now());
             held.clear();
-            lastAt = Math.max(lastAt, now + delay);
-            sim.agenda().in(lastAt - now, to, what + " closed", tell);
+            held.add(tell);
+            pump(sim.network().next(from, to.node()));
         }
     }
 
-    /** The worker opens the stream and says Hello. */
-    void open(WorkerMessage hello) {
-        if (!master.isAlive()) {
-            toWorker.close(
-                    () -> workerEnd(Errors.detail(ErrorCode.NOT_READY, master.id() + " refuses the connection")));
+    private void connect() {
+        if (!master.isAlive() || !sim.network().isWhole(callerProcess.node(), master.node())) {
+            boolean isRefused = sim.network().isWhole(callerProcess.node(), master.node());
+            String why = master.id() + (isRefused ? " refuses the connection" : " does not answer");
+            sim.agenda()
+                    .in(
+                            isRefused ? Agenda.MILLI : CONNECT_TIMEOUT,
+                            callerProcess,
+                            "not connected",
+                            () -> callerEnd(unavailable(why)));
             return;
         }
-        toMaster.send(() -> {
-            isMasterOpen = true;
-            master.opened(this);
-            arrive(hello);
-        });
-    }
-
-    /** The worker sends. */
-    void report(WorkerMessage message) {
-        if (isWorkerOpen) {
-            toMaster.send(() -> arrive(message));
-        }
-    }
-
-    private void arrive(WorkerMessage message) {
-        if (!isMasterOpen) {
-            return;
-        }
-        arrived.add(message);
-        takeIn();
-    }
-
-    private void takeIn() {
-        if (!isWanted || arrived.isEmpty() || !isMasterOpen) {
-            return;
-        }
-        isWanted = false;
-        WorkerMessage message = arrived.remove();
-        if (message.hasHello()) {
-            if (!greet(message.getHello().getLastTerm())) {
-                return;
+        master.opened(this); // the kernel accepts it, also for a process that is paused
+        isMasterOpen = true;
+        toMaster.send(() -> toCaller.send(() -> {
+            isConnected = true;
+            if (isCallerOpen) {
+                caller.ready();
             }
-            master.tell(new LeaderEvent.Greeted(this, message.getHello()));
-        } else if (term != master.leadingTerm()) {
-            end();
-        } else {
-            master.tell(new LeaderEvent.Reported(this, message.getReport()));
-        }
+        }));
     }
 
-    /** As the product's {@code WorkerService} does before it hands a stream to the leader. */
-    private boolean greet(long lastTerm) {
-        if (term != 0) {
-            return true;
-        }
-        if (master.leadingTerm() == 0) {
-            refuse(Errors.detail(ErrorCode.NOT_LEADER, master.id() + " does not lead").toBuilder()
-                    .setLeaderAddress(master.leaderAddress())
-                    .build());
-            return false;
-        }
-        if (lastTerm > master.leadingTerm()) {
-            refuse(Errors.detail(ErrorCode.NOT_READY, "the worker has seen a later term"));
-            return false;
-        }
-        term = master.leadingTerm();
-        return true;
+    private static ErrorDetail unavailable(String why) {
+        return Errors.detail(ErrorCode.NOT_READY, why);
+    }
+
+    @Override
+    public String address() {
+        return master.id();
     }
 
     @Override
     public boolean isReady() {
-        return toWorker.held.size() < BUFFER;
+        return isConnected && isCallerOpen;
     }
 
     @Override
-    public void send(LeaderMessage message) {
-        if (isMasterOpen) {
-            toWorker.send(() -> {
-                if (isWorkerOpen) {
-                    worker.received(this, message);
-                }
-            });
+    public void send(WorkerMessage message) {
+        if (isCallerOpen && isMasterOpen) {
+            toMaster.send(() -> masterEnd.arrive(message));
         }
     }
 
     @Override
-    public void receiveNext() {
-        isWanted = true;
-        sim.agenda().in(0, master, "take in", this::takeIn);
-    }
-
-    @Override
-    public void refuse(ErrorDetail why) {
-        masterClose();
-        toWorker.close(() -> workerEnd(why));
-    }
-
-    @Override
-    public void end() {
-        refuse(Errors.detail(ErrorCode.NOT_LEADER, master.id() + " ended the stream"));
-    }
-
-    /** The worker closes it. */
-    void close() {
-        if (isWorkerOpen) {
-            isWorkerOpen = false;
-            toMaster.close(this::masterEnd);
-        }
-    }
-
-    /** The worker's process died, and its machine says so. */
-    void workerDied() {
-        close();
-    }
-
-    /** The master's process died, and its machine says so. */
-    void masterDied(SimMaster dead) {
-        isMasterOpen = false;
-        toWorker.close(() -> workerEnd(Errors.detail(ErrorCode.NOT_READY, dead.id() + " is gone")));
-    }
-
-    private void reset(String why) {
-        sim.agenda().note("reset", workerProcess.node());
-        toWorker.held.clear();
-        toMaster.held.clear();
-        toWorker.close(() -> workerEnd(Errors.detail(ErrorCode.NOT_READY, why)));
-        toMaster.close(this::masterEnd);
-    }
-
-    private void workerEnd(ErrorDetail why) {
-        if (isWorkerOpen) {
-            isWorkerOpen = false;
-            worker.closed(this, why);
-        }
-    }
-
-    private void masterEnd() {
-        if (isMasterOpen) {
-            masterClose();
-            if (term != 0 && term == master.leadingTerm()) {
-                master.tell(new LeaderEvent.HungUp(this));
+    public void close() {
+        if (isCallerOpen) {
+            isCallerOpen = false;
+            if (isMasterOpen) {
+                toMaster.close(masterEnd::hungUp);
             }
         }
     }
 
-    private void masterClose() {
-        isMasterOpen = false;
-        master.closed(this);
+    /** The master's process died, and its machine says so. */
+    void masterDied(SimMaster dead) {
+        masterEnd.close();
+        toCaller.close(() -> callerEnd(unavailable(dead.id() + " is gone")));
+    }
+
+    private void reset(String why) {
+        sim.agenda().note("reset", callerProcess.node());
+        toCaller.close(() -> callerEnd(unavailable(why)));
+        toMaster.close(masterEnd::hungUp);
+    }
+
+    private void callerEnd(ErrorDetail why) {
+        if (isCallerOpen) {
+            isCallerOpen = false;
+            caller.closed(this, why);
+        }
+    }
+
+    /** The master's end. It is also the caller of the stream to the leader, if it relays the session. */
+    private final class MasterEnd implements WorkerChannel, Caller {
+        private final ArrayDeque<WorkerMessage> arrived = new ArrayDeque<>();
+        private boolean isWanted = true;
+        private @Nullable SimStream relay;
+        /** The term of the leader that took it in; 0: none has. */
+        private long term;
+
+        void arrive(WorkerMessage message) {
+            if (relay != null) {
+                relay.send(message);
+            } else if (isMasterOpen) {
+                arrived.add(message);
+                takeIn();
+            }
+        }
+
+        private void takeIn() {
+            if (!isWanted || arrived.isEmpty() || !isMasterOpen) {
+                return;
+            }
+            isWanted = false;
+            WorkerMessage message = arrived.remove();
+            if (message.hasHello()) {
+                greet(message.getHello(), sim.agenda().now());
+            } else if (term != master.leadingTerm()) {
+                end();
+            } else {
+                if (message.getPing()) {
+                    send(LeaderMessage.newBuilder().setTerm(term).setPong(true).build());
+                }
+                master.tell(new LeaderEvent.Reported(this, message.getReport()));
+            }
+        }
+
+        private void greet(Hello hello, long since) {
+            if (!isMasterOpen) {
+                return;
+            }
+            if (master.leadingTerm() == 0) {
+                follow(hello, since);
+            } else if (hello.getLastTerm() > master.leadingTerm()) {
+                refuse(unavailable("the worker has seen a later term"));
+            } else {
+                term = master.leadingTerm();
+                master.tell(new LeaderEvent.Greeted(this, hello));
+            }
+        }
+
+        private void follow(Hello hello, long since) {
+            String leader = master.leaderAddress();
+            boolean isNews = !leader.isEmpty()
+                    && !leader.equals(master.id())
+                    && (hello.getLastTerm() < master.raft().term()
+                            || master.raft().heardAt() > since);
+            if (isNews && hello.getUnreachableMastersList().contains(leader)) {
+                relay = open(sim, sim.master(leader), this, master);
+                relay.send(WorkerMessage.newBuilder()
+                        .setHello(hello.toBuilder().clearUnreachableMasters())
+                        .build());
+            } else if (isNews || sim.agenda().now() - since >= HOLD_HELLO) {
+                refuse(Errors.detail(ErrorCode.NOT_LEADER, master.id() + " does not lead").toBuilder()
+                        .setLeaderAddress(leader)
+                        .build());
+            } else {
+                sim.agenda().in(LOOK_AT_HELLO, master, "held hello", () -> greet(hello, since));
+            }
+        }
+
+        @Override
+        public void ready() {
+            // the model has no flow control towards the leader
+        }
+
+        @Override
+        public void received(SimStream from, LeaderMessage message) {
+            send(
+                    message.hasWelcome()
+                            ? message.toBuilder()
+                                    .setWelcome(message.getWelcome().toBuilder().setRelayedBy(master.id()))
+                                    .build()
+                            : message);
+        }
+
+        @Override
+        public void closed(SimStream from, ErrorDetail why) {
+            refuse(why);
+        }
+
+        @Override
+        public boolean isReady() {
+            return toCaller.held.size() < BUFFER;
+        }
+
+        @Override
+        public void send(LeaderMessage message) {
+            if (isMasterOpen) {
+                toCaller.send(() -> {
+                    if (isCallerOpen) {
+                        caller.received(SimStream.this, message);
+                    }
+                });
+            }
+        }
+
+        @Override
+        public void receiveNext() {
+            isWanted = true;
+            sim.agenda().in(0, master, "take in", this::takeIn);
+        }
+
+        @Override
+        public void refuse(ErrorDetail why) {
+            close();
+            toCaller.close(() -> {
+                if (isCallerOpen) {
+                    caller.received(
+                            SimStream.this,
+                            LeaderMessage.newBuilder().setRefused(why).build());
+                }
+                callerEnd(why);
+            });
+        }
+
+        @Override
+        public void end() {
+            close();
+            toCaller.close(() -> callerEnd(unavailable(master.id() + " ended the stream")));
+        }
+
+        void hungUp() {
+            if (isMasterOpen) {
+                close();
+                if (term != 0 && term == master.leadingTerm()) {
+                    master.tell(new LeaderEvent.HungUp(this));
+                }
+            }
+        }
+
+        void close() {
+            isMasterOpen = false;
+            master.closed(SimStream.this);
+            if (relay != null) {
+                relay.close();
+            }
+        }
     }
 }

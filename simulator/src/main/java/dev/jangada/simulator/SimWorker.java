@@ -107,6 +107,7 @@ final class SimWorker extends Actor {
 
     private void die(String why) {
         sim.agenda().note(why, node());
+        sim.costs().touch(this);
         SimSession dead = session;
         session = null;
         died();
@@ -145,6 +146,7 @@ final class SimWorker extends Actor {
 
     void lose(Output output) {
         if (disk.remove(output) != null) {
+            sim.costs().touch(this);
             sim.agenda().note("lost output", node());
         }
     }

@@ -22,6 +22,7 @@ public final class Simulation {
     private final SimNetwork network;
     private final SimStorage storage;
     private final Checks checks;
+    private final CostBook costs = new CostBook(this);
     private final Coverage.Counts reached = new Coverage.Counts();
     private final List<SimMaster> masters = new ArrayList<>();
     private final List<SimWorker> firstWorkers = new ArrayList<>();
@@ -196,6 +197,15 @@ public final class Simulation {
 
     Checks checks() {
         return checks;
+    }
+
+    CostBook costs() {
+        return costs;
+    }
+
+    /** Returns the master at an address, which is its id. */
+    SimMaster master(String address) {
+        return masters.get(Integer.parseInt(address.substring(1)));
     }
 
     List<SimMaster> masters() {

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  */
 public final class JobWatch {
     /** The leader speaks when something changes; a stream silent for longer is checked by opening it again. */
-    private static final Duration LONGEST_SILENCE = Duration.ofSeconds(10);
+    private static final Duration LONGEST_SILENCE = Duration.ofSeconds(2);
 
     private static final Duration FIRST_NOTICE = Duration.ofSeconds(3);
     private static final Duration NOTICE_INTERVAL = Duration.ofSeconds(10);

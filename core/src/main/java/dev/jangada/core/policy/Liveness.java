@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param reconnectMillis how long a worker may take to come back when its session broke
  */
 public record Liveness(long leaseMillis, long reconnectMillis) {
+    /** For how many leases a leader that hears no worker at all assumes that its own network has failed. */
+    private static final int MAX_CUT_OFF_LEASES = 12;
 
     /**
      * Holds the last contact with a worker in this leader's term.
@@ -48,6 +50,24 @@ public record Liveness(long leaseMillis, long reconnectMillis) {
             }
         }
         return overdue;
+    }
+
+    /**
+     * Returns whether the leader's own network has more likely failed than its workers: several workers are silent on open
+     * connections, and no worker is heard. A fence would then discard their work, and no other worker could take it over.
+     * The caller extends the grace while this holds, which is for 12 leases at most.
+     */
+    public boolean isLeaderCutOff(ClusterState state, Map<WorkerId, Sighting> seen, long nowMillis) {
+        int silent = 0;
+        long shortestSilence = Long.MAX_VALUE;
+        for (Worker worker : state.workers()) {
+            Sighting sighting = seen.get(worker.id());
+            if (worker.isTrusted() && sighting != null && sighting.connected()) {
+                silent++;
+                shortestSilence = Math.min(shortestSilence, nowMillis - sighting.lastHeardMillis());
+            }
+        }
+        return silent > 1 && shortestSilence > leaseMillis / 2 && shortestSilence <= MAX_CUT_OFF_LEASES * leaseMillis;
     }
 
     private boolean isOverdue(Sighting sighting, long nowMillis) {

@@ -53,6 +53,26 @@ class LivenessTest {
     }
 
     @Test
+    void leaderThatHearsNoneOfSeveralWorkersSuspectsItselfForAMinute() {
+        WorkerRef w2 = world.worker("w2");
+        seen.put(w1.worker(), new Sighting(10_000, true));
+        assertThat(liveness.isLeaderCutOff(world.state(), seen, 15_000))
+                .as("one worker")
+                .isFalse();
+        seen.put(w2.worker(), new Sighting(10_000, false));
+        assertThat(liveness.isLeaderCutOff(world.state(), seen, 15_000))
+                .as("one hung up")
+                .isFalse();
+        seen.put(w2.worker(), new Sighting(14_000, true));
+        assertThat(liveness.isLeaderCutOff(world.state(), seen, 15_000))
+                .as("one is heard")
+                .isFalse();
+        assertThat(liveness.isLeaderCutOff(world.state(), seen, 17_000)).isTrue();
+        assertThat(liveness.isLeaderCutOff(world.state(), seen, 74_000)).isTrue();
+        assertThat(liveness.isLeaderCutOff(world.state(), seen, 74_001)).isFalse();
+    }
+
+    @Test
     void fencedWorkerIsNotFencedAgain() {
         world.apply(new Command.FenceWorker(w1, "silent"));
         assertThat(liveness.overdue(world.state(), seen, 0, 10_000)).isEmpty();

@@ -4,6 +4,7 @@ import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.protocol.PortCheck;
+import dev.jangada.protocol.StallTimeout;
 import dev.jangada.protocol.Transport;
 import dev.jangada.protocol.v1.DescribeRequest;
 import dev.jangada.protocol.v1.FindMissingArtifactsRequest;
@@ -36,7 +37,7 @@ public final class PeerCalls implements AutoCloseable {
     private static final Duration SURVEY_WITHIN = Duration.ofMillis(1_500);
     private static final Duration GLANCE_KEPT = Duration.ofMillis(900);
     private static final Duration LOOK_WITHIN = Duration.ofSeconds(1);
-    private static final Duration STORE_WITHIN = Duration.ofMinutes(5);
+    private static final Duration TRANSFER_STALL = Duration.ofSeconds(20);
 
     private final String clusterId;
     private final Security security;
@@ -197,13 +198,21 @@ public final class PeerCalls implements AutoCloseable {
 
     /** A stub of another master, to send it an artifact. */
     PeerGrpc.PeerStub storing(MasterAddress master) {
-        return PeerGrpc.newStub(channel(master)).withDeadlineAfter(STORE_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
+        return PeerGrpc.newStub(channel(master)).withInterceptors(new StallTimeout(TRANSFER_STALL));
     }
 
     /** A stub of another master, to get an artifact from it. */
     WorkerGrpc.WorkerBlockingStub fetching(MasterAddress master) {
-        return WorkerGrpc.newBlockingStub(channel(master))
-                .withDeadlineAfter(STORE_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
+        return WorkerGrpc.newBlockingStub(channel(master)).withInterceptors(new StallTimeout(TRANSFER_STALL));
+    }
+
+    /** Returns a connection of its own to the master at {@code address}, for a worker's session. The caller closes it. */
+    ManagedChannel newChannel(String address) {
+        return Transport.open(
+                NettyChannelBuilder.forTarget("dns:///" + address)
+                        .disableRetry()
+                        .maxInboundMessageSize(Transport.MAX_LEADER_MESSAGE_BYTES),
+                security);
     }
 
     RequestHeader header() {

@@ -4,6 +4,7 @@ import dev.jangada.core.Generations;
 import dev.jangada.master.leader.LeaderSession;
 import dev.jangada.master.leader.WorkerChannel;
 import dev.jangada.master.replication.AppliedCore;
+import dev.jangada.master.replication.Leadership;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.v1.ArtifactChunk;
 import dev.jangada.protocol.v1.ErrorCode;
@@ -21,18 +22,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The workers' side of the API port. Thread-safe. */
 public final class WorkerService extends WorkerGrpc.WorkerImplBase implements AutoCloseable {
     private final RequestGuard gate;
     private final ArtifactTransfers artifacts;
+    private final PeerCalls peers;
     private final Set<WorkerStream> streams = ConcurrentHashMap.newKeySet();
     private final PendingRegistrations waiting;
     private final LogQueries logs = new LogQueries();
+    private final Set<SessionRelay> relays = ConcurrentHashMap.newKeySet();
 
-    public WorkerService(RequestGuard gate, ArtifactTransfers artifacts) {
+    public WorkerService(RequestGuard gate, ArtifactTransfers artifacts, PeerCalls peers) {
         this.gate = gate;
+        this.peers = peers;
         this.artifacts = artifacts;
         this.waiting = new PendingRegistrations(gate, PendingRegistrations.PATIENCE);
     }
@@ -41,6 +46,7 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
     @Override
     public void close() {
         waiting.close();
+        relays.forEach(SessionRelay::close);
     }
 
     /** The way to the logs of attached workers. */
@@ -86,9 +92,10 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
      * One stream. What comes in is passed on to the leader's loop; what goes out comes from it. The lock is for the end
      * of the stream, which either side may bring about.
      */
-    private final class WorkerStream implements StreamObserver<WorkerMessage>, WorkerChannel {
+    private final class WorkerStream implements StreamObserver<WorkerMessage>, WorkerChannel, SessionRelay.Worker {
         private final ServerCallStreamObserver<LeaderMessage> call;
         private volatile @Nullable LeaderSession leader;
+        private volatile @Nullable SessionRelay relay;
         private boolean isOver;
         private String name = "";
         private final Optional<Identity> caller = Authorization.caller();
@@ -99,7 +106,19 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
 
         @Override
         public void onNext(WorkerMessage message) {
+            SessionRelay relayed = relay;
+            if (relayed != null) {
+                relayed.fromWorker(message);
+                return;
+            }
             LeaderSession session = leader;
+            if (message.getPing() && session != null) {
+                // Answered here, because a leader whose loop is busy has not failed.
+                forward(LeaderMessage.newBuilder()
+                        .setTerm(session.term())
+                        .setPong(true)
+                        .build());
+            }
             switch (message.getMessageCase()) {
                 case HELLO -> greet(message.getHello(), session);
                 case REPORT -> {
@@ -132,18 +151,19 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
             if (!cluster.isEmpty() && !cluster.equals(gate.clusterId())) {
                 refuse(gate.wrongCluster(cluster));
             } else {
-                waiting.answer(hello.getLastTerm(), () -> answer(hello));
+                long since = System.nanoTime();
+                waiting.answer(hello.getLastTerm(), () -> answer(hello, since));
             }
         }
 
         /** The stream may have ended while the worker waited: the lock keeps its end from overtaking the Hello. */
-        private synchronized void answer(Hello hello) {
+        private synchronized void answer(Hello hello, long sinceNanos) {
             if (isOver) {
                 return;
             }
             Optional<LeaderSession> current = gate.seat().session();
             if (current.isEmpty()) {
-                refuse(gate.notLeader());
+                relayOrRedirect(hello, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNanos));
             } else if (Long.compareUnsigned(hello.getLastTerm(), current.get().term()) > 0) {
                 refuse(Errors.detail(
                         ErrorCode.NOT_READY,
@@ -156,6 +176,46 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
                 leader = current.get();
                 name = hello.getWorker();
                 current.get().greeted(this, hello);
+            }
+        }
+
+        private void relayOrRedirect(Hello hello, long waitedMillis) {
+            ErrorDetail redirect = gate.notLeader();
+            Leadership here = gate.core().leadership();
+            if (!hello.getUnreachableMastersList().contains(redirect.getLeaderAddress())
+                    || !PendingRegistrations.namesLeader(here, hello.getLastTerm(), waitedMillis)
+                    || relays.size() >= SessionRelay.MAX_RELAYS) {
+                refuse(redirect);
+                return;
+            }
+            SessionRelay opened = new SessionRelay(here.self(), peers.newChannel(redirect.getLeaderAddress()), this);
+            relays.add(opened);
+            opened.open(caller);
+            // Without the list, a master that no longer leads does not relay the session a second time.
+            opened.fromWorker(WorkerMessage.newBuilder()
+                    .setHello(hello.toBuilder().clearUnreachableMasters())
+                    .build());
+            relay = opened;
+        }
+
+        @Override
+        public synchronized void forward(LeaderMessage message) {
+            if (!isOver) {
+                call.onNext(message);
+            }
+        }
+
+        @Override
+        public synchronized void relayEnded(ErrorDetail why) {
+            forward(LeaderMessage.newBuilder().setRefused(why).build());
+            end();
+        }
+
+        private void closeRelay() {
+            SessionRelay relayed = relay;
+            if (relayed != null) {
+                relays.remove(relayed);
+                relayed.close();
             }
         }
 
@@ -182,6 +242,10 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
             if (session != null) {
                 session.writable(this);
             }
+            SessionRelay relayed = relay;
+            if (relayed != null) {
+                relayed.readLeaderIfRoom();
+            }
         }
 
         private void hungUp() {
@@ -190,6 +254,7 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
             }
             streams.remove(this);
             logs.detached(this);
+            closeRelay();
             LeaderSession session = leader;
             if (session != null) {
                 session.hungUp(this);
@@ -249,6 +314,7 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
                 isOver = true;
                 streams.remove(this);
                 logs.detached(this);
+                closeRelay();
                 call.onCompleted();
             }
         }

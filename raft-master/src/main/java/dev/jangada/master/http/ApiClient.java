@@ -21,7 +21,6 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
-import io.netty.channel.ChannelOption;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -140,7 +139,6 @@ public final class ApiClient implements AutoCloseable {
                 target -> Transport.open(
                         NettyChannelBuilder.forTarget("dns:///" + target)
                                 .disableServiceConfigLookUp()
-                                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, 1_000)
                                 .maxInboundMessageSize(ANSWER_BYTES),
                         security));
         channel.resetConnectBackoff();

@@ -3,6 +3,7 @@ package dev.jangada.master.leader;
 import dev.jangada.core.Command;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.Reply;
+import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.decide.Decision;
 import dev.jangada.core.policy.FormatUpgrade;
@@ -140,10 +141,11 @@ public final class LeaderTerm {
     }
 
     private void drop(WorkerChannel channel) {
-        sessions.remove(channel).ifPresent(worker -> {
-            LOG.info("worker={} term={} is detached", worker, term);
-            soft.heard(worker, false, clock.getAsLong());
-        });
+        Optional<WorkerId> speaker = sessions.on(channel).map(WorkerSession::worker);
+        sessions.remove(channel).ifPresent(worker -> LOG.info("worker={} term={} is detached", worker, term));
+        // The time to reconnect starts now, also for a worker that hung up before it was welcomed.
+        speaker.filter(worker -> sessions.of(worker).isEmpty())
+                .ifPresent(worker -> soft.heard(worker, false, clock.getAsLong()));
     }
 
     /** Ends the term: every stream ends, and who waits for an answer hears {@code why}. */
@@ -194,7 +196,8 @@ public final class LeaderTerm {
                 .setEpoch(worker.epoch())
                 .setLeaseMillis((int) settings.lease().toMillis())
                 .setHeartbeatMillis((int) settings.heartbeat().toMillis())
-                .setLeaderId(surroundings.self());
+                .setLeaderId(surroundings.self())
+                .setAnswersPings(true);
         group.masters()
                 .forEach(master -> welcome.addMasters(
                         MasterAddress.newBuilder().setId(master.id()).setApiAddress(master.apiAddress())));

@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
@@ -86,10 +87,15 @@ final class Planning implements WorkerReports.Listener {
         }
         lastTickMillis = nowMillis;
         Map<WorkerId, Liveness.Sighting> seen = new HashMap<>();
+        Set<WorkerId> connected = sessions.connected();
         for (Worker worker : state.workers()) {
             soft.contact(worker.id())
-                    .ifPresent(contact ->
-                            seen.put(worker.id(), new Liveness.Sighting(contact.heardMillis(), contact.isAttached())));
+                    .ifPresent(contact -> seen.put(
+                            worker.id(),
+                            new Liveness.Sighting(contact.heardMillis(), connected.contains(worker.id()))));
+        }
+        if (liveness.isLeaderCutOff(state, seen, nowMillis)) {
+            nobodyIsFencedBefore = nowMillis + leaseMillis;
         }
         List<Command> wanted = new ArrayList<>();
         for (Command.FenceWorker fence : liveness.overdue(state, seen, nobodyIsFencedBefore, nowMillis)) {

@@ -13,6 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The sessions of a term: by stream from Hello on, by worker once registered. Owned by the leader's loop. */
 final class WorkerSessions {
@@ -54,6 +56,11 @@ final class WorkerSessions {
     /** All sessions of registered workers. */
     Collection<WorkerSession> registered() {
         return byWorker.values();
+    }
+
+    /** Returns the workers with an open stream, including those whose registration is not committed yet. */
+    Set<WorkerId> connected() {
+        return byChannel.values().stream().map(WorkerSession::worker).collect(Collectors.toSet());
     }
 
     /** The worker of {@code session} is registered; a session that it had before ends. */

@@ -83,7 +83,7 @@ class ApiIT {
     private final PeerCalls peers = new PeerCalls("test", core, request -> self.build(), Security.NONE);
     private final ArtifactTransfers artifacts = new ArtifactTransfers(gate, new FakeArtifactDisk(), peers);
     private final GroupChanges changes = new GroupChanges(core, new FakeMasterGroup(), peers, () -> {});
-    private final WorkerService workers = new WorkerService(gate, artifacts);
+    private final WorkerService workers = new WorkerService(gate, artifacts, peers);
     private ApiServer server;
     private ManagedChannel channel;
 

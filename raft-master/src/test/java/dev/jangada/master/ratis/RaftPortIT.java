@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.security.Security;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -42,6 +43,7 @@ import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
 import org.apache.ratis.util.NettyUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -121,6 +123,16 @@ class RaftPortIT {
         return AppendEntriesRequestProto.newBuilder()
                 .setServerRequest(to(master))
                 .build();
+    }
+
+    @Test
+    @Tag("nightly")
+    void callerThatNeverFinishesItsHandshakeIsDisconnected() throws IOException {
+        try (Socket silent = new Socket(InetAddress.getLoopbackAddress(), server.getPort())) {
+            silent.setSoTimeout(60_000); // gRPC's own limit is two minutes
+            silent.getInputStream().transferTo(OutputStream.nullOutputStream());
+            assertThat(silent.getInputStream().read()).isEqualTo(-1);
+        }
     }
 
     @Test

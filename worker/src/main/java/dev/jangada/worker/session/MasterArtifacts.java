@@ -1,24 +1,33 @@
 package dev.jangada.worker.session;
 
+import com.google.protobuf.ByteString;
+import dev.jangada.protocol.StallTimeout;
 import dev.jangada.protocol.v1.ArtifactChunk;
 import dev.jangada.protocol.v1.FetchArtifactRequest;
 import dev.jangada.protocol.v1.WorkerGrpc;
 import dev.jangada.security.Security;
 import dev.jangada.worker.artifact.ArtifactSource;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
 import java.util.function.Supplier;
 
-/** Fetches artifacts from the masters: from the first that has it and answers. Thread-safe. */
+/** Fetches artifacts from the masters: from the first that has it and answers. If that one stops, the next one continues. Thread-safe. */
 public final class MasterArtifacts implements ArtifactSource {
 
-    private static final long MOST_SECONDS = 60;
+    /** A majority of the masters holds each artifact, so one of them usually starts to send at once. */
+    private static final Duration SHORT_STALL = Duration.ofSeconds(2);
+
+    /** For the second try: the link may be slow, or the master may have to fetch the artifact from another one. */
+    private static final Duration LONG_STALL = Duration.ofSeconds(60);
 
     private volatile Supplier<List<String>> masters;
     private final Supplier<String> clusterId;
@@ -38,31 +47,60 @@ public final class MasterArtifacts implements ArtifactSource {
 
     @Override
     public void fetch(String digest, OutputStream target) throws IOException {
-        List<String> answers = new ArrayList<>();
-        for (String address : masters.get()) {
+        Download download = new Download(digest, target);
+        Map<String, String> answers = new LinkedHashMap<>();
+        List<String> candidates = masters.get();
+        for (Duration stall : List.of(SHORT_STALL, LONG_STALL)) {
+            List<String> stalled = new ArrayList<>();
+            for (String address : candidates) {
+                try {
+                    download.from(address, stall);
+                    return;
+                } catch (StatusRuntimeException e) {
+                    answers.put(address, address + ": " + e.getMessage());
+                    if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
+                        stalled.add(address);
+                    }
+                }
+            }
+            candidates = stalled;
+        }
+        throw new IOException("no master gives it (" + String.join("; ", answers.values()) + ")");
+    }
+
+    /** One artifact on its way to {@code target}. All masters have the same bytes, and the caller verifies the digest. */
+    private final class Download {
+        private final String digest;
+        private final OutputStream target;
+        private long written;
+
+        Download(String digest, OutputStream target) {
+            this.digest = digest;
+            this.target = target;
+        }
+
+        void from(String address, Duration stall) throws IOException {
             ManagedChannel channel = MasterLink.channel(address, security);
-            boolean hasBegun = false;
             try {
                 Iterator<ArtifactChunk> chunks = WorkerGrpc.newBlockingStub(channel)
-                        .withDeadlineAfter(MOST_SECONDS, TimeUnit.SECONDS)
+                        .withInterceptors(new StallTimeout(stall))
                         .fetchArtifact(FetchArtifactRequest.newBuilder()
                                 .setClusterId(clusterId.get())
                                 .setDigest(digest)
                                 .build());
+                long received = 0;
                 while (chunks.hasNext()) {
-                    hasBegun = true;
-                    chunks.next().getBytes().writeTo(target);
-                }
-                return;
-            } catch (StatusRuntimeException e) {
-                answers.add(address + ": " + e.getMessage());
-                if (hasBegun) {
-                    throw new IOException(String.join("; ", answers), e); // what was written cannot be taken back
+                    ByteString bytes = chunks.next().getBytes();
+                    received += bytes.size();
+                    if (received > written) {
+                        bytes.substring(bytes.size() - (int) (received - written))
+                                .writeTo(target);
+                        written = received;
+                    }
                 }
             } finally {
                 channel.shutdownNow();
             }
         }
-        throw new IOException("no master gives it (" + String.join("; ", answers) + ")");
     }
 }

@@ -20,21 +20,21 @@ import org.jspecify.annotations.Nullable;
  * One stream to one master, over a connection of its own: a new try means a new connection, so that an old failure is
  * never repeated from memory. Used by the session's thread; the listener is called by gRPC's.
  */
-final class MasterLink {
+final class MasterLink implements MasterStream {
 
-    /** How long a connection may be silent before it is tried; masters permit no less than 2 s. */
-    private static final int KEEPALIVE_MILLIS = 2_500;
+    /**
+     * Detects the silence of a leader that is too old to answer pings. gRPC raises any shorter interval to 10 s, so
+     * {@link LeaderConnection} does not rely on it.
+     */
+    private static final int KEEPALIVE_MILLIS = 10_000;
 
-    private static final int KEEPALIVE_ANSWER_MILLIS = 2_000;
-    /** A list of all winners of a large job comes in one message. */
-    private static final int MOST_MESSAGE_BYTES = 128 << 20;
+    private static final int KEEPALIVE_ANSWER_MILLIS = 5_000;
 
     private final String address;
     private final ManagedChannel channel;
     private final Listener listener;
     private final Answers answers = new Answers();
     private @Nullable ClientCallStreamObserver<WorkerMessage> requests;
-    private boolean wasLate;
 
     /** Receives the messages of a link; with the link, since an old one may still speak. */
     interface Listener {
@@ -48,10 +48,17 @@ final class MasterLink {
         void closed(MasterLink link, ErrorDetail why);
     }
 
-    MasterLink(String address, Security security, Listener listener) {
+    private MasterLink(String address, Security security, Listener listener) {
         this.address = address;
         this.listener = listener;
         this.channel = channel(address, security);
+    }
+
+    /** Starts to connect. The stream is ready once the master has accepted the connection. */
+    static MasterLink open(String address, Security security, Listener listener) {
+        MasterLink link = new MasterLink(address, security, listener);
+        WorkerGrpc.newStub(link.channel).session(link.answers);
+        return link;
     }
 
     /** A connection to a master. */
@@ -62,34 +69,22 @@ final class MasterLink {
                         .disableRetry()
                         .keepAliveTime(KEEPALIVE_MILLIS, TimeUnit.MILLISECONDS)
                         .keepAliveTimeout(KEEPALIVE_ANSWER_MILLIS, TimeUnit.MILLISECONDS)
-                        .maxInboundMessageSize(MOST_MESSAGE_BYTES),
+                        .maxInboundMessageSize(Transport.MAX_LEADER_MESSAGE_BYTES),
                 security);
     }
 
-    String address() {
+    @Override
+    public String address() {
         return address;
     }
 
-    void open(WorkerMessage hello) {
-        WorkerGrpc.newStub(channel).session(answers);
-        send(hello);
+    @Override
+    public boolean isReady() {
+        return requests != null && !answers.isClosed && requests.isReady();
     }
 
-    boolean isReady() {
-        return requests != null && requests.isReady();
-    }
-
-    /**
-     * True once, if the master has taken the stream: then it is slow, not frozen. A leader that is left after the hello takes the worker for
-     * dead, and fences it soon.
-     */
-    boolean deservesMoreTime() {
-        boolean isFirst = !wasLate;
-        wasLate = true;
-        return isFirst && isReady();
-    }
-
-    void send(WorkerMessage message) {
+    @Override
+    public void send(WorkerMessage message) {
         if (requests != null) {
             requests.onNext(message);
         }
@@ -97,12 +92,13 @@ final class MasterLink {
 
     /** Sends what may be dropped: only if the stream is open and has room. */
     void offer(WorkerMessage message) {
-        if (!answers.isClosed && isReady()) {
+        if (isReady()) {
             send(message);
         }
     }
 
-    void close() {
+    @Override
+    public void close() {
         answers.isClosed = true;
         if (requests != null) {
             requests.cancel("the worker turns elsewhere", null);

@@ -5,17 +5,15 @@ import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ErrorDetail;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.LeaderMessage;
-import dev.jangada.protocol.v1.MasterAddress;
 import dev.jangada.protocol.v1.Outcome;
-import dev.jangada.protocol.v1.WorkerMessage;
 import dev.jangada.worker.executor.Executor;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,17 +27,11 @@ public final class Session implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Session.class);
 
-    private static final long NEVER = Long.MAX_VALUE / 2;
+    private static final long NEVER = LeaderConnection.NEVER;
 
     private static final long EAGER_MILLIS = 3_000;
     private static final long SILENCE_LOG_MILLIS = 10_000;
-    private static final long FIRST_HELLO_MILLIS = 1_000;
-    private static final long LONGEST_HELLO_MILLIS = 5_000;
-    /**
-     * That an attempt runs is told this late at most; the outcome of a short one says it too. A report of its own costs a log entry, which
-     * every master syncs, and only people look at it.
-     */
-    private static final long SMALL_NEWS_MILLIS = 500;
+    private static final long ROUND_JITTER_MILLIS = 20;
 
     /** How long a worker that drains stays, for what the leader may have sent before it knew. */
     private static final long LEAVE_MILLIS = 200;
@@ -48,7 +40,8 @@ public final class Session implements AutoCloseable {
 
     private final WorkerCore core;
     private final WorkerEnvironment place;
-    private final MasterRing ring;
+    private final LeaderConnection connection;
+    private final long startNanos = System.nanoTime();
     private final LinkedBlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
@@ -58,29 +51,29 @@ public final class Session implements AutoCloseable {
     private final Carrier carrier = new Carrier();
     private final Thread thread = new Thread(this::run, "session");
     private volatile List<String> masters;
-    private @Nullable MasterLink link;
     private @Nullable Executor executor;
     private long executorEpoch;
     private boolean isRunning = true;
     private boolean isDraining;
     private long leaveDue = NEVER;
     private long now;
-    private long connectDue;
-    private long helloDue = NEVER;
-    private long helloMillis;
-    private long heartbeatNanos = NEVER;
-    private long lastSent;
+    private boolean wasAttached;
     private long leaderlessSince;
     private long silenceLogDue;
-    private String lastTrouble = "none was asked yet";
+    private String lastDataLoss = "";
 
     /** A session that is not started. */
     public Session(WorkerCore core, WorkerEnvironment place, List<String> configuredMasters, Telemetry telemetry) {
         this.core = core;
         this.place = place;
-        // The first handshake of a JVM takes most of a second.
-        this.helloMillis = place.security().credentials().isPresent() ? LONGEST_HELLO_MILLIS : FIRST_HELLO_MILLIS;
-        this.ring = new MasterRing(configuredMasters);
+        this.connection = new LeaderConnection(
+                core,
+                configuredMasters,
+                address -> MasterLink.open(address, place.security(), new LinkEvents()),
+                LeaderConnection.Pauses.of(
+                        place.security().credentials().isPresent(),
+                        () -> ThreadLocalRandom.current().nextLong(millis(ROUND_JITTER_MILLIS))),
+                telemetry::withMetrics);
         this.masters = List.copyOf(configuredMasters);
         this.telemetry = telemetry;
         this.reporter = new InboxReporter(core, inbox, this::finished, carrier::start);
@@ -141,11 +134,9 @@ public final class Session implements AutoCloseable {
 
     private void run() {
         try {
-            now = System.nanoTime();
+            now = System.nanoTime() - startNanos;
             leaderlessSince = now;
-            connectDue = now;
             silenceLogDue = now + millis(SILENCE_LOG_MILLIS);
-            lastSent = now - millis(SMALL_NEWS_MILLIS);
             while (isRunning) {
                 turn();
             }
@@ -166,9 +157,9 @@ public final class Session implements AutoCloseable {
     }
 
     private void turn() throws InterruptedException {
-        now = System.nanoTime();
+        now = System.nanoTime() - startNanos;
         Runnable event = inbox.poll(Math.max(0, nextDue() - now), TimeUnit.NANOSECONDS);
-        now = System.nanoTime();
+        now = System.nanoTime() - startNanos;
         for (int i = 0; event != null && i < EVENTS_A_TURN; i++) {
             event.run();
             event = inbox.poll();
@@ -177,9 +168,12 @@ public final class Session implements AutoCloseable {
             event.run();
         }
         if (isRunning) {
-            sendDue();
-            connectDue();
-            telemetry.turned(new Telemetry.Standing(core.isAttached(), isDraining, lastTrouble, now));
+            if (connection.act(now) && isDraining && leaveDue == NEVER) {
+                leaveDue = now + millis(LEAVE_MILLIS);
+            }
+            logMissingLeader();
+            telemetry.turned(
+                    new Telemetry.Standing(core.isAttached(), isDraining, connection.trouble(), startNanos + now));
             if (isDraining && mayLeave()) {
                 drained.complete(null);
             }
@@ -197,127 +191,47 @@ public final class Session implements AutoCloseable {
 
     private long nextDue() {
         long due = Math.min(now + millis(SILENCE_LOG_MILLIS), leaveDue > now ? leaveDue : NEVER);
-        MasterLink current = link;
-        if (current == null) {
-            return Math.min(due, connectDue);
-        }
-        if (!core.isAttached()) {
-            return Math.min(due, helloDue);
-        }
-        if (current.isReady()) {
-            due = Math.min(due, lastSent + heartbeatNanos);
-            if (core.hasNews()) {
-                due = Math.min(due, lastSent + millis(core.spacingMillis()));
-            } else if (core.hasSmallNews()) {
-                due = Math.min(due, lastSent + millis(SMALL_NEWS_MILLIS));
-            }
-        }
-        return due;
+        return Math.min(due, connection.dueAt());
     }
 
-    private void sendDue() {
-        MasterLink current = link;
-        if (current == null || !core.isAttached() || !current.isReady()) {
+    private void logMissingLeader() {
+        if (core.isAttached()) {
             return;
         }
-        boolean isNewsDue = (core.hasNews() && now - lastSent >= millis(core.spacingMillis()))
-                || (core.hasSmallNews() && now - lastSent >= millis(SMALL_NEWS_MILLIS));
-        if (isNewsDue) {
-            do {
-                core.nextReport().map(telemetry::withMetrics).ifPresent(current::send);
-
-            } while (core.hasNews() && current.isReady());
-            lastSent = now;
-            if (isDraining && leaveDue == NEVER) {
-                leaveDue = now + millis(LEAVE_MILLIS);
-            }
-        } else if (now - lastSent >= heartbeatNanos) {
-            core.heartbeat().map(telemetry::withMetrics).ifPresent(current::send);
-
-            lastSent = now;
-        }
-    }
-
-    private void connectDue() {
-        if (link != null && !core.isAttached() && now - helloDue >= 0 && link.deservesMoreTime()) {
-            helloDue = now + millis(EAGER_MILLIS);
-        }
-        if (link != null && !core.isAttached() && now - helloDue >= 0) {
-            lastTrouble = link.address() + " did not answer within " + helloMillis + " ms";
-            dropLink();
-        }
-        while (link == null && now - connectDue >= 0) {
-            Optional<String> next = ring.next();
-            if (next.isPresent()) {
-                connect(next.get());
-            } else {
-                connectDue = now
-                        + millis(
-                                MasterRing.pauseMillis(now - leaderlessSince < millis(EAGER_MILLIS), place.security()));
-                helloMillis = Math.min(LONGEST_HELLO_MILLIS, helloMillis + FIRST_HELLO_MILLIS / 5);
-            }
-        }
-        if (!core.isAttached() && now - silenceLogDue >= 0) {
+        if (wasAttached) {
+            wasAttached = false;
+            leaderlessSince = now;
+            silenceLogDue = now + millis(SILENCE_LOG_MILLIS);
+            LOG.info(
+                    "worker {} lost the leader of term {} at {}; attempts run on",
+                    core.token().getWorker(),
+                    core.term(),
+                    connection.trouble());
+        } else if (now >= silenceLogDue) {
             silenceLogDue = now + millis(SILENCE_LOG_MILLIS);
             LOG.warn(
                     "worker {}: no leader for {} s among {}; the last answer: {}",
                     core.token().getWorker(),
                     TimeUnit.NANOSECONDS.toSeconds(now - leaderlessSince),
                     masters,
-                    lastTrouble);
+                    connection.trouble());
         }
     }
 
-    private void connect(String address) {
-        MasterLink next = new MasterLink(address, place.security(), new LinkEvents());
-        link = next;
-        helloDue = now + millis(helloMillis);
-        WorkerMessage hello = core.hello();
-        next.open(hello);
-    }
-
-    private void dropLink() {
-        MasterLink dropped = link;
-        if (dropped != null) {
-            link = null;
-            dropped.close();
-        }
-        core.streamLost();
-        connectDue = now;
-    }
-
-    /** The stream ended while the leader had taken us in: another master leads by now, or will soon. */
-    private void leaderLost(String address, String why) {
-        leaderlessSince = now;
-        silenceLogDue = now + millis(SILENCE_LOG_MILLIS);
-        LOG.info(
-                "worker {} lost the leader at {} of term {}: {}; attempts run on",
-                core.token().getWorker(),
-                address,
-                core.term(),
-                why);
-        ring.beginWithout(address);
-    }
-
-    private void received(LeaderMessage message) {
-        if (message.getMastersCount() > 0) {
-            learnMasters(message.getMastersList());
-        }
+    private void received(MasterLink from, LeaderMessage message) {
         List<Instruction> instructions;
         try {
-            instructions = core.receive(message);
+            instructions = connection.received(from, message, now);
         } catch (IllegalArgumentException e) {
-            lastTrouble = "it sent what makes no sense: " + e.getMessage();
-            LOG.error("worker {}: the leader {}", core.token().getWorker(), lastTrouble);
-            dropLink();
+            String why = "it sent what makes no sense: " + e.getMessage();
+            LOG.error("worker {}: the leader {}", core.token().getWorker(), why);
+            connection.reject(from, why, now);
             return;
         }
+        if (message.getMastersCount() > 0 || message.hasWelcome()) {
+            masters = connection.masters();
+        }
         instructions.forEach(instruction -> instruction.accept(carrier));
-    }
-
-    private void learnMasters(List<MasterAddress> known) {
-        ring.learn(known.stream().map(MasterAddress::getApiAddress).toList());
-        masters = ring.all();
     }
 
     private void finished(Outcome outcome) {
@@ -325,10 +239,7 @@ public final class Session implements AutoCloseable {
     }
 
     private void leave() {
-        MasterLink left = link;
-        if (left != null) {
-            left.close();
-        }
+        connection.close();
         Executor current = executor;
         if (current != null) {
             current.close();
@@ -348,11 +259,7 @@ public final class Session implements AutoCloseable {
                 telemetry.answer(message.getLogQuery(), answer -> inbox.add(() -> from.offer(answer)));
                 return;
             }
-            inbox.add(() -> {
-                if (from.equals(link)) {
-                    received(message);
-                }
-            });
+            inbox.add(() -> received(from, message));
         }
 
         @Override
@@ -364,14 +271,7 @@ public final class Session implements AutoCloseable {
 
         @Override
         public void closed(MasterLink from, ErrorDetail why) {
-            inbox.add(() -> {
-                if (from.equals(link)) {
-                    if (core.isAttached()) {
-                        leaderLost(from.address(), why.getMessage());
-                    }
-                    received(LeaderMessage.newBuilder().setRefused(why).build());
-                }
-            });
+            inbox.add(() -> connection.closed(from, why, now).forEach(instruction -> instruction.accept(carrier)));
         }
     }
 
@@ -380,12 +280,9 @@ public final class Session implements AutoCloseable {
 
         @Override
         public void attach(Instruction.Attach attach) {
-            MasterLink current = link;
-            String address = current == null ? "?" : current.address();
-            learnMasters(attach.welcome().getMastersList());
-
-            helloMillis = FIRST_HELLO_MILLIS;
-            heartbeatNanos = millis(Math.max(10, attach.welcome().getHeartbeatMillis()));
+            String relay = attach.welcome().getRelayedBy();
+            String address = masters.get(0) + (relay.isEmpty() ? "" : " (relayed by " + relay + ")");
+            wasAttached = true;
             LOG.info(
                     "worker {} attached to leader {} at {}, term {}, epoch {}, after {} ms without one",
                     core.token().getWorker(),
@@ -468,23 +365,14 @@ public final class Session implements AutoCloseable {
 
         @Override
         public void reconnect(Instruction.Reconnect reconnect) {
-            MasterLink current = link;
-            ring.hint(reconnect.why().getLeaderAddress());
-            if (current != null) {
-                String trouble = current.address() + ": " + reconnect.why().getMessage();
-                if (reconnect.why().getCode() == ErrorCode.DATA_LOSS && !trouble.equals(lastTrouble)) {
-                    LOG.error(
-                            "worker {} keeps what it has and looks for a leader that has lost nothing. DATA LOSS at {}",
-                            core.token().getWorker(),
-                            trouble);
-                }
-                lastTrouble = trouble;
-                if (reconnect.isSameMaster()) {
-                    ring.beginWithout("");
-                    ring.hint(current.address());
-                }
+            if (reconnect.why().getCode() == ErrorCode.DATA_LOSS
+                    && !connection.trouble().equals(lastDataLoss)) {
+                lastDataLoss = connection.trouble();
+                LOG.error(
+                        "worker {} keeps what it has and looks for a leader that has lost nothing. DATA LOSS at {}",
+                        core.token().getWorker(),
+                        lastDataLoss);
             }
-            dropLink();
         }
 
         @Override

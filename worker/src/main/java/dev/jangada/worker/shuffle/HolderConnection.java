@@ -16,17 +16,14 @@ import java.nio.channels.SocketChannel;
  */
 final class HolderConnection implements Closeable {
 
-    /** How long a holder may send nothing. */
-    static final int SILENCE_MILLIS = 10_000;
-
     private final Socket socket;
     private final OutputStream requests;
     private final AnswerStream answers;
 
-    private HolderConnection(Socket socket, Socket secured) throws IOException {
+    private HolderConnection(Socket socket, Socket secured, HolderSilence silence) throws IOException {
         this.socket = socket;
         this.requests = new BufferedOutputStream(secured.getOutputStream());
-        this.answers = new AnswerStream(secured.getInputStream());
+        this.answers = new AnswerStream(silence.around(secured.getInputStream()));
     }
 
     /**
@@ -40,6 +37,13 @@ final class HolderConnection implements Closeable {
 
     /** The same to the worker {@code holder}, encrypted if the job has a pass. */
     static HolderConnection open(String address, int patienceMillis, ReaderTls tls, String holder) throws IOException {
+        return open(address, patienceMillis, tls, holder, HolderSilence.TIMEOUT_ONLY);
+    }
+
+    /** The same, and {@code silence} bounds each wait for the holder. */
+    static HolderConnection open(
+            String address, int patienceMillis, ReaderTls tls, String holder, HolderSilence silence)
+            throws IOException {
         Socket socket = SocketChannel.open().socket(); // not a Socket of its own: no interrupt would wake who reads it
         try {
             int colon = address.lastIndexOf(':');
@@ -47,8 +51,8 @@ final class HolderConnection implements Closeable {
             String host = address.substring(0, Math.max(0, colon)).replaceAll("^\\[|]$", "");
             socket.connect(new InetSocketAddress(host, port), patienceMillis);
             socket.setTcpNoDelay(true);
-            socket.setSoTimeout(SILENCE_MILLIS);
-            return new HolderConnection(socket, tls.secure(socket, holder));
+            socket.setSoTimeout(HolderSilence.POLL_MILLIS);
+            return new HolderConnection(socket, tls.secure(socket, holder, silence), silence);
         } catch (IllegalArgumentException e) {
             socket.close();
             throw new IOException("it is no address of a worker", e);

@@ -2,6 +2,7 @@ package dev.jangada.worker.shuffle;
 
 import dev.jangada.engine.Segment;
 import dev.jangada.engine.task.SegmentUnavailableException;
+import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FetchAnswer;
 import dev.jangada.protocol.v1.FetchRequest;
 import java.io.Closeable;
@@ -13,6 +14,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,7 @@ final class HolderReader implements Closeable {
 
     private final String address;
     private final ReaderTls tls;
+    private final HolderSilence silence;
     /** Not read to their end; the first is the present one, from where it is to go on. */
     private final Deque<FetchRequest> asked = new ArrayDeque<>();
 
@@ -47,6 +50,12 @@ final class HolderReader implements Closeable {
     private boolean isAnswered;
 
     HolderReader(String address, ReaderTls tls) {
+        this(address, tls, output -> false);
+    }
+
+    /** Creates a reader that stops waiting for an output once {@code isLost} says so. */
+    HolderReader(String address, ReaderTls tls, Predicate<AttemptRef> isLost) {
+        this.silence = new HolderSilence(() -> isLost.test(asked.element().getMap()));
         this.tls = tls;
         this.address = address;
     }
@@ -73,7 +82,7 @@ final class HolderReader implements Closeable {
 
     private HolderConnection connect() throws IOException {
         HolderConnection opened = HolderConnection.open(
-                address, CONNECT_MILLIS, tls, asked.element().getHolder().getWorker());
+                address, CONNECT_MILLIS, tls, asked.element().getHolder().getWorker(), silence);
         connection = opened;
         send(opened, asked);
         return opened;
@@ -109,6 +118,9 @@ final class HolderReader implements Closeable {
 
     /** The connection, where the next bytes are those of the present segment. */
     private HolderConnection answered() throws IOException {
+        if (connection == null && failures > 0 && silence.isLost().getAsBoolean()) {
+            throw FetchException.broken("it does not answer, and its output has been declared lost", null);
+        }
         HolderConnection open = connection == null ? connect() : connection;
         if (!isAnswered) {
             FetchAnswer answer = open.answers().next();
@@ -150,7 +162,7 @@ final class HolderReader implements Closeable {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the attempt was told to stop");
         }
-        if (failures >= TRIES) {
+        if (failures >= TRIES || silence.isLost().getAsBoolean()) {
             throw FetchException.broken(message, cause);
         }
     }

@@ -45,6 +45,11 @@ public final class JobOutputs {
         return table.place(map);
     }
 
+    /** Returns whether the output of {@code map} was current once, and has been lost or replaced since. */
+    public synchronized boolean isLost(AttemptRef map) {
+        return table.lastVersionOf(map) < table.version();
+    }
+
     /**
      * Waits until a version is known that is later than another, or until the time is up.
      *

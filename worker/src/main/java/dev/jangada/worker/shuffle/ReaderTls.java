@@ -37,7 +37,7 @@ public final class ReaderTls {
     }
 
     /** The socket to talk through, once the other end of {@code plain} has shown that it is {@code holder}. */
-    Socket secure(Socket plain, String holder) throws IOException {
+    Socket secure(Socket plain, String holder, HolderSilence silence) throws IOException {
         DataPass now = pass.get();
         if (now.getChain().isEmpty()) {
             return plain;
@@ -47,7 +47,10 @@ public final class ReaderTls {
                 .getSocketFactory()
                 .createSocket(plain, plain.getInetAddress().getHostAddress(), plain.getPort(), true);
         socket.setEnabledProtocols(new String[] {Tls.VERSION});
-        socket.startHandshake();
+        silence.await(() -> {
+            socket.startHandshake();
+            return 0;
+        });
         try {
             Identity peer = own.credentials.verify(socket.getSession());
             if (!peer.isWorker(holder)) {

@@ -155,7 +155,7 @@ public final class SegmentFetcher implements SegmentSupply {
             if (next.isEmpty()) {
                 return;
             }
-            HolderReader reader = new HolderReader(next.get().getAddress(), access.tls());
+            HolderReader reader = new HolderReader(next.get().getAddress(), access.tls(), access.outputs()::isLost);
             readers.put(next.get(), reader);
             askMore(next.get(), reader);
         }

@@ -1,0 +1,89 @@
+package dev.jangada.protocol;
+
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Detects that calls on a channel time out while nothing at all arrives on it.
+ *
+ * <p>gRPC keeps using such a connection until TCP gives it up, which takes about 15 minutes. The host may be back long
+ * before that, or its name may lead to another address. One instance serves one channel. Thread-safe.
+ */
+final class SilentConnections implements ClientInterceptor {
+    /** Longer than a TLS handshake on a busy machine, so that calls with short deadlines do not keep restarting it. */
+    private static final long MAX_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private final LongSupplier clock;
+    private volatile Runnable reconnect = () -> {};
+    private boolean isWaiting;
+    private long waitingSince;
+
+    SilentConnections(LongSupplier nanoClock) {
+        this.clock = nanoClock;
+    }
+
+    /** Sets the action that makes the next call use a new connection. */
+    void onSilence(Runnable action) {
+        reconnect = action;
+    }
+
+    private synchronized void called() {
+        if (!isWaiting) {
+            isWaiting = true;
+            waitingSince = clock.getAsLong();
+        }
+    }
+
+    private synchronized void answered() {
+        isWaiting = false;
+    }
+
+    private synchronized boolean takeSilence() {
+        boolean isSilent = isWaiting && clock.getAsLong() - waitingSince >= MAX_SILENCE_NANOS;
+        isWaiting &= !isSilent;
+        return isSilent;
+    }
+
+    @Override
+    public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+        return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
+            @Override
+            public void start(Listener<A> listener, Metadata headers) {
+                called();
+                super.start(new Answers<>(listener), headers);
+            }
+        };
+    }
+
+    private final class Answers<A> extends SimpleForwardingClientCallListener<A> {
+        Answers(ClientCall.Listener<A> listener) {
+            super(listener);
+        }
+
+        @Override
+        public void onMessage(A message) {
+            answered();
+            super.onMessage(message);
+        }
+
+        @Override
+        public void onClose(Status status, Metadata trailers) {
+            // Callers that keep their own timer cancel the call.
+            if (status.getCode() != Status.Code.DEADLINE_EXCEEDED && status.getCode() != Status.Code.CANCELLED) {
+                answered();
+            } else if (takeSilence()) {
+                reconnect.run();
+            }
+            super.onClose(status, trailers);
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package dev.jangada.master.grpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.protocol.RefusalCounter;
+import dev.jangada.security.Security;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("nightly")
+class ApiServerIT {
+    @Test
+    void callerThatNeverFinishesItsHandshakeIsDisconnected() throws Exception {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        try (ApiServer server = ApiServer.start(
+                        "m1",
+                        new InetSocketAddress(loopback, 0),
+                        new Authorization(Security.NONE, nobody -> false),
+                        new RefusalCounter(),
+                        List.of());
+                Socket silent = new Socket(loopback, server.port())) {
+            silent.setSoTimeout(60_000); // gRPC's own limit is two minutes
+            silent.getInputStream().transferTo(OutputStream.nullOutputStream());
+            assertThat(silent.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+}

@@ -1,0 +1,329 @@
+package dev.jangada.worker.session;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import dev.jangada.protocol.v1.ErrorDetail;
+import dev.jangada.protocol.v1.LeaderMessage;
+import dev.jangada.protocol.v1.MasterAddress;
+import dev.jangada.protocol.v1.Welcome;
+import dev.jangada.protocol.v1.WorkerMessage;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a {@link WorkerCore} attached to the leader: finds it, sends it reports, and detects when it stops answering.
+ *
+ * <p>A healthy worker must reach a new leader before that leader's grace period of one lease ends. A failed host closes
+ * no connection, so the worker sets {@code ping} in its reports and looks for another leader when no {@code pong} comes
+ * within a second. Decision 74 has the arithmetic.
+ *
+ * <p>The class has no clock, threads or I/O, and the simulator runs it unchanged. Times are nanoseconds since the worker
+ * started. Not thread-safe.
+ */
+public final class LeaderConnection {
+    /** A time that never comes. */
+    public static final long NEVER = Long.MAX_VALUE / 2;
+
+    private static final long PONG_TIMEOUT = MILLISECONDS.toNanos(1_000);
+    private static final long MAX_PONG_TIMEOUT = 32 * PONG_TIMEOUT;
+    private static final long MIN_PING_INTERVAL = MILLISECONDS.toNanos(250);
+
+    /** A timer that fires this late shows that the worker itself was paused. The pong may be waiting in its socket. */
+    private static final long OWN_PAUSE = MILLISECONDS.toNanos(200);
+
+    /** The start of an attempt is reported this late at most. A report of its own would cost a log entry. */
+    private static final long SMALL_NEWS = MILLISECONDS.toNanos(500);
+
+    /** How often a worker whose session is relayed tries to reach the leader directly. */
+    private static final long PROBE_INTERVAL = MILLISECONDS.toNanos(5_000);
+
+    private final WorkerCore core;
+    private final MasterStream.Network network;
+    private final UnaryOperator<WorkerMessage> beforeSending;
+    private final LeaderSearch search;
+    private @Nullable MasterStream current;
+    /** The stream that the worker has left. It stays open during the search: a leader fences sooner once it closes. */
+    private @Nullable MasterStream left;
+
+    private @Nullable MasterStream probe;
+    private Welcome welcome = Welcome.getDefaultInstance();
+    private long lastSent = -SMALL_NEWS;
+    private long pingedAt = -MIN_PING_INTERVAL;
+    private long pongDue = NEVER;
+    private long pongTimeout = PONG_TIMEOUT;
+    private boolean wasPongAwaitedLonger;
+    private long suspectedTerm;
+    private long probeDue = NEVER;
+
+    /**
+     * The pause after a round in which no master led.
+     *
+     * @param roundNanos its length, once an election should have ended
+     * @param jitterNanos gives a short random time to add, so that workers do not ask in step
+     */
+    public record Pauses(long roundNanos, LongSupplier jitterNanos) {
+        /** Returns the pauses for a cluster with or without TLS. With TLS each Hello costs a master a handshake. */
+        public static Pauses of(boolean hasTls, LongSupplier jitterNanos) {
+            return new Pauses(MILLISECONDS.toNanos(hasTls ? 500 : 100), jitterNanos);
+        }
+    }
+
+    /**
+     * Creates a connection that starts to search at the first call of {@link #act}.
+     *
+     * @param masters the configured addresses, in the order in which to ask them
+     * @param beforeSending may add to each report
+     */
+    public LeaderConnection(
+            WorkerCore core,
+            List<String> masters,
+            MasterStream.Network network,
+            Pauses pauses,
+            UnaryOperator<WorkerMessage> beforeSending) {
+        this.core = core;
+        this.network = network;
+        this.beforeSending = beforeSending;
+        this.search = new LeaderSearch(masters, network, core, pauses);
+    }
+
+    /** Returns the addresses of all known masters. The one that carries the session is first. */
+    public List<String> masters() {
+        String first = current == null ? "" : current.address();
+        return Stream.concat(Stream.of(first), search.masters().stream())
+                .filter(address -> !address.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the latest reason why the worker had no leader, starting with the address concerned. */
+    public String trouble() {
+        return search.trouble();
+    }
+
+    /** Returns whether messages from {@code stream} still count. */
+    public boolean listensTo(MasterStream stream) {
+        return stream == current || search.waitsFor(stream);
+    }
+
+    /** Takes a message from a master, and returns what the worker must do. */
+    public List<Instruction> received(MasterStream from, LeaderMessage message, long now) {
+        if (!listensTo(from)) {
+            return List.of();
+        }
+        if (from == current && pongDue != NEVER) {
+            heard(message.getPong(), now);
+        }
+        if (message.getMastersCount() > 0) {
+            learn(message.getMastersList());
+        }
+        List<Instruction> instructions = core.receive(message);
+        for (Instruction instruction : instructions) {
+            if (instruction instanceof Instruction.Attach attach) {
+                attach(from, attach.welcome(), now);
+            } else if (instruction instanceof Instruction.Reconnect reconnect) {
+                reconnect(from, reconnect, now);
+            }
+        }
+        return instructions;
+    }
+
+    private void heard(boolean isPong, long now) {
+        if (!isPong) {
+            pongDue = Math.max(pongDue, now + pongTimeout); // the pong may be queued behind other messages
+            return;
+        }
+        pongDue = NEVER;
+        if (now - pingedAt < PONG_TIMEOUT) {
+            pongTimeout = PONG_TIMEOUT;
+        }
+    }
+
+    private void learn(List<MasterAddress> masters) {
+        search.learn(masters.stream().map(MasterAddress::getApiAddress).toList());
+    }
+
+    private void attach(MasterStream stream, Welcome welcomed, long now) {
+        search.end(stream);
+        closeLeft();
+        current = stream;
+        welcome = welcomed;
+        learn(welcomed.getMastersList());
+        // After a false alarm the link or the leader is slow. A longer timeout lets large messages get through.
+        pongTimeout = core.term() == suspectedTerm ? Math.min(MAX_PONG_TIMEOUT, 2 * pongTimeout) : PONG_TIMEOUT;
+        suspectedTerm = 0;
+        probeDue = relayedLeader().isPresent() ? now + PONG_TIMEOUT : NEVER;
+    }
+
+    /** Returns the leader's own address if the session goes through a follower. */
+    private Optional<String> relayedLeader() {
+        return welcome.getMastersList().stream()
+                .filter(master -> !welcome.getRelayedBy().isEmpty())
+                .filter(master -> master.getId().equals(welcome.getLeaderId()))
+                .map(MasterAddress::getApiAddress)
+                .findFirst();
+    }
+
+    private void reconnect(MasterStream from, Instruction.Reconnect reconnect, long now) {
+        search.hint(reconnect.why().getLeaderAddress());
+        if (from != current) {
+            search.refused(from, reconnect.why().getMessage(), now);
+            return;
+        }
+        leave(from, reconnect.why().getMessage(), now);
+        closeLeft();
+        if (reconnect.isSameMaster()) {
+            search.ask(from.address(), now);
+        }
+    }
+
+    /** Takes the end of a stream, and returns what the worker must do. */
+    public List<Instruction> closed(MasterStream from, ErrorDetail why, long now) {
+        if (search.waitsFor(from)) {
+            search.failed(from, why.getMessage(), now);
+            return core.receive(LeaderMessage.newBuilder().setRefused(why).build());
+        }
+        return received(from, LeaderMessage.newBuilder().setRefused(why).build(), now);
+    }
+
+    /** Gives up {@code stream} because it brought a message that makes no sense. */
+    public void reject(MasterStream stream, String why, long now) {
+        reconnect(
+                stream,
+                new Instruction.Reconnect(
+                        ErrorDetail.newBuilder().setMessage(why).build(), false),
+                now);
+    }
+
+    private void leave(MasterStream stream, String why, long now) {
+        core.streamLost();
+        current = null;
+        left = stream;
+        pongDue = NEVER;
+        closeProbe();
+        search.begin(stream.address(), why, now);
+        relayedLeader().ifPresent(search::expectRelayTo);
+    }
+
+    /**
+     * Does what is due. Call it after every event, and at {@link #dueAt}.
+     *
+     * @return whether it sent a report with news
+     */
+    public boolean act(long now) {
+        MasterStream stream = current;
+        if (stream != null && isSilent(now)) {
+            suspectedTerm = core.term();
+            leave(stream, "no answer within " + pongTimeout / 1_000_000 + " ms", now);
+            search.ask(stream.address(), now, 0); // only the connection may have failed
+        } else if (stream != null) {
+            probeLeader(stream, now);
+        }
+        if (current == null) {
+            search.act(now);
+            return false;
+        }
+        return report(current, now);
+    }
+
+    private boolean isSilent(long now) {
+        if (now >= pongDue + OWN_PAUSE && !wasPongAwaitedLonger) {
+            wasPongAwaitedLonger = true;
+            pongDue = now + OWN_PAUSE;
+        }
+        return now >= pongDue;
+    }
+
+    private void probeLeader(MasterStream relayed, long now) {
+        MasterStream direct = probe;
+        if (direct != null && direct.isReady()) {
+            leave(relayed, "the leader can be reached directly again", now);
+            search.ask(direct.address(), now);
+        } else if (now >= probeDue) {
+            closeProbe();
+            probe = relayedLeader().map(network::open).orElse(null);
+            probeDue = now + PROBE_INTERVAL;
+        }
+    }
+
+    private boolean report(MasterStream stream, long now) {
+        if (stream.isReady() && now >= newsDue()) {
+            do {
+                core.nextReport().ifPresent(report -> send(stream, report, now));
+            } while (core.hasNews() && stream.isReady());
+            return true;
+        }
+        if (now >= heartbeatDue(stream)) {
+            core.heartbeat().ifPresent(report -> send(stream, report, now));
+        }
+        return false;
+    }
+
+    private void send(MasterStream stream, WorkerMessage report, long now) {
+        WorkerMessage message = beforeSending.apply(report);
+        lastSent = now;
+        if (mayPing() && now - pingedAt >= MIN_PING_INTERVAL) {
+            pingedAt = now;
+            pongDue = now + pongTimeout;
+            wasPongAwaitedLonger = false;
+            message = message.toBuilder().setPing(true).build();
+        }
+        stream.send(message);
+    }
+
+    private boolean mayPing() {
+        return welcome.getAnswersPings() && pongDue == NEVER;
+    }
+
+    private long newsDue() {
+        if (core.hasNews()) {
+            return lastSent + MILLISECONDS.toNanos(core.spacingMillis());
+        }
+        return core.hasSmallNews() ? lastSent + SMALL_NEWS : NEVER;
+    }
+
+    /** A full stream still gets one heartbeat with a ping: a silent leader is the usual reason why it is full. */
+    private long heartbeatDue(MasterStream stream) {
+        return stream.isReady() || mayPing()
+                ? lastSent + MILLISECONDS.toNanos(Math.max(10, welcome.getHeartbeatMillis()))
+                : NEVER;
+    }
+
+    /** Returns when {@link #act} must be called if no event comes first. */
+    public long dueAt() {
+        MasterStream stream = current;
+        if (stream == null) {
+            return search.dueAt();
+        }
+        long reportDue = Math.min(heartbeatDue(stream), stream.isReady() ? newsDue() : NEVER);
+        return Math.min(reportDue, Math.min(pongDue, probeDue));
+    }
+
+    private void closeLeft() {
+        if (left != null) {
+            left.close();
+            left = null;
+        }
+    }
+
+    private void closeProbe() {
+        probeDue = NEVER;
+        if (probe != null) {
+            probe.close();
+            probe = null;
+        }
+    }
+
+    /** Closes all streams. */
+    public void close() {
+        search.end(null);
+        closeLeft();
+        closeProbe();
+        if (current != null) {
+            current.close();
+        }
+    }
+}

@@ -1,0 +1,235 @@
+package dev.jangada.worker.session;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import dev.jangada.protocol.v1.WorkerMessage;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends Hellos to the masters until one of them welcomes the worker.
+ *
+ * <p>Each round asks each master at most once, so redirects cannot loop. A master that does not answer delays the search
+ * by one second: its Hello stays open while the others are asked. The first Welcome wins. Concurrent Hellos are safe
+ * because their content changes only while the worker is attached.
+ *
+ * <p>Times are in nanoseconds of the caller's clock. Not thread-safe.
+ */
+final class LeaderSearch {
+    /** A follower holds a Hello for up to 800 ms, so a master that is silent for longer may never answer. */
+    private static final long HEDGE = MILLISECONDS.toNanos(1_000);
+
+    /** Shorter than the lease, so that a stranded connection to the leader is replaced before the worker is fenced. */
+    private static final long HELLO_TIMEOUT = MILLISECONDS.toNanos(4_000);
+
+    /** Before its first Welcome a worker has nothing to lose, and its first TLS handshake is slow. */
+    private static final int FIRST_SEARCH_FACTOR = 3;
+
+    /** An election takes about a second, so the rounds follow each other quickly for this long after a loss. */
+    private static final long EAGER = MILLISECONDS.toNanos(4_000);
+
+    private static final long EAGER_PAUSE = MILLISECONDS.toNanos(50);
+
+    private final List<String> configured;
+    private final MasterStream.Network network;
+    private final WorkerCore core;
+    private final LeaderConnection.Pauses pauses;
+    private final Set<String> masters;
+    private final Map<String, Hello> open = new LinkedHashMap<>();
+    private final Set<String> askedThisRound = new HashSet<>();
+    private final Set<String> answered = new HashSet<>();
+    private final Set<String> failed = new LinkedHashSet<>();
+    private @Nullable String hint;
+    private @Nullable MasterStream latest;
+    private int position;
+    private int slowness = FIRST_SEARCH_FACTOR;
+    private long beganAt;
+    private long askAt;
+    private String trouble = "none was asked yet";
+
+    private record Hello(MasterStream stream, long sentAt) {}
+
+    LeaderSearch(
+            List<String> configured, MasterStream.Network network, WorkerCore core, LeaderConnection.Pauses pauses) {
+        this.configured = List.copyOf(configured);
+        this.masters = new LinkedHashSet<>(configured);
+        this.network = network;
+        this.core = core;
+        this.pauses = pauses;
+    }
+
+    /** Takes the leader's list of masters. They are asked before the configured ones, which may all be gone. */
+    void learn(List<String> addresses) {
+        masters.clear();
+        addresses.stream().filter(address -> !address.isEmpty()).forEach(masters::add);
+        masters.addAll(configured);
+    }
+
+    List<String> masters() {
+        return List.copyOf(masters);
+    }
+
+    /** Returns the latest reason why the worker has no leader. */
+    String trouble() {
+        return trouble;
+    }
+
+    /** Starts a search whose first round skips the master that was lost. */
+    void begin(String lost, String why, long now) {
+        askedThisRound.add(lost);
+        trouble = lost + ": " + why;
+        beganAt = now;
+        askAt = now;
+    }
+
+    /** Records that the leader could not be reached directly, so that the first Hello already asks for a relay. */
+    void expectRelayTo(String leader) {
+        failed.add(leader);
+        answered.addAll(masters);
+    }
+
+    /** Asks {@code address} next, if it is not empty. */
+    void hint(String address) {
+        if (!address.isEmpty()) {
+            hint = address;
+        }
+    }
+
+    /** Sends a Hello to {@code address} now. The next master is asked after {@code waitNanos} without an answer. */
+    void ask(String address, long now, long waitNanos) {
+        WorkerMessage.Builder hello = core.hello().toBuilder();
+        if (answered.contains(address)) {
+            // Not the first time: the leader may also be reachable under another configured address.
+            hello.getHelloBuilder().addAllUnreachableMasters(unreachable(now));
+        }
+        MasterStream stream = network.open(address);
+        askedThisRound.add(address);
+        open.put(address, new Hello(stream, now));
+        latest = stream;
+        askAt = now + waitNanos;
+        stream.send(hello.build());
+    }
+
+    /** Sends a Hello to {@code address} now, and waits for its answer as usual. */
+    void ask(String address, long now) {
+        ask(address, now, HEDGE * slowness);
+    }
+
+    private Set<String> unreachable(long now) {
+        Set<String> addresses = new LinkedHashSet<>(failed);
+        open.forEach((address, hello) -> {
+            if (hello.stream().isReady()) {
+                addresses.remove(address);
+            } else if (now - hello.sentAt() >= HEDGE * slowness) {
+                addresses.add(address);
+            }
+        });
+        return addresses;
+    }
+
+    /** Returns whether a Hello on {@code stream} waits for its answer. */
+    boolean waitsFor(MasterStream stream) {
+        Hello hello = open.get(stream.address());
+        return hello != null && hello.stream() == stream;
+    }
+
+    /** Takes a master's answer that is not a Welcome. */
+    void refused(MasterStream stream, String why, long now) {
+        answered.add(stream.address());
+        failed.remove(stream.address());
+        drop(stream, why, now);
+    }
+
+    /** Takes the end of a stream that brought no answer. */
+    void failed(MasterStream stream, String why, long now) {
+        failed.add(stream.address());
+        drop(stream, why, now);
+    }
+
+    private void drop(MasterStream stream, String why, long now) {
+        open.remove(stream.address());
+        stream.close();
+        trouble = stream.address() + ": " + why;
+        if (stream == latest || (hint != null && mayAsk(hint))) {
+            askAt = Math.min(askAt, now);
+        }
+    }
+
+    /** Ends the search and closes every stream except {@code winner}. */
+    void end(@Nullable MasterStream winner) {
+        open.values().stream()
+                .map(Hello::stream)
+                .filter(stream -> stream != winner)
+                .forEach(MasterStream::close);
+        open.clear();
+        askedThisRound.clear();
+        answered.clear();
+        failed.clear();
+        hint = null;
+        latest = null;
+        slowness = 1;
+    }
+
+    /** Gives up the Hellos that have timed out, and sends the next one if it is due. */
+    void act(long now) {
+        long timeout = HELLO_TIMEOUT * slowness;
+        for (Hello hello : List.copyOf(open.values())) {
+            if (now - hello.sentAt() >= timeout) {
+                failed(hello.stream(), "no answer within " + timeout / 1_000_000 + " ms", now);
+            }
+        }
+        if (now < askAt) {
+            return;
+        }
+        Optional<String> next = next();
+        if (next.isPresent()) {
+            ask(next.get(), now);
+        } else {
+            askedThisRound.clear();
+            latest = null;
+            askAt = now + pause(now);
+        }
+    }
+
+    private long pause(long now) {
+        return (now - beganAt < EAGER ? EAGER_PAUSE : pauses.roundNanos())
+                + pauses.jitterNanos().getAsLong();
+    }
+
+    private boolean mayAsk(String address) {
+        return !askedThisRound.contains(address) && !open.containsKey(address);
+    }
+
+    private Optional<String> next() {
+        String named = hint;
+        if (named != null && mayAsk(named)) {
+            hint = null;
+            return Optional.of(named);
+        }
+        List<String> all = new ArrayList<>(masters);
+        for (int i = 0; i < all.size(); i++) {
+            String address = all.get((position + i) % all.size());
+            if (mayAsk(address)) {
+                position = (position + i + 1) % all.size();
+                return Optional.of(address);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns when {@link #act} has something to do. */
+    long dueAt() {
+        long due = askAt;
+        for (Hello hello : open.values()) {
+            due = Math.min(due, hello.sentAt() + HELLO_TIMEOUT * slowness);
+        }
+        return due;
+    }
+}
