@@ -2,6 +2,7 @@ package dev.jangada.cli;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.jangada.api.PrintableText;
 import dev.jangada.client.JobExplanation;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.rpc.MasterAddresses;
@@ -9,6 +10,7 @@ import dev.jangada.client.rpc.MasterClient;
 import dev.jangada.client.rpc.StatusDecoder;
 import dev.jangada.protocol.v1.ExplainJobResponse;
 import dev.jangada.protocol.v1.JobInfo;
+import dev.jangada.protocol.v1.JobPhase;
 import dev.jangada.protocol.v1.ListJobsRequest;
 import dev.jangada.protocol.v1.ListJobsResponse;
 import java.io.IOException;
@@ -133,15 +135,20 @@ final class JobsCommand {
                             defaultValue = "by hand",
                             description = "why, for those who look later")
                     String reason,
+            @Option(
+                            names = "--force",
+                            description = "end it at once, without removing its staging files; for operators")
+                    boolean force,
             @Mixin ClusterOptions options,
             @Mixin OutputForm outputForm) {
         try (MasterClient client = options.client(console)) {
-            JobInfo info = client.cancel(job, reason);
+            JobInfo info = client.cancel(job, reason, force);
+            String why = info.getState() == JobPhase.FAILED ? ": " + PrintableText.ofLine(info.getReason()) : "";
             outputForm.print(
                     console,
                     info,
                     () -> console.out()
-                            .println(job + " is " + info.getState().name().toLowerCase(Locale.ROOT)));
+                            .println(job + " is " + info.getState().name().toLowerCase(Locale.ROOT) + why));
         }
     }
 

@@ -38,7 +38,7 @@ public final class JobHandle {
     }
 
     /**
-     * Asks for the job to be stopped. It is stopped unless it has already begun to publish.
+     * Asks for the job to be stopped. A job that has already published its output succeeds nevertheless.
      *
      * @param reason why, for those who look at the job later
      * @return the job as it is after that

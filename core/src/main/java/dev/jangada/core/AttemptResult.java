@@ -71,7 +71,19 @@ public sealed interface AttemptResult {
         }
     }
 
-    /** PUBLISH or ABORT. */
+    /**
+     * ABORT: no attempt can publish the output any more. Means the same as {@link Done} before log format 8.
+     *
+     * @param isPublished whether a PUBLISH attempt had published it
+     */
+    record Cleaned(boolean isPublished) implements AttemptResult {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.cleaned(this);
+        }
+    }
+
+    /** PUBLISH; or ABORT, by a worker of an older version that does not say whether the output is published. */
     record Done() implements AttemptResult {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -88,6 +100,8 @@ public sealed interface AttemptResult {
         R reduced(Reduced result);
 
         R kept(Kept result);
+
+        R cleaned(Cleaned result);
 
         R done(Done result);
     }

@@ -19,8 +19,17 @@ public sealed interface Command {
         }
     }
 
-    /** By a client. Accepted for a job that is cancelling or cancelled already. */
-    record CancelJob(JobId job, String reason) implements Command {
+    /**
+     * By a client. Accepted for a job that is cancelling or cancelled already.
+     *
+     * @param isForced whether the job ends at once, without cleanup; ignored before format 8
+     */
+    record CancelJob(JobId job, String reason, boolean isForced) implements Command {
+        /** With cleanup. */
+        public CancelJob(JobId job, String reason) {
+            this(job, reason, false);
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.cancelJob(this);
@@ -98,6 +107,14 @@ public sealed interface Command {
         }
     }
 
+    /** By the leader: drops a fenced or retired worker from the state, if it still has this epoch. Since format 8. */
+    record ForgetWorker(WorkerRef worker) implements Command {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.forgetWorker(this);
+        }
+    }
+
     /**
      * By the leader's policies of placement and speculation.
      *
@@ -158,7 +175,7 @@ public sealed interface Command {
     }
 
     /**
-     * By the leader, of an attempt at user code that gives no sign of life.
+     * By the leader, of an attempt that gives no sign of life.
      *
      * @param silentMillis for how long
      * @param logTail what it printed last, as far as the leader has heard
@@ -259,6 +276,8 @@ public sealed interface Command {
         R fenceWorker(FenceWorker command);
 
         R retireWorker(RetireWorker command);
+
+        R forgetWorker(ForgetWorker command);
 
         R assignAttempt(AssignAttempt command);
 

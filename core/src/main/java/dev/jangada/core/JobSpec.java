@@ -97,11 +97,26 @@ public record JobSpec(
         /** With a step and the writing of the checkpoint on top, about a minute of work is at risk. */
         public static final long CHECKPOINT_MILLIS = 30_000;
 
+        private static final long MAX_STORAGE_TIMEOUT_MILLIS = 600_000;
+
         public static final Options DEFAULT = new Options(0, false, 4, 100);
 
         /** With the default for all that is not given. */
         public Options(int reducers, boolean overwrite, int failureBudget, int lossBudget) {
             this(reducers, overwrite, failureBudget, lossBudget, true, ATTEMPT_TIMEOUT_MILLIS, 0, 0, CHECKPOINT_MILLIS);
+        }
+
+        /**
+         * How long an attempt of a task may make no progress, in ms; 0 means for ever. Publishing and cleanup run no user
+         * code, so a job can shorten their timeout but not extend it.
+         */
+        public long timeoutMillis(TaskKind kind) {
+            if (kind.runsUserCode()) {
+                return attemptTimeoutMillis;
+            }
+            return attemptTimeoutMillis == 0
+                    ? MAX_STORAGE_TIMEOUT_MILLIS
+                    : Math.min(attemptTimeoutMillis, MAX_STORAGE_TIMEOUT_MILLIS);
         }
 
         /** The same with another interval between checkpoints. */

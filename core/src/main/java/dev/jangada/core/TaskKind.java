@@ -11,5 +11,10 @@ public enum TaskKind {
     /** Makes the committed parts visible at the output, all or nothing. One task a job. */
     PUBLISH,
     /** Removes what a failed or cancelled job left at its output. One task a job. */
-    ABORT
+    ABORT;
+
+    /** Whether its attempts may run code of the job. The others only work on the storage of the output. */
+    public boolean runsUserCode() {
+        return this != PUBLISH && this != ABORT;
+    }
 }

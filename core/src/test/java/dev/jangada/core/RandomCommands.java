@@ -53,10 +53,14 @@ final class RandomCommands {
         if (dice < 15) {
             return random.nextBoolean()
                     ? new Command.DrainWorker(anyWorker().worker())
-                    : new Command.RetireWorker(anyWorker().worker());
+                    : random.nextBoolean()
+                            ? new Command.RetireWorker(anyWorker().worker())
+                            : new Command.ForgetWorker(anyWorker());
         }
         if (dice < 16) {
-            return random.nextBoolean() ? new Command.CancelJob(anyJob(), "drawn") : new Command.ForgetJob(anyJob());
+            return random.nextBoolean()
+                    ? new Command.CancelJob(anyJob(), "drawn", random.nextInt(4) == 0)
+                    : new Command.ForgetJob(anyJob());
         }
         if (dice < 17) {
             return switch (random.nextInt(5)) {
@@ -272,7 +276,9 @@ final class RandomCommands {
                 goesOn
                         ? new AttemptResult.Kept(counters(), 5, job.mapOutputsVersion())
                         : new AttemptResult.Reduced(counters(), part("part-r-%05d", index), job.mapOutputsVersion());
-            case PUBLISH, ABORT -> new AttemptResult.Done();
+            case PUBLISH -> new AttemptResult.Done();
+            case ABORT ->
+                random.nextInt(4) == 0 ? new AttemptResult.Done() : new AttemptResult.Cleaned(random.nextBoolean());
         };
     }
 

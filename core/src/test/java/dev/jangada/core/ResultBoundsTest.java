@@ -271,7 +271,7 @@ class ResultBoundsTest {
         for (int i = 0; i < Limits.WORKERS; i++) {
             assertThat(register("w" + i, "i", profile)).isInstanceOf(Reply.WorkerAccepted.class);
         }
-        assertRefused(register("more", "i", profile), "known already");
+        assertRefused(register("more", "i", profile), "running already");
         assertThat(register("w7", "i", profile)).isInstanceOf(Reply.WorkerAccepted.class);
     }
 }

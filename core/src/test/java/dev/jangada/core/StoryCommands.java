@@ -20,6 +20,8 @@ final class StoryCommands {
         return switch (words.get(0)) {
             case "submit" -> submit(rest);
             case "cancel" -> new Command.CancelJob(new JobId(rest.get(0)), text(rest, 1));
+            case "force" -> new Command.CancelJob(new JobId(rest.get(0)), text(rest, 1), true);
+            case "forget-worker" -> new Command.ForgetWorker(worker(rest.get(0)));
             case "expire" -> new Command.ExpireJob(new JobId(rest.get(0)));
             case "forget" -> new Command.ForgetJob(new JobId(rest.get(0)));
             case "register" -> register(rest);
@@ -69,6 +71,8 @@ final class StoryCommands {
                 new Command.CommitAttempt(
                         attempt, worker, new AttemptResult.Kept(counters(rest), 10, number(rest, "version", 0)));
             case "done" -> new Command.CommitAttempt(attempt, worker, new AttemptResult.Done());
+            case "cleaned" ->
+                new Command.CommitAttempt(attempt, worker, new AttemptResult.Cleaned(rest.contains("published")));
             case "fail" ->
                 new Command.FailAttempt(
                         attempt, worker, new Failure(Failure.Kind.valueOf(rest.get(0)), text(rest, 1), "log"));

@@ -187,23 +187,29 @@ public final class Transaction {
                         + ": it was cleared away, or not all workers see the same home; run the job again.");
     }
 
-    /** Discards the run unless it is committed, and sees to it that it never will be. */
-    public void abort() throws StorageException {
+    /** Whether the data set exists now. */
+    public boolean dataSetExists() throws StorageException {
+        return log.latest().exists();
+    }
+
+    /** Discards the run unless it is committed, and sees to it that it never will be. Returns whether it is. */
+    public boolean abort() throws StorageException {
         area().abort();
         String writer = job.tag();
         Optional<Intent> intent = log.intent(writer);
         if (intent.isEmpty()) {
-            return;
+            return false;
         }
         if (intent.get().operation() == Version.Operation.REMOVE || log.isPublished(writer)) {
             long beforeOldest = log.numbers().stream().findFirst().orElse(1L) - 1;
             Version own = log.commit(
                     writer, Math.max(intent.get().base(), beforeOldest), Version.Operation.ABANDON, Version::content);
             if (own.hasRun(writer)) {
-                return;
+                return true;
             }
         }
         log.deleteRun(writer);
+        return false;
     }
 
     /** Writes to the storage. */

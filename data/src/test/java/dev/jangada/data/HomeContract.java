@@ -105,7 +105,7 @@ public abstract class HomeContract extends OwnershipContract {
             TestWriter writer = write(home, Mode.REPLACE, 1, NEW);
             AtomicReference<Map<String, String>> atTheEnd = new AtomicReference<>(NEW);
             SteppedStorage storage = new SteppedStorage(step, () -> {
-                writer.abort(home);
+                assertThat(writer.abort(home)).isEqualTo(all(home).equals(NEW));
                 atTheEnd.set(all(home));
             });
             boolean hasSucceeded = writer.tryPublish(storage.home(home.place()));

@@ -49,8 +49,8 @@ record TestWriter(Manifest manifest) {
         }
     }
 
-    void abort(Home home) throws IOException {
-        new Transaction(home.versions("x"), manifest.owner()).abort();
+    boolean abort(Home home) throws IOException {
+        return new Transaction(home.versions("x"), manifest.owner()).abort();
     }
 
     static NamedDataSet<String, String> texts(Home home) throws IOException {

@@ -152,7 +152,9 @@ public final class InMemoryStorage implements Storage {
         }
 
         @Override
-        public void abort() {}
+        public boolean abort() {
+            return false;
+        }
     }
 
     /** Files that appear under their final names when the part is committed. */

@@ -1,6 +1,7 @@
 package dev.jangada.simulator;
 
 import dev.jangada.api.JobId;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.PlanSummary;
 import dev.jangada.core.state.Event;
 import dev.jangada.core.state.FailureCause;
@@ -42,6 +43,7 @@ final class CheckpointBook {
         private @Nullable Step writer;
 
         private long atRiskSince;
+        private long wentBackAt;
         private boolean goesBack;
 
         Page(long interval) {
@@ -79,6 +81,7 @@ final class CheckpointBook {
                     SimCheck.BACK_TO_THE_CHECKPOINT,
                     undone + " leaves the job its checkpoint");
             page(undone.job()).atRiskSince = millis;
+            page(undone.job()).wentBackAt = sim.checks().format() >= LogFormat.V8 ? millis : 0;
             page(undone.job()).goesBack = true;
         }
     }
@@ -116,8 +119,10 @@ final class CheckpointBook {
     private void began(Step step, long millis) {
         Page page = page(step.first());
         long atRisk = millis - page.atRiskSince;
+        long allowed =
+                page.wentBackAt == 0 ? page.interval : Math.min(page.interval, page.atRiskSince - page.wentBackAt);
         Ledger.require(
-                step.writesCheckpoint() == (page.interval > 0 && atRisk >= page.interval),
+                step.writesCheckpoint() == (!page.goesBack && page.interval > 0 && atRisk >= allowed),
                 SimCheck.CHECKPOINTS_ARE_ON_TIME,
                 step + " begins with " + atRisk + " ms at risk");
         if (page.goesBack) {

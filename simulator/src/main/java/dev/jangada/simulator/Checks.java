@@ -36,11 +36,17 @@ final class Checks {
     private final Map<Long, Integer> leaders = new HashMap<>();
     private final Map<String, Published> seen = new HashMap<>();
     private boolean wasRestored;
+    private int format;
 
     Checks(Simulation sim) {
         this.sim = sim;
         this.ledger = new Ledger(sim);
         this.operators = new OperatorBook(sim);
+    }
+
+    /** The log format of the latest entry. */
+    int format() {
+        return format;
     }
 
     Ledger ledger() {
@@ -96,6 +102,7 @@ final class Checks {
     void applied(SimMaster master, RaftEntry entry, AppliedCore.Outcome outcome) {
         boolean isFirst = isFirst(entry);
         if (isFirst) {
+            format = master.core().read(ClusterState::format);
             enter(entry, outcome, master.core().read(ClusterState::timeMillis));
             master.core().read(state -> {
                 operators.enter(outcome.decisions(), state);
@@ -184,9 +191,10 @@ final class Checks {
         SimJobPlan plan = account.plan();
         Optional<Published> output = sim.storage().at("/out/" + plan.number());
         boolean isThere = output.filter(found -> found.job().equals(id.value())).isPresent();
-        // A PUBLISH attempt that is done and can't say so may still end in a failed job: its budget is the limit.
-        boolean mayBe = account.state() == JobState.FAILED;
-        Ledger.require(!isThere || mayBe, SimCheck.NO_EFFECT_BEFORE_COMMIT, id + " did not succeed, and has an output");
+        Ledger.require(
+                !isThere || account.admitsOutput(),
+                SimCheck.NO_EFFECT_BEFORE_COMMIT,
+                id + " did not succeed, and has an output");
     }
 
     /** A PLAN attempt makes the place for a job's output, which may have been cleaned up already. */
@@ -207,7 +215,8 @@ final class Checks {
         }
         SimJobPlan plan = account.plan();
         boolean isAllowed = switch (account.state()) {
-            case PUBLISHING, SUCCEEDED, FAILING, FAILED -> isComplete(id, account);
+            case PUBLISHING, SUCCEEDED, FAILING, CANCELLING -> isComplete(id, account);
+            case FAILED -> account.admitsOutput() && isComplete(id, account);
             default -> false;
         };
         Ledger.require(isAllowed, SimCheck.NO_EFFECT_BEFORE_COMMIT, job + " publishes while it is " + account.state());

@@ -5,6 +5,7 @@ import dev.jangada.core.AttemptId;
 import dev.jangada.core.AttemptResult;
 import dev.jangada.core.Command;
 import dev.jangada.core.Failure;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.Refusal;
 import dev.jangada.core.Reply;
 import dev.jangada.core.TaskId;
@@ -71,6 +72,7 @@ final class Ledger {
         private final Map<TaskId, Integer> failures = new HashMap<>();
         private final boolean isLater;
         private JobState state = JobState.SUBMITTED;
+        private boolean admitsOutput;
         private long version;
 
         private Account(SimJobPlan plan, boolean isLater) {
@@ -90,6 +92,11 @@ final class Ledger {
 
         SimJobPlan plan() {
             return plan;
+        }
+
+        /** Whether the job has failed without the promise that nothing is published. */
+        boolean admitsOutput() {
+            return admitsOutput;
         }
 
         JobState state() {
@@ -314,6 +321,11 @@ final class Ledger {
             if (event.to() == JobState.PUBLISHING) {
                 checkComplete(event.job(), job);
             }
+            boolean warns = event.verdict()
+                    .filter(verdict -> verdict.kind() == FailureCause.Kind.OUTCOME_UNKNOWN)
+                    .isPresent();
+            job.admitsOutput =
+                    event.to() == JobState.FAILED && (warns || sim.checks().format() < LogFormat.V8);
             if (event.to().isEnded()) {
                 sim.checks().ended(event.job(), job);
             }
@@ -334,8 +346,8 @@ final class Ledger {
                 case RESULTS_LOST -> sim.reach(Coverage.RESULTS_LOST_TOO_OFTEN);
                 case DEADLINE_PASSED -> sim.reach(Coverage.DEADLINE_PASSED);
                 case PERMANENT_FAILURE -> sim.reach(Coverage.PERMANENT_FAILURE);
-                case CANCELLED -> {
-                    // a cancellation
+                case CANCELLED, OUTCOME_UNKNOWN -> {
+                    // no budget was spent
                 }
             }
         }

@@ -5,10 +5,12 @@ import dev.jangada.core.AttemptId;
 import dev.jangada.core.EventKind;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.Reply;
+import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.decide.Decision;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Event;
+import dev.jangada.core.state.JobState;
 import dev.jangada.core.state.Journal;
 import dev.jangada.core.state.Step;
 import java.util.ArrayList;
@@ -35,6 +37,9 @@ final class OperatorBook {
     private final Map<String, Long> slotMillis = new HashMap<>();
     private final Map<WorkerId, String> unfencedProcesses = new HashMap<>();
     private final Set<WorkerId> drained = new HashSet<>();
+    /** Jobs that have had a PUBLISH attempt. */
+    private final Set<JobId> publishers = new HashSet<>();
+
     private long sequence;
     private long now;
     private boolean isKept;
@@ -52,6 +57,10 @@ final class OperatorBook {
             for (Event event : decision.events()) {
                 if (isKept) {
                     tell(event, due);
+                }
+                if (event instanceof Event.AttemptAssigned assigned
+                        && assigned.attempt().task().kind() == TaskKind.PUBLISH) {
+                    publishers.add(assigned.attempt().task().job());
                 }
                 charge(event);
                 watchWorkers(event);
@@ -86,13 +95,13 @@ final class OperatorBook {
             due.add("OPERATION " + recorded.event().subject());
             sim.reach(Coverage.EVENT_RECORDED);
         } else if (event instanceof Event.JobMoved moved && submitters.containsKey(moved.job())) {
-            switch (moved.to()) {
-                case SUCCEEDED -> due.add("JOB_SUCCEEDED job/" + moved.job());
-                case FAILING -> due.add("JOB_FAILED job/" + moved.job());
-                case CANCELLING -> due.add("JOB_CANCELLED job/" + moved.job());
-                default -> {
-                    // no end, or one that was told with its verdict
-                }
+            boolean waitsForEnd = sim.checks().format() >= LogFormat.V8 && publishers.contains(moved.job());
+            if (moved.to() == JobState.SUCCEEDED) {
+                due.add("JOB_SUCCEEDED job/" + moved.job());
+            } else if (moved.to() == (waitsForEnd ? JobState.FAILED : JobState.FAILING)) {
+                due.add("JOB_FAILED job/" + moved.job());
+            } else if (moved.to() == (waitsForEnd ? JobState.CANCELLED : JobState.CANCELLING)) {
+                due.add("JOB_CANCELLED job/" + moved.job());
             }
         }
     }

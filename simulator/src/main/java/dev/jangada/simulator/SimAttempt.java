@@ -147,8 +147,10 @@ final class SimAttempt {
             }
             case PUBLISH -> publish();
             default -> {
-                sim.storage().abort(attempt.getJob());
-                commit(AttemptOutcome.newBuilder().setDone(Nothing.getDefaultInstance()));
+                boolean isPublished = sim.storage().abort(attempt.getJob());
+                commit(AttemptOutcome.newBuilder()
+                        .setDone(Nothing.getDefaultInstance())
+                        .setPublished(isPublished));
             }
         }
     }

@@ -120,6 +120,12 @@ public enum SimCheck {
     HEALTHY_IS_NOT_FENCED,
     /** No finished task runs again unless a fault has touched the worker that holds its output. */
     FINISHED_WORK_IS_KEPT,
+    /** A worker id never gets an epoch twice, even if the worker was forgotten in between. */
+    EPOCHS_ARE_NEW,
+    /** A job that may have published succeeds if it has, and says so if that is not known. */
+    OUTCOME_IS_TRUE,
+    /** A forced cancellation ends every job. */
+    FORCE_ENDS_JOB,
     /** The product does not throw. */
     NO_CRASH,
     /** The model of Raft keeps its own promise: what is committed stays. */

@@ -66,11 +66,12 @@ final class SimStorage {
         return checkpoints;
     }
 
-    /** Removes all that a job has left. */
-    void abort(String job) {
+    /** Removes all that a job has left, and returns whether its output is published. */
+    boolean abort(String job) {
         stagings.remove(job);
         cleaned.add(job);
         checkpoints.delete(job, file -> true);
+        return published.values().stream().anyMatch(output -> output.job.equals(job));
     }
 
     /**

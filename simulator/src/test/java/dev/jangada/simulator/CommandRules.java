@@ -183,6 +183,7 @@ public final class CommandRules {
             requeued(requeued, state);
         } else if (event instanceof Event.JobMoved moved) {
             moved.verdict().ifPresent(verdict -> judge(moved.job(), verdict, state));
+            state.job(moved.job()).ifPresent(job -> EndingRules.check(moved, command, job));
         } else if (event instanceof Event.MapOutputsLost lost) {
             lost(lost, command, decision, state);
         }
@@ -191,16 +192,12 @@ public final class CommandRules {
     private static void moved(JobState from, Job job) {
         JobState to = job.state();
         require(!from.isEnded() || to == from, SimCheck.TERMINAL_IS_FINAL, job + " was " + from + " and is " + to);
-        boolean isStopped = to == JobState.CANCELLING || to == JobState.CANCELLED;
-        require(
-                from != JobState.PUBLISHING || !isStopped,
-                SimCheck.NO_EFFECT_BEFORE_COMMIT,
-                job + " is cancelled, and its output may be visible");
         boolean hasOutput = job.spec().output().isPresent() && !job.steps().isLater(); // that is of the first step
         boolean mayHaveLeft = job.counts().started() > 0 && hasOutput;
         boolean isTried = job.stage(TaskKind.ABORT)
                 .map(stage -> stage.state(0))
-                .filter(abort -> abort == TaskState.COMMITTED || abort == TaskState.FAILED)
+                .filter(abort ->
+                        abort == TaskState.COMMITTED || abort == TaskState.FAILED || abort == TaskState.DROPPED)
                 .isPresent();
         require(
                 !to.isEnded() || to == JobState.SUCCEEDED || !mayHaveLeft || isTried,
@@ -252,7 +249,7 @@ public final class CommandRules {
         TaskId id = event.attempt().task();
         Job job = state.job(id.job()).orElseThrow();
         if (command instanceof Command.TimeOutAttempt timeOut) {
-            long patience = job.spec().options().attemptTimeoutMillis();
+            long patience = job.spec().options().timeoutMillis(id.kind());
             require(
                     patience > 0 && timeOut.silentMillis() >= patience,
                     SimCheck.PATIENCE_IS_THE_JOBS,

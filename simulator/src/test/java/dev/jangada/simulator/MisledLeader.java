@@ -16,6 +16,7 @@ import dev.jangada.core.LogFormat;
 import dev.jangada.core.NextStep;
 import dev.jangada.core.PartMetadata;
 import dev.jangada.core.PlanSummary;
+import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerProfile;
@@ -103,6 +104,51 @@ final class MisledLeader {
             }
         }
         revoke();
+        stopPublishers();
+        forgetWorkers();
+    }
+
+    /** Ends all jobs by force. Then stops a new one while it publishes, and ends its cleanup in any way. */
+    private void stopPublishers() {
+        forceAll();
+        apply(register(WORKERS, 0));
+        WorkerRef worker = ref(new WorkerId("w" + WORKERS));
+        JobId job = core.state().nextJobId();
+        apply(submit(JOBS, false));
+        AttemptId plan = new TaskId(job, TaskKind.PLAN, 0).attempt(0);
+        apply(new Command.AssignAttempt(plan.task(), worker, "why not"));
+        PlanSummary nothing = new PlanSummary(0, 0, true, true, Blob.EMPTY, 0, 0);
+        apply(new Command.CommitAttempt(plan, worker, new AttemptResult.Planned(nothing)));
+        if (random.nextInt(4) > 0) {
+            apply(new Command.AssignAttempt(new TaskId(job, TaskKind.PUBLISH, 0), worker, "why not"));
+        }
+        apply(new Command.CancelJob(job, "why not"));
+        AttemptId abort = new TaskId(job, TaskKind.ABORT, 0).attempt(0);
+        apply(new Command.AssignAttempt(abort.task(), worker, "why not"));
+        apply(anyOf(
+                new Command.CommitAttempt(abort, worker, new AttemptResult.Cleaned(true)),
+                new Command.CommitAttempt(abort, worker, new AttemptResult.Cleaned(false)),
+                new Command.CommitAttempt(abort, worker, new AttemptResult.Done()),
+                new Command.FailAttempt(abort, worker, new Failure(Failure.Kind.PERMANENT, "m", "l")),
+                new Command.TimeOutAttempt(abort, worker, 1_000, "")));
+        forceAll();
+    }
+
+    private void forceAll() {
+        List.copyOf(core.state().liveJobs()).forEach(job -> apply(new Command.CancelJob(job.id(), "why not", true)));
+        Ledger.require(core.state().liveJobs().isEmpty(), SimCheck.FORCE_ENDS_JOB, "a job is still live");
+    }
+
+    /** Forgets workers in any state, and lets them register again. */
+    private void forgetWorkers() {
+        WorkerId id = new WorkerId("w" + random.nextInt(WORKERS));
+        WorkerRef old = ref(id);
+        apply(new Command.ForgetWorker(old));
+        apply(new Command.FenceWorker(old, "why not"));
+        apply(new Command.ForgetWorker(old));
+        restore(core.state().hash());
+        apply(new Command.RegisterWorker(id, "again", new WorkerProfile("w:1", "machine", "/d", 1, "1")));
+        Ledger.require(ref(id).epoch() > old.epoch(), SimCheck.EPOCHS_ARE_NEW, ref(id) + " follows " + old);
     }
 
     /** Operators whose clocks differ. */

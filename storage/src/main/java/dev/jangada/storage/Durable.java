@@ -29,13 +29,15 @@ final class Durable {
         if (directory.getFileSystem() != FileSystems.getDefault()) {
             return;
         }
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+        try (FileChannel channel = RegularFiles.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         }
+        StorageRetries.reportProgress();
     }
 
     /** Creates a directory, unless somebody else is faster. */
     static void createDirectory(Path directory) throws IOException {
+        StorageRetries.reportProgress();
         try {
             Files.createDirectory(directory);
         } catch (FileAlreadyExistsException e) {
@@ -93,6 +95,7 @@ final class Durable {
     /** Renames in one step; the target may be a file or an empty directory. */
     static void rename(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        StorageRetries.reportProgress();
     }
 
     /** Renames in one step, unless there is nothing to rename. */
@@ -115,6 +118,7 @@ final class Durable {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                 Files.deleteIfExists(file);
+                StorageRetries.reportProgress();
                 return FileVisitResult.CONTINUE;
             }
 

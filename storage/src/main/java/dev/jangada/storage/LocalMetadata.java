@@ -1,7 +1,6 @@
 package dev.jangada.storage;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
@@ -16,7 +15,7 @@ record LocalMetadata(PathResolver paths) implements MetadataStore {
     @Override
     public Optional<byte[]> read(String path) throws StorageException {
         try {
-            return Optional.of(Files.readAllBytes(paths.absolute(path, path)));
+            return Optional.of(RegularFiles.read(paths.absolute(path, path)));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {

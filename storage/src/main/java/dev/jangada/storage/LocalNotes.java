@@ -29,7 +29,7 @@ final class LocalNotes {
     Optional<byte[]> read(String name) throws StorageException {
         Path file = directory.resolve(PartNames.check(name)).resolve(CONTENT);
         try {
-            return Optional.of(Files.readAllBytes(file));
+            return Optional.of(RegularFiles.read(file));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {

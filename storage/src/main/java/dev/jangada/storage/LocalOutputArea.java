@@ -211,13 +211,23 @@ final class LocalOutputArea implements OutputArea {
     }
 
     @Override
-    public void abort() throws StorageException {
+    public boolean abort() throws StorageException {
         try {
             discard();
+            return isPublished();
         } catch (IOException e) {
             throw LocalPaths.failure(
                     "Cannot remove " + places.staging().directory(), e, "remove it by hand once the job has ended");
         }
+    }
+
+    /** Whether the output is this job's. If so it is made durable, because its publisher may not have got that far. */
+    private boolean isPublished() throws IOException {
+        boolean isOurs = ManifestJson.ownerOf(places.output()).equals(Optional.of(places.job()));
+        if (isOurs) {
+            Durable.syncDirectory(places.parent());
+        }
+        return isOurs;
     }
 
     /** Discards the staging directory, and what earlier publishers, aborts and plan attempts of this job left when they died. */

@@ -193,6 +193,8 @@ final class LocalPaths {
 
     /** The entries of a directory, in no order. */
     static List<Path> children(Path directory) throws IOException {
+        RegularFiles.check(directory);
+        StorageRetries.reportProgress();
         List<Path> children = new ArrayList<>();
         try (DirectoryStream<Path> stream = Files.newDirectoryStream(directory)) {
             stream.forEach(children::add);

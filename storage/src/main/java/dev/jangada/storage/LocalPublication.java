@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -145,7 +146,8 @@ final class LocalPublication {
         observer.after(PublishStep.MANIFEST_NAMED);
 
         Path success = staging.complete().resolve(OutputArea.SUCCESS);
-        try (FileChannel channel = FileChannel.open(success, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = RegularFiles.open(
+                success, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
             channel.force(true);
         }
         checkNothingElse(manifest);
@@ -187,6 +189,7 @@ final class LocalPublication {
 
     /** Moves a winner to its final name, unless it is there already. */
     private void gather(WinningFile file) throws IOException {
+        StorageRetries.reportProgress();
         Path target = LocalPaths.child(staging.complete(), file.part().name());
         if (!Files.exists(target)) {
             Durable.renameIfPresent(file.staged(staging), target);

@@ -26,7 +26,7 @@ final class LocalReadableFile implements ReadableFile {
 
     static LocalReadableFile open(Path path) throws StorageException {
         try {
-            FileChannel channel = FileChannel.open(path, StandardOpenOption.READ);
+            FileChannel channel = RegularFiles.open(path, StandardOpenOption.READ);
             try {
                 return new LocalReadableFile(
                         path, channel, FileVersion.attributes(path).fileKey());

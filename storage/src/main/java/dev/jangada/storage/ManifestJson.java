@@ -11,6 +11,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
@@ -84,7 +85,7 @@ public final class ManifestJson {
 
     /** The manifest in a file, as {@link #decode} gives it. */
     static Manifest read(Path file) throws IOException {
-        return decode(Files.readAllBytes(file), file.toString());
+        return decode(RegularFiles.read(file), file.toString());
     }
 
     /**
@@ -198,6 +199,9 @@ public final class ManifestJson {
 
     /** The fields of the object in a file that are texts; none if it is no such file or not there. */
     static Map<String, String> texts(Path file) throws IOException {
+        if (RegularFiles.isSpecial(file) || isDirectoryOrBelowFile(file)) {
+            return Map.of();
+        }
         try (InputStream bytes = Files.newInputStream(file)) {
             return texts(bytes);
         } catch (NoSuchFileException | NotDirectoryException e) {
@@ -223,5 +227,13 @@ public final class ManifestJson {
         } catch (JsonProcessingException e) {
             return Map.of();
         }
+    }
+
+    /** Reading such a local path fails with an exception that looks like a failure of the disk. */
+    private static boolean isDirectoryOrBelowFile(Path file) {
+        Path parent = file.getParent();
+        return parent != null
+                && file.getFileSystem() == FileSystems.getDefault()
+                && (Files.isDirectory(file) || Files.isRegularFile(parent) || RegularFiles.isSpecial(parent));
     }
 }

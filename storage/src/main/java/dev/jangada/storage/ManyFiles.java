@@ -5,7 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.concurrent.ForkJoinPool;
 
 /** Works on many files side by side: as many as there are processors on a disk, and more where each waits for a server. */
 final class ManyFiles {
@@ -20,33 +19,28 @@ final class ManyFiles {
         void run(T item) throws IOException;
     }
 
-    /** Runs an action for each item; {@code near} lies in their file system. */
+    /**
+     * Runs an action for each item; {@code near} lies in their file system. The threads belong to this call, so storage
+     * that hangs blocks no other job, and an interrupt ends the wait.
+     */
     static <T> void each(Path near, Collection<T> items, Action<T> action) throws IOException {
-        Runnable all = () -> items.parallelStream().forEach(item -> {
-            try {
-                action.run(item);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
+        int threads = near.getFileSystem() == FileSystems.getDefault()
+                ? Runtime.getRuntime().availableProcessors()
+                : AT_A_SERVER;
         try {
-            if (near.getFileSystem() == FileSystems.getDefault()) {
-                all.run();
-            } else {
-                inOwnPool(all);
+            Requests.each(items, threads, item -> {
+                try {
+                    action.run(item);
+                    return item;
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+        } catch (IllegalStateException e) {
+            if (e.getCause() instanceof UncheckedIOException failure) {
+                throw failure.getCause();
             }
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
-        }
-    }
-
-    /** A parallel stream uses the pool in which it is begun. */
-    private static void inOwnPool(Runnable all) {
-        ForkJoinPool pool = new ForkJoinPool(AT_A_SERVER);
-        try {
-            pool.submit(all).join();
-        } finally {
-            pool.shutdownNow();
+            throw e;
         }
     }
 }

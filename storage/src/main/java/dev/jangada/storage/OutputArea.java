@@ -88,11 +88,13 @@ public interface OutputArea {
     }
 
     /**
-     * Discards everything that was not published. May be repeated; never touches a published output.
+     * Discards everything that was not published. May be repeated; never touches a published output. Once it has
+     * returned, no publisher of this job can publish any more.
      *
+     * @return whether this job's output is published
      * @throws StorageException if something could not be removed
      */
-    void abort() throws StorageException;
+    boolean abort() throws StorageException;
 
     /**
      * Where the job keeps its checkpoints until it is published or aborted.

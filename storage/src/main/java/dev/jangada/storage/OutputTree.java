@@ -37,6 +37,7 @@ final class OutputTree {
             String name = child.getFileName().toString();
             boolean isOutput = outputs.contains(name) && Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS);
             for (Path entry : isOutput ? sorted(child) : List.of(child)) {
+                StorageRetries.reportProgress();
                 Optional<String> objection = judge.objection(isOutput ? name + "/" + entry.getFileName() : name, entry);
                 if (objection.isPresent()) {
                     return objection;

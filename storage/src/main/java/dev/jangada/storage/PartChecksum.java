@@ -36,9 +36,10 @@ final class PartChecksum {
         ByteBuffer buffer = file.getFileSystem() == FileSystems.getDefault()
                 ? BUFFER.get()
                 : ByteBuffer.allocate((int) Math.min(BUFFER_BYTES, length + 1)); // Hadoop reads into arrays
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+        try (FileChannel channel = RegularFiles.open(file, StandardOpenOption.READ)) {
             while (channel.read(buffer.clear()) >= 0) {
                 crc.update(buffer.flip());
+                StorageRetries.reportProgress();
             }
         }
         return (int) crc.getValue() == part.crc32c()

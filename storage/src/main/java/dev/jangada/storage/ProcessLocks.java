@@ -73,7 +73,7 @@ public final class ProcessLocks {
             return Optional.of(true); // looking closer would release the lock: closing any channel of a file does
         }
         Path file = staging.alive();
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = RegularFiles.open(file, StandardOpenOption.WRITE)) {
             return Optional.of(channel.tryLock() == null);
         } catch (OverlappingFileLockException e) {
             return Optional.of(true);

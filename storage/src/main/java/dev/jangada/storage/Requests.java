@@ -36,7 +36,7 @@ public final class Requests {
             return List.of();
         }
         AtomicBoolean isOver = new AtomicBoolean();
-        ExecutorService threads = Executors.newFixedThreadPool(Math.min(atOnce, items.size()));
+        ExecutorService threads = Executors.newFixedThreadPool(Math.min(atOnce, items.size()), Requests::daemon);
         try {
             List<Future<R>> running = new ArrayList<>();
             for (T item : items) {
@@ -50,6 +50,13 @@ public final class Requests {
             isOver.set(true);
             threads.shutdownNow();
         }
+    }
+
+    /** A request that hangs must not keep the process alive. */
+    private static Thread daemon(Runnable work) {
+        Thread thread = new Thread(work, "storage-request");
+        thread.setDaemon(true);
+        return thread;
     }
 
     private static <T, R> R run(T item, Action<T, R> action, AtomicBoolean isOver) throws StorageException {

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 
 /**
- * Tells an attempt about requests that its storages repeat. Storages and their clients are shared by all attempts of a process, so the
+ * Tells an attempt about operations that its storages complete or repeat. Storages and their clients are shared by all attempts of a process, so the
  * thread says whose request it is. Thread-safe.
  */
 public final class StorageRetries {
@@ -22,6 +22,9 @@ public final class StorageRetries {
     public interface Listener {
         /** A request will be repeated after a pause. */
         void retrying(Cause cause, Duration pause);
+
+        /** An operation is complete, so the storage does not hang. */
+        default void progressed() {}
     }
 
     private static final ThreadLocal<Listener> OF_THREAD = ThreadLocal.withInitial(() -> (cause, pause) -> {});
@@ -41,6 +44,11 @@ public final class StorageRetries {
     /** Reports a retry of this thread. */
     public static void report(Cause cause, Duration pause) {
         OF_THREAD.get().retrying(cause, pause);
+    }
+
+    /** Reports that an operation of this thread is complete. Long loops over files or bytes must call this. */
+    public static void reportProgress() {
+        OF_THREAD.get().progressed();
     }
 
     /** Work for another thread, whose retries count as those of this one. */

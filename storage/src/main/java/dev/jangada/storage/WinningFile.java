@@ -63,7 +63,7 @@ record WinningFile(PartSummary part, boolean isListed) {
         Path file = places.staging().attempt(part.name(), part.attempt());
         byte[] bytes;
         try {
-            bytes = Files.readAllBytes(file);
+            bytes = RegularFiles.read(file);
         } catch (NoSuchFileException e) {
             throw Files.isDirectory(places.staging().attempts()) ? lost(places, part, e) : e;
         }

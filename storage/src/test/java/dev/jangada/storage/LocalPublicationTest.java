@@ -97,7 +97,7 @@ class LocalPublicationTest {
     @ValueSource(booleans = {false, true})
     void abortAfterAnyCrashLeavesTheOldOutputOrTheNew(boolean overwrite) throws IOException {
         for (int n = 1; crashAfter(n, overwrite, EnumSet.noneOf(PublishStep.class)); n++) {
-            area().abort();
+            assertThat(area().abort()).isEqualTo(Files.exists(output.resolve(name(0))));
             if (overwrite && ManifestJson.ownerOf(output).equals(Optional.of(EARLIER))) {
                 assertThat(names(output)).containsExactly(OLD);
             } else if (overwrite || Files.exists(output)) {

@@ -184,6 +184,9 @@ class AttacksIT {
                             .contains(job)
                             .doesNotContain("beside.gate");
                     assertThat(answered("logs", job, masters).out()).contains("is not a job of ana");
+                    assertThat(answered("jobs", "cancel", job, "--force", masters)
+                                    .out())
+                            .contains("only an operator may");
                     return answered("jobs", "cancel", job, masters).out();
                 }));
     }

@@ -205,11 +205,17 @@ public final class MasterClient implements AutoCloseable {
 
     /** Asks for a cancel; the answer is the job as it is then. */
     public JobInfo cancel(String job, String reason) {
+        return cancel(job, reason, false);
+    }
+
+    /** The same; with {@code force}, which only operators may use, the job ends at once and is not cleaned up. */
+    public JobInfo cancel(String job, String reason, boolean force) {
         return call(
                         (stub, header) -> stub.cancelJob(CancelJobRequest.newBuilder()
                                 .setHeader(header)
                                 .setJob(job)
                                 .setReason(reason)
+                                .setForce(force)
                                 .build()),
                         response -> response.getHeader())
                 .getJob();

@@ -3,6 +3,7 @@ package dev.jangada.core.decide;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Command;
 import dev.jangada.core.Failure;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.PoisonRecord;
 import dev.jangada.core.Refusal;
 import dev.jangada.core.Reply;
@@ -163,13 +164,13 @@ final class AttemptDecisions {
     /** A leader's patience is a hint; here is what the job wants. */
     static Reply timeOut(CommandContext turn, Command.TimeOutAttempt command) {
         TaskKind kind = command.attempt().task().kind();
-        if (kind == TaskKind.PUBLISH || kind == TaskKind.ABORT) {
+        if (!kind.runsUserCode() && turn.format() < LogFormat.V8) {
             return CommandContext.refused(
                     Refusal.INVALID, command.attempt() + " runs no user code: it has all the time it needs");
         }
         return owned(turn, command.attempt(), command.worker(), attempt -> {
             Job job = turn.state().job(command.attempt().task().job()).orElseThrow();
-            long patience = job.spec().options().attemptTimeoutMillis();
+            long patience = job.spec().options().timeoutMillis(kind);
             if (patience == 0 || command.silentMillis() < patience) {
                 return CommandContext.refused(
                         Refusal.INVALID,
@@ -177,10 +178,14 @@ final class AttemptDecisions {
                                 + (patience == 0 ? "for ever" : patience + " ms"));
             }
             return live(turn, attempt, () -> {
+                String cause = kind.runsUserCode()
+                        ? "its code hangs, or needs a longer --attempt-timeout"
+                        : "check that the storage of the output answers on worker "
+                                + command.worker().worker();
                 Failure failure = new Failure(
                         Failure.Kind.TIMED_OUT,
                         "no progress for " + command.silentMillis() + " ms (the job's attempt timeout is " + patience
-                                + " ms): its code hangs, or needs a longer --attempt-timeout",
+                                + " ms): " + cause,
                         Limits.cutHead(command.logTail(), Limits.LOST_LOG_LENGTH));
                 turn.emit(new Event.AttemptFailed(command.attempt(), failure));
                 JobTermination.tryAgain(turn, attempt, failure);

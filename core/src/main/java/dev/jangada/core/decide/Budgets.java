@@ -1,5 +1,6 @@
 package dev.jangada.core.decide;
 
+import dev.jangada.core.Failure;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.FailureCause;
@@ -35,7 +36,10 @@ final class Budgets {
     /** The verdict if a budget of the task is spent by {@code last}, its last attempt. */
     static Optional<FailureCause> spent(Job job, TaskKind kind, Attempt last, String why) {
         Task task = last.task();
-        if (task.failures() >= failures(job, kind)) {
+        // A publisher that hangs holds a slot for the whole timeout, so it does not get the larger budget.
+        boolean hangs = kind == TaskKind.PUBLISH && last.failure().equals(Optional.of(Failure.Kind.TIMED_OUT));
+        int failures = hangs ? job.spec().options().failureBudget() : failures(job, kind);
+        if (task.failures() >= failures) {
             return Optional.of(verdict(FailureCause.Kind.FAILURE_BUDGET_SPENT, last, task.failures(), why));
         }
         int losses = losses(job, kind);

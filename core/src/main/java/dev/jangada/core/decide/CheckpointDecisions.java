@@ -10,6 +10,7 @@ import dev.jangada.core.Reply;
 import dev.jangada.core.StepLabel;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.Checkpoint;
+import dev.jangada.core.state.Checkpoints;
 import dev.jangada.core.state.Event;
 import dev.jangada.core.state.FailureCause;
 import dev.jangada.core.state.Job;
@@ -38,7 +39,18 @@ final class CheckpointDecisions {
         return turn.format() >= LogFormat.V6
                 && interval > 0
                 && first.plan().orElseThrow().publishes()
-                && turn.state().timeMillis() - since >= interval;
+                && turn.state().timeMillis() - since
+                        >= currentInterval(first.steps().checkpoints(), interval);
+    }
+
+    /**
+     * After a rollback the interval starts at zero and at least doubles with each checkpoint, up to the configured one.
+     * So a job makes progress however long its interval is, if one step and its copy fit between two losses.
+     */
+    private static long currentInterval(Checkpoints checkpoints, long configured) {
+        return checkpoints.rollbackMillis() == 0
+                ? configured
+                : Math.min(configured, checkpoints.sinceMillis() - checkpoints.rollbackMillis());
     }
 
     /** Begins the step that writes one after {@code done}. It needs no planner, since the core knows all parts. */

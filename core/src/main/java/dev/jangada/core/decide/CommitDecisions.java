@@ -56,6 +56,9 @@ final class CommitDecisions {
 
     /** Plans have labels and counters since log format 5. */
     private static AttemptResult agreed(CommandContext turn, AttemptResult result) {
+        if (result instanceof AttemptResult.Cleaned && turn.format() < LogFormat.V8) {
+            return new AttemptResult.Done();
+        }
         if (!(result instanceof AttemptResult.Planned planned)) {
             return result;
         } else if (turn.format() < LogFormat.V5) {
@@ -103,7 +106,7 @@ final class CommitDecisions {
             }
             case MAP, REDUCE -> afterTask(turn, job);
             case PUBLISH -> turn.emit(new Event.JobMoved(job.id(), JobState.SUCCEEDED, Optional.empty()));
-            case ABORT -> JobTermination.finish(turn, job);
+            case ABORT -> JobTermination.cleanedUp(turn, job, result);
         }
     }
 

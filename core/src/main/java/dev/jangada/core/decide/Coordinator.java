@@ -115,6 +115,11 @@ public final class Coordinator {
         }
 
         @Override
+        public Reply forgetWorker(Command.ForgetWorker command) {
+            return WorkerDecisions.forget(turn, command);
+        }
+
+        @Override
         public Reply assignAttempt(Command.AssignAttempt command) {
             return AttemptDecisions.assign(turn, command);
         }

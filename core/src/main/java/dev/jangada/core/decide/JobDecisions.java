@@ -82,23 +82,25 @@ final class JobDecisions {
         if (job.steps().isLater()) {
             return ofStep(turn, job);
         }
+        String reason = Limits.cut(command.reason(), Limits.REASON_LENGTH);
+        if (job.state().canBeStopped(turn.format())) {
+            JobTermination.stop(turn, job, JobState.CANCELLING, FailureCause.cancelled(reason));
+        }
+        if (command.isForced() && turn.format() >= LogFormat.V8 && job.state().isStopping()) {
+            JobTermination.skipCleanup(turn, job, "the job was ended by force (" + reason + ")");
+            return CommandContext.accepted();
+        }
         return switch (job.state()) {
-            case SUBMITTED, PLANNING, RUNNING, STEPPING -> {
-                String reason = Limits.cut(command.reason(), Limits.REASON_LENGTH);
-                JobTermination.stop(turn, job, JobState.CANCELLING, FailureCause.cancelled(reason));
-                yield CommandContext.accepted();
-            }
             case CANCELLING, CANCELLED -> CommandContext.accepted();
             case PUBLISHING ->
                 CommandContext.refused(
                         Refusal.WRONG_STATE, job + " is done and publishes its output: it can't be cancelled any more");
-            case FAILING, FAILED, SUCCEEDED ->
+            case SUBMITTED, PLANNING, RUNNING, STEPPING, FAILING, FAILED, SUCCEEDED ->
                 CommandContext.refused(
                         Refusal.WRONG_STATE, job + " is " + job.state() + ": there is nothing to cancel");
         };
     }
 
-    /** A job that publishes is done but for making its output visible, and may end. */
     static Reply expire(CommandContext turn, Command.ExpireJob command) {
         Optional<Job> found = turn.state().job(command.job());
         if (found.isEmpty()) {
@@ -110,18 +112,15 @@ final class JobDecisions {
         }
         long deadline = job.spec().options().deadlineMillis();
         long took = turn.stamp().timeMillis() - job.submittedMillis();
-        return switch (job.state()) {
-            case SUBMITTED, PLANNING, RUNNING, STEPPING -> {
-                if (deadline == 0 || took < deadline) {
-                    yield CommandContext.refused(Refusal.WRONG_STATE, job + " is in time");
-                }
-                JobTermination.stop(turn, job, JobState.FAILING, FailureCause.late(deadline));
-                yield CommandContext.accepted();
-            }
-            case PUBLISHING, CANCELLING, CANCELLED, FAILING, FAILED, SUCCEEDED ->
-                CommandContext.refused(
-                        Refusal.WRONG_STATE, job + " is " + job.state() + ": its deadline means nothing any more");
-        };
+        if (!job.state().canBeStopped(turn.format())) {
+            return CommandContext.refused(
+                    Refusal.WRONG_STATE, job + " is " + job.state() + ": its deadline means nothing any more");
+        }
+        if (deadline == 0 || took < deadline) {
+            return CommandContext.refused(Refusal.WRONG_STATE, job + " is in time");
+        }
+        JobTermination.stop(turn, job, JobState.FAILING, FailureCause.late(deadline));
+        return CommandContext.accepted();
     }
 
     static Reply forget(CommandContext turn, Command.ForgetJob command) {

@@ -1,6 +1,8 @@
 package dev.jangada.core.decide;
 
+import dev.jangada.core.AttemptResult;
 import dev.jangada.core.Failure;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.state.Attempt;
@@ -8,6 +10,7 @@ import dev.jangada.core.state.Event;
 import dev.jangada.core.state.FailureCause;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.JobState;
+import dev.jangada.core.state.Publication;
 import dev.jangada.core.state.RetryReason;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.StopCause;
@@ -77,7 +80,7 @@ final class JobTermination {
         turn.emit(new Event.TaskFailed(task));
         if (task.kind() == TaskKind.ABORT) {
             turn.emit(new Event.CleanupSkipped(job.id(), verdict.sentence()));
-            finish(turn, job);
+            finishUnchecked(turn, job);
         } else if (job.steps().writesCheckpoint()) {
             CheckpointDecisions.abandon(turn, job, verdict);
         } else {
@@ -122,6 +125,35 @@ final class JobTermination {
     private static void stopLive(CommandContext turn, Task task) {
         for (Attempt attempt : task.liveAttempts()) {
             turn.emit(new Event.AttemptStopped(attempt.id(), StopCause.JOB_ENDS, "the job is cancelled or fails"));
+        }
+    }
+
+    /** Ends a job that is being stopped without waiting for its cleanup. */
+    static void skipCleanup(CommandContext turn, Job job, String why) {
+        stopLive(turn, job.stage(TaskKind.ABORT).orElseThrow());
+        turn.emit(new Event.TasksDropped(job.id()));
+        turn.emit(new Event.CleanupSkipped(job.id(), why));
+        finishUnchecked(turn, job);
+    }
+
+    /** The ABORT task is committed. If it found the output published, the job was stopped too late, and has succeeded. */
+    static void cleanedUp(CommandContext turn, Job job, AttemptResult result) {
+        if (!(result instanceof AttemptResult.Cleaned cleaned)) {
+            finishUnchecked(turn, job);
+        } else if (cleaned.isPublished() && Publication.wasAttempted(job)) {
+            turn.emit(new Event.JobMoved(job.id(), JobState.SUCCEEDED, Optional.empty()));
+        } else {
+            finish(turn, job);
+        }
+    }
+
+    /** Ends a job whose output no worker has checked. If that may be published, the job fails and says so. */
+    private static void finishUnchecked(CommandContext turn, Job job) {
+        if (turn.format() >= LogFormat.V8 && Publication.wasAttempted(job)) {
+            turn.emit(
+                    new Event.JobMoved(job.id(), JobState.FAILED, job.verdict().map(FailureCause::withUnknownOutcome)));
+        } else {
+            finish(turn, job);
         }
     }
 

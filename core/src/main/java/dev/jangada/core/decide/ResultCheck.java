@@ -138,6 +138,11 @@ final class ResultCheck implements AttemptResult.Visitor<Optional<String>> {
     }
 
     @Override
+    public Optional<String> cleaned(AttemptResult.Cleaned result) {
+        return kind == TaskKind.ABORT ? Optional.empty() : wrongKind("the result of a cleanup");
+    }
+
+    @Override
     public Optional<String> done(AttemptResult.Done result) {
         return kind == TaskKind.PUBLISH || kind == TaskKind.ABORT ? Optional.empty() : wrongKind("nothing");
     }

@@ -178,7 +178,7 @@ final class StepDecisions {
                 JobState.CANCELLING,
                 FailureCause.cancelled("a result that it may read is lost: " + cause));
         turn.emit(new Event.StepsUndone(first.id(), cause));
-        int times = first.steps().taken().map(StepsTaken::undone).orElseThrow();
+        int times = rollbacksCharged(turn, first);
         if (times >= Budgets.losses(first, TaskKind.PLAN)) {
             FailureCause verdict = Budgets.verdict(FailureCause.Kind.RESULTS_LOST, lost, times, cause);
             JobTermination.stop(turn, first, JobState.FAILING, verdict);
@@ -188,5 +188,16 @@ final class StepDecisions {
         Optional<Checkpoint> to = first.steps().checkpoints().latest();
         Blob from = to.map(Checkpoint::from).orElse(Blob.EMPTY);
         begin(turn, first, from, List.of(), to.map(Checkpoint::ids).orElse(List.of()));
+    }
+
+    /**
+     * How many rollbacks count against the loss budget. A checkpoint is progress, so those before it do not count. All
+     * count again when the checkpoint is lost; otherwise storage that damages every checkpoint would keep the job alive.
+     */
+    private static int rollbacksCharged(CommandContext turn, Job first) {
+        Checkpoints checkpoints = first.steps().checkpoints();
+        return turn.format() >= LogFormat.V8 && checkpoints.latest().isPresent()
+                ? checkpoints.rollbacks()
+                : first.steps().taken().map(StepsTaken::undone).orElseThrow();
     }
 }

@@ -8,10 +8,12 @@ import dev.jangada.core.Reply;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerProfile;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Event;
 import dev.jangada.core.state.Limits;
 import dev.jangada.core.state.Worker;
 import dev.jangada.core.state.WorkerState;
+import java.util.Comparator;
 import java.util.Optional;
 
 /** Workers that come, are drained, are fenced and go. */
@@ -29,18 +31,7 @@ final class WorkerDecisions {
         }
         Optional<Worker> known = turn.state().worker(command.worker());
         if (known.isEmpty()) {
-            return turn.state().workers().size() < Limits.WORKERS
-                    ? enroll(
-                            turn,
-                            new WorkerRef(
-                                    command.worker(),
-                                    Generations.termBefore(
-                                                    Generations.of(turn.stamp().term()))
-                                            + 1),
-                            command)
-                    : CommandContext.refused(
-                            Refusal.LIMIT,
-                            Limits.WORKERS + " worker ids are known already: start workers under ids used before");
+            return registerNew(turn, command);
         }
         Worker worker = known.get();
         boolean sameProcess = worker.incarnation().equals(command.incarnation());
@@ -68,6 +59,31 @@ final class WorkerDecisions {
         }
         long above = Math.max(worker.ref().epoch(), Generations.termBefore(generation));
         return enroll(turn, new WorkerRef(command.worker(), above + 1), command);
+    }
+
+    /** The id may be that of a forgotten worker, so its epoch starts above all that were forgotten. */
+    private static Reply registerNew(CommandContext turn, Command.RegisterWorker command) {
+        ClusterState state = turn.state();
+        if (state.workers().size() >= Limits.WORKERS) {
+            Optional<Worker> departed = turn.format() >= LogFormat.V8 ? firstToForget(state) : Optional.empty();
+            if (departed.isEmpty()) {
+                String advice = turn.format() >= LogFormat.V8
+                        ? " workers are running already: stop one before you start another"
+                        : " worker ids are known already: start workers under ids used before";
+                return CommandContext.refused(Refusal.LIMIT, Limits.WORKERS + advice);
+            }
+            turn.emit(new Event.WorkerForgotten(departed.get().ref()));
+        }
+        long generation = Generations.of(turn.stamp().term());
+        long floor = Math.max(state.forgottenEpoch(), Generations.termBefore(generation));
+        return enroll(turn, new WorkerRef(command.worker(), floor + 1), command);
+    }
+
+    /** The worker that left first. Drained workers come last, because their processes may still run. */
+    private static Optional<Worker> firstToForget(ClusterState state) {
+        return state.workers().stream()
+                .filter(worker -> !worker.isTrusted())
+                .min(Comparator.comparing(Worker::isDrained).thenComparingLong(Worker::sinceMillis));
     }
 
     private static Reply enroll(CommandContext turn, WorkerRef ref, Command.RegisterWorker command) {
@@ -164,6 +180,25 @@ final class WorkerDecisions {
 
     private static Reply retire(CommandContext turn, Worker worker) {
         turn.emit(new Event.WorkerRetired(worker.id()));
+        return CommandContext.accepted();
+    }
+
+    static Reply forget(CommandContext turn, Command.ForgetWorker command) {
+        if (turn.format() < LogFormat.V8) {
+            return ClusterDecisions.notYet("forgetting a worker");
+        }
+        WorkerRef ref = command.worker();
+        Optional<Worker> found = turn.state().worker(ref.worker());
+        if (found.isEmpty()) {
+            return unknown(ref.worker());
+        }
+        if (found.get().isTrusted() || !found.get().ref().equals(ref)) {
+            return CommandContext.refused(
+                    Refusal.WRONG_STATE,
+                    ref + " is not forgotten: " + found.get() + " is "
+                            + found.get().state());
+        }
+        turn.emit(new Event.WorkerForgotten(ref));
         return CommandContext.accepted();
     }
 

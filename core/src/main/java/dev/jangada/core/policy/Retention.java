@@ -1,6 +1,8 @@
 package dev.jangada.core.policy;
 
 import dev.jangada.core.Command;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.WorkerId;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Limits;
@@ -8,6 +10,7 @@ import dev.jangada.core.state.Worker;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Selects the jobs whose state is dropped. Times are wall clock ms, as in the state.
@@ -25,6 +28,12 @@ public record Retention(int jobsKept, long jobsKeptMillis, int jobsAtMost, long 
 
     /** Who waits for a job learns how it ended, though its leader was replaced at that moment. */
     static final long SEEN_MILLIS = 30_000;
+
+    /** How long a worker that has left stays in the state. */
+    static final long DEPARTED_KEPT_MILLIS = 24 * 3_600_000L;
+
+    /** How many such workers stay at most. */
+    static final int MAX_DEPARTED = 1_000;
 
     /**
      * 200 jobs and those of the last hour, but no more than 2,000, and fewer if they are large; workers fenced for 10
@@ -45,6 +54,30 @@ public record Retention(int jobsKept, long jobsKeptMillis, int jobsAtMost, long 
             };
             if (goes) {
                 commands.add(new Command.RetireWorker(worker.id()));
+            }
+        }
+        return commands;
+    }
+
+    /**
+     * The workers to forget, oldest first: those that left a day ago, and all but the latest 1,000.
+     *
+     * @param isAttached whether a worker has a session; a drained worker that has one must stay drained
+     */
+    public static List<Command.ForgetWorker> departed(
+            ClusterState state, Predicate<WorkerId> isAttached, long nowMillis) {
+        if (state.format() < LogFormat.V8) {
+            return List.of();
+        }
+        List<Worker> departed = state.workers().stream()
+                .filter(worker -> !worker.isTrusted() && !isAttached.test(worker.id()))
+                .sorted(Comparator.comparingLong(Worker::sinceMillis))
+                .toList();
+        List<Command.ForgetWorker> commands = new ArrayList<>();
+        for (Worker worker : departed) {
+            boolean isOld = nowMillis - worker.sinceMillis() > DEPARTED_KEPT_MILLIS;
+            if (isOld || departed.size() - commands.size() > MAX_DEPARTED) {
+                commands.add(new Command.ForgetWorker(worker.ref()));
             }
         }
         return commands;

@@ -1,11 +1,11 @@
 package dev.jangada.core.policy;
 
 import dev.jangada.core.Command;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.state.JobState;
 import dev.jangada.core.state.Worker;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,10 +36,9 @@ public final class TimeLimits {
     /** In ms; 0: for ever. */
     private static long patienceFor(ClusterState state, Attempt attempt) {
         TaskKind kind = attempt.task().id().kind();
-        boolean runsUserCode = kind == TaskKind.PLAN || kind == TaskKind.MAP || kind == TaskKind.REDUCE;
-        return runsUserCode
+        return kind.runsUserCode() || state.format() >= LogFormat.V8
                 ? state.job(attempt.task().id().job())
-                        .map(job -> job.spec().options().attemptTimeoutMillis())
+                        .map(job -> job.spec().options().timeoutMillis(kind))
                         .orElse(0L)
                 : 0;
     }
@@ -49,7 +48,7 @@ public final class TimeLimits {
         List<Command.ExpireJob> late = new ArrayList<>();
         for (Job job : state.liveJobs()) {
             long deadline = job.spec().options().deadlineMillis();
-            boolean isOpen = job.state().isWorking() || job.state() == JobState.STEPPING;
+            boolean isOpen = job.state().canBeStopped(state.format());
             boolean mayExpire = isOpen && !job.steps().isLater(); // a deadline is that of all steps together
             if (mayExpire && deadline > 0 && nowMillis - job.submittedMillis() >= deadline) {
                 late.add(new Command.ExpireJob(job.id()));

@@ -288,6 +288,11 @@ public final class Attempt {
         }
 
         @Override
+        public Attempt cleaned(AttemptResult.Cleaned result) {
+            return Attempt.this;
+        }
+
+        @Override
         public Attempt done(AttemptResult.Done result) {
             return Attempt.this;
         }

@@ -14,11 +14,20 @@ import java.util.Set;
  * @param written how many of those were completed
  * @param lastStep the number of the last step that has begun to write one; 0 if none has
  * @param sinceMillis when one was last completed or abandoned, or the job went back; 0 if none of that has happened
+ * @param rollbackMillis when the job last went back; 0 if it has not, and before log format 8
+ * @param rollbacks how often the job went back since it last completed a checkpoint; 0 before log format 8
  */
-public record Checkpoints(Optional<Checkpoint> latest, int begun, int written, int lastStep, long sinceMillis) {
+public record Checkpoints(
+        Optional<Checkpoint> latest,
+        int begun,
+        int written,
+        int lastStep,
+        long sinceMillis,
+        long rollbackMillis,
+        int rollbacks) {
 
     /** Those of a job that has needed none. */
-    public static final Checkpoints NONE = new Checkpoints(Optional.empty(), 0, 0, 0, 0);
+    public static final Checkpoints NONE = new Checkpoints(Optional.empty(), 0, 0, 0, 0, 0, 0);
 
     /** The results that the latest one has of {@code steps}, oldest first. */
     public List<Checkpoint.Result> resultsOf(List<JobId> steps) {
@@ -35,19 +44,23 @@ public record Checkpoints(Optional<Checkpoint> latest, int begun, int written, i
     }
 
     Checkpoints begunIn(int step) {
-        return new Checkpoints(latest, begun + 1, written, step, sinceMillis);
+        return new Checkpoints(latest, begun + 1, written, step, sinceMillis, rollbackMillis, rollbacks);
     }
 
     Checkpoints with(Checkpoint newer) {
-        return new Checkpoints(Optional.of(newer), begun, written + 1, lastStep, sinceMillis);
+        return new Checkpoints(Optional.of(newer), begun, written + 1, lastStep, sinceMillis, rollbackMillis, 0);
     }
 
     Checkpoints withoutLatest() {
-        return new Checkpoints(Optional.empty(), begun, written, lastStep, sinceMillis);
+        return new Checkpoints(Optional.empty(), begun, written, lastStep, sinceMillis, rollbackMillis, rollbacks);
     }
 
     Checkpoints since(long millis) {
-        return new Checkpoints(latest, begun, written, lastStep, millis);
+        return new Checkpoints(latest, begun, written, lastStep, millis, rollbackMillis, rollbacks);
+    }
+
+    Checkpoints rolledBack(long millis) {
+        return new Checkpoints(latest, begun, written, lastStep, sinceMillis, millis, rollbacks + 1);
     }
 
     /** Adds nothing for a job that has needed none: it hashes as it did before there were any. */
@@ -55,6 +68,9 @@ public record Checkpoints(Optional<Checkpoint> latest, int begun, int written, i
         if (!equals(NONE)) {
             hash.add("checkpoints").add(begun).add(written).add(lastStep).add(sinceMillis);
             latest.ifPresent(checkpoint -> checkpoint.addTo(hash));
+            if (rollbackMillis > 0 || rollbacks > 0) {
+                hash.add("rollbacks").add(rollbackMillis).add(rollbacks);
+            }
         }
     }
 }

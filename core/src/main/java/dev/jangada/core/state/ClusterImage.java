@@ -26,6 +26,7 @@ import java.util.Optional;
  * @param jobs in the order of submission
  * @param forgotten tokens of dropped jobs, oldest first
  * @param workers by id
+ * @param forgottenEpoch the highest epoch of a worker that was forgotten; 0 if none was
  * @param journal oldest first
  * @param usage by hour
  * @param revocations by subject
@@ -39,6 +40,7 @@ public record ClusterImage(
         List<JobImage> jobs,
         List<ForgottenJob> forgotten,
         List<WorkerImage> workers,
+        long forgottenEpoch,
         List<Journal.Entry> journal,
         List<SlotUsage.Row> usage,
         List<Revocation> revocations) {

@@ -34,6 +34,7 @@ public final class ClusterState {
     private final Map<String, Long> revoked = new TreeMap<>();
     private long timeMillis;
     private long jobsSubmitted;
+    private long forgottenEpoch;
     private int format = LogFormat.FIRST;
     private Incarnation incarnation = Incarnation.NONE;
 
@@ -65,6 +66,7 @@ public final class ClusterState {
         ClusterState state = new ClusterState(watcher);
         state.timeMillis = image.timeMillis();
         state.jobsSubmitted = image.jobsSubmitted();
+        state.forgottenEpoch = image.forgottenEpoch();
         state.format = image.format();
         state.incarnation = image.incarnation();
         state.terms.addAll(image.terms());
@@ -94,6 +96,7 @@ public final class ClusterState {
                 jobImages,
                 List.copyOf(forgotten.values()),
                 workerImages,
+                forgottenEpoch,
                 List.copyOf(journal.entries().values()),
                 usage.rows(),
                 revoked.entrySet().stream()
@@ -119,6 +122,9 @@ public final class ClusterState {
         workers.values().forEach(worker -> worker.addTo(hash));
         if (format > LogFormat.FIRST) { // masters of the version before hash the same as long as they take part
             hash.add(format).add(incarnation.name()).add(incarnation.term());
+        }
+        if (forgottenEpoch > 0) {
+            hash.add("forgotten epoch").add(forgottenEpoch);
         }
         journal.addTo(hash);
         usage.addTo(hash);
@@ -255,7 +261,12 @@ public final class ClusterState {
         return Optional.ofNullable(forgotten.get(token));
     }
 
-    /** Every worker, retired ones included, by id. */
+    /** The highest epoch of a worker that was forgotten; 0 if none was. A new worker id starts above it. */
+    public long forgottenEpoch() {
+        return forgottenEpoch;
+    }
+
+    /** Every worker that is not forgotten, retired ones included, by id. */
     public Collection<Worker> workers() {
         return Collections.unmodifiableCollection(workers.values());
     }
@@ -331,6 +342,11 @@ public final class ClusterState {
 
     void add(Worker worker) {
         workers.put(worker.id(), worker);
+    }
+
+    void forget(Worker worker) {
+        workers.remove(worker.id());
+        forgottenEpoch = Math.max(forgottenEpoch, worker.ref().epoch());
     }
 
     void ended(Job job) {

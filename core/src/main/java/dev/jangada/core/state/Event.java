@@ -380,6 +380,14 @@ public sealed interface Event {
         }
     }
 
+    /** A worker that is not trusted is dropped from the state. Its epochs are never used again. */
+    record WorkerForgotten(WorkerRef worker) implements Event {
+        @Override
+        public void accept(Visitor visitor) {
+            visitor.workerForgotten(this);
+        }
+    }
+
     /** Handles each kind of event, so that a new one does not compile until it is handled everywhere. */
     interface Visitor {
         void termBegan(TermBegan event);
@@ -463,5 +471,7 @@ public sealed interface Event {
         void workerFenced(WorkerFenced event);
 
         void workerRetired(WorkerRetired event);
+
+        void workerForgotten(WorkerForgotten event);
     }
 }

@@ -80,7 +80,7 @@ final class EventApplier implements Event.Visitor {
     @Override
     public void jobMoved(Event.JobMoved event) {
         Job job = job(event.job());
-        take(Transitions.JOB.edge(job.state(), event.to(), job));
+        watcher.taken(Transitions.JOB.edge(job.state(), event.to(), job));
         boolean needed = job.needsMapOutputs();
         job.move(event.to(), event.verdict().orElse(null), now.timeMillis());
         releaseOutputs(job, needed);
@@ -173,7 +173,7 @@ final class EventApplier implements Event.Visitor {
     @Override
     public void attemptStarted(Event.AttemptStarted event) {
         Attempt attempt = attempt(event.attempt());
-        take(Transitions.ATTEMPT.edge(attempt.state(), AttemptState.RUNNING, attempt));
+        watcher.taken(Transitions.ATTEMPT.edge(attempt.state(), AttemptState.RUNNING, attempt));
         attempt.start(now.timeMillis());
     }
 
@@ -185,7 +185,7 @@ final class EventApplier implements Event.Visitor {
         Worker worker = worker(attempt.worker());
         require(task.committed().isEmpty(), task, "is committed twice");
         boolean needed = job.needsMapOutputs();
-        take(Transitions.ATTEMPT.edge(attempt.state(), AttemptState.COMMITTED, attempt));
+        watcher.taken(Transitions.ATTEMPT.edge(attempt.state(), AttemptState.COMMITTED, attempt));
         worker.removeLive(attempt);
         job.count(job.counts().ended(AttemptState.COMMITTED));
         attempt.commit(event, job.counterTable(), now.timeMillis());
@@ -274,7 +274,7 @@ final class EventApplier implements Event.Visitor {
     }
 
     private void end(Attempt attempt, AttemptState to, Failure.@Nullable Kind kind, String why) {
-        take(Transitions.ATTEMPT.edge(attempt.state(), to, attempt));
+        watcher.taken(Transitions.ATTEMPT.edge(attempt.state(), to, attempt));
         AttemptId id = attempt.id();
         Job job = job(id.task().job());
         String reason = Limits.cut(why, Limits.REASON_LENGTH);
@@ -338,7 +338,7 @@ final class EventApplier implements Event.Visitor {
     private void loseOutput(Job job, Task task, String cause) {
         Attempt attempt =
                 task.committed().orElseThrow(() -> new InvariantViolation(task + " has no committed output to lose"));
-        take(Transitions.ATTEMPT.edge(attempt.state(), AttemptState.OUTPUT_LOST, attempt));
+        watcher.taken(Transitions.ATTEMPT.edge(attempt.state(), AttemptState.OUTPUT_LOST, attempt));
         job.counterTable().subtract(attempt.counters());
         attempt.uncommit(AttemptState.OUTPUT_LOST, cause);
         task.countLoss();
@@ -383,7 +383,7 @@ final class EventApplier implements Event.Visitor {
     public void reduceVoided(Event.ReduceVoided event) {
         Attempt attempt = attempt(event.attempt());
         Job job = job(event.attempt().task().job());
-        take(Transitions.ATTEMPT.edge(attempt.state(), AttemptState.VOIDED, attempt));
+        watcher.taken(Transitions.ATTEMPT.edge(attempt.state(), AttemptState.VOIDED, attempt));
         if (attempt.keepsRunFile()) {
             worker(attempt.worker()).removeOutput(job.id());
         }
@@ -429,8 +429,12 @@ final class EventApplier implements Event.Visitor {
 
     @Override
     public void workerRetired(Event.WorkerRetired event) {
-        Worker worker = worker(event.worker());
-        workers.move(worker, WorkerState.GONE, worker.reason(), now);
+        workers.retired(worker(event.worker()), now);
+    }
+
+    @Override
+    public void workerForgotten(Event.WorkerForgotten event) {
+        workers.forgotten(worker(event.worker()));
     }
 
     private void moveAll(Stage stage, TaskState from, TaskState to) {
@@ -443,12 +447,8 @@ final class EventApplier implements Event.Visitor {
 
     private void move(Stage stage, int index, TaskState to) {
         TaskState from = stage.state(index);
-        take(Transitions.TASK.edge(from, to, stage.kind()));
+        watcher.taken(Transitions.TASK.edge(from, to, stage.kind()));
         stage.set(index, to);
-    }
-
-    private void take(Transitions.Edge<?> edge) {
-        watcher.taken(edge);
     }
 
     /** Which job remembers what happened in {@code step}: later steps are dropped, and the first one is not. */
@@ -489,9 +489,7 @@ final class EventApplier implements Event.Visitor {
     }
 
     private Worker worker(WorkerRef ref) {
-        Worker worker = worker(ref.worker());
-        require(worker.ref().epoch() == ref.epoch(), worker, "is meant as", ref);
-        return worker;
+        return known.worker(ref);
     }
 
     private Worker worker(WorkerId id) {

@@ -5,6 +5,7 @@ import dev.jangada.core.AttemptId;
 import dev.jangada.core.InvariantViolation;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
+import dev.jangada.core.WorkerRef;
 
 /** Finds what events are about, which must be there. */
 record Existing(ClusterState cluster) {
@@ -28,6 +29,12 @@ record Existing(ClusterState cluster) {
         return job(id.task().job())
                 .attempt(id)
                 .orElseThrow(() -> new InvariantViolation("an event is about " + id + ", which does not exist"));
+    }
+
+    Worker worker(WorkerRef ref) {
+        Worker worker = worker(ref.worker());
+        require(worker.ref().epoch() == ref.epoch(), worker, "is meant as", ref);
+        return worker;
     }
 
     Worker worker(WorkerId id) {

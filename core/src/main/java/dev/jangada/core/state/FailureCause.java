@@ -29,7 +29,9 @@ public record FailureCause(
         /** Results of its steps were lost too often, and each time it had to begin anew. */
         RESULTS_LOST,
         /** It took longer than its deadline. */
-        DEADLINE_PASSED
+        DEADLINE_PASSED,
+        /** It was stopped while it published, and no cleanup found out whether the output is published. */
+        OUTCOME_UNKNOWN
     }
 
     /** A verdict of somebody who cancels. */
@@ -48,12 +50,19 @@ public record FailureCause(
                 "");
     }
 
+    /** This cause, for a job whose output may be published. The warning comes first, because long texts are cut. */
+    public FailureCause withUnknownOutcome() {
+        String warning = "its output may have been published, or may still be: check it before you use it or run the"
+                + " job again. The job was stopped while publishing: ";
+        return new FailureCause(Kind.OUTCOME_UNKNOWN, attempt, worker, count, warning + sentence(), logTail);
+    }
+
     /** For people; names the attempt, its worker and what it said. */
     public String sentence() {
         if (kind == Kind.CANCELLED) {
             return message.isEmpty() ? "cancelled" : "cancelled: " + message;
         }
-        if (kind == Kind.DEADLINE_PASSED) {
+        if (kind == Kind.DEADLINE_PASSED || kind == Kind.OUTCOME_UNKNOWN) {
             return message;
         }
         String who = attempt.map(AttemptId::toString).orElse("?")
@@ -65,7 +74,7 @@ public record FailureCause(
                 "task was lost or given back " + count + " times, last as " + who + ": " + message;
             case RESULTS_LOST ->
                 "results of its steps were lost " + count + " times, last that of " + who + ": " + message;
-            case CANCELLED, DEADLINE_PASSED -> message;
+            case CANCELLED, DEADLINE_PASSED, OUTCOME_UNKNOWN -> message;
         };
     }
 }

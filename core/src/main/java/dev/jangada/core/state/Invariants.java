@@ -45,6 +45,7 @@ public final class Invariants {
                 state.terms().size() <= Limits.TERMS,
                 "too many terms",
                 state.terms().size());
+        invariants.that(state.workers().size() <= Limits.WORKERS, "too many", "workers");
         invariants.that(state.journal().isSound(), "it is out of order or bounds", "the journal");
         invariants.that(state.usage().isSound(state.timeMillis()), "it is out of bounds", "slot time");
         invariants.that(state.revokedSubjects() <= Limits.REVOKED_SUBJECTS, "too many", "revoked subjects");
@@ -167,7 +168,10 @@ public final class Invariants {
             that(!done || !reduces.isCommitted(), "all is done, and it is not published", job);
         }
         that((maps != null) == job.plan().isPresent(), "tasks and plan differ", job);
-        that(abort == null || job.verdict().isPresent(), "it has an ABORT task, and no verdict", job);
+        that(
+                abort == null || job.verdict().isPresent() || wasFoundPublished(job),
+                "it has an ABORT task, and no verdict",
+                job);
         that(
                 publish == null || publish.size() == 0 || publish.state(0) != TaskState.READY || publishing(job),
                 "its PUBLISH task is ready too early or too late",
@@ -206,16 +210,27 @@ public final class Invariants {
         return job.state() == JobState.PUBLISHING;
     }
 
+    private static boolean wasFoundPublished(Job job) {
+        return job.state() == JobState.SUCCEEDED && job.isCommitted(TaskKind.ABORT) && Publication.wasAttempted(job);
+    }
+
     private void checkOutcome(Job job) {
         if (job.state() == JobState.SUCCEEDED || job.state() == JobState.PUBLISHING) {
             for (Stage stage : job.stages()) {
-                boolean committed = stage.isCommitted() || (stage.kind() == TaskKind.PUBLISH && publishing(job));
+                boolean mayBeOpen = stage.kind() == TaskKind.PUBLISH && (publishing(job) || wasFoundPublished(job));
+                boolean committed = stage.isCommitted() || mayBeOpen;
                 that(committed, "it publishes or succeeded, and is not done", stage.kind());
             }
             that(job.plan().isPresent(), "it succeeded without a plan", job);
         }
         boolean stopped = job.state().isStopping() || (job.isEnded() && job.state() != JobState.SUCCEEDED);
         that(stopped == job.verdict().isPresent(), "state and verdict differ", job);
+        if (job.state() == JobState.CANCELLED) {
+            that(!Publication.wasAttempted(job) || job.isCommitted(TaskKind.ABORT), "it may be published", job);
+        }
+        if (Publication.isUnknown(job)) {
+            that(job.state() == JobState.FAILED && Publication.wasAttempted(job), "its outcome is known", job);
+        }
         that(job.isEnded() == job.endedMillis() > 0 || job.submittedMillis() <= 0, "state and end differ", job);
     }
 

@@ -417,7 +417,7 @@ public final class Job {
 
     void move(JobState to, @Nullable FailureCause why, long millis) {
         state = to;
-        if (why != null) {
+        if (why != null || to == JobState.SUCCEEDED) {
             verdict = why;
         }
         if (to.isEnded()) {

@@ -14,13 +14,13 @@ final class JournalApplier {
 
     /** Called once {@code fact} is part of the state. */
     static void note(ClusterState state, EntryPosition now, Event fact) {
-        ClusterEvent event = now.format() >= LogFormat.V7 ? describe(state, fact) : null;
+        ClusterEvent event = now.format() >= LogFormat.V7 ? describe(state, now, fact) : null;
         if (event != null) {
             state.journal().add(now.timeMillis(), event);
         }
     }
 
-    private static @Nullable ClusterEvent describe(ClusterState state, Event fact) {
+    private static @Nullable ClusterEvent describe(ClusterState state, EntryPosition now, Event fact) {
         if (fact instanceof Event.TermBegan) {
             return election(List.copyOf(state.terms()));
         } else if (fact instanceof Event.FormatRaised raised) {
@@ -29,7 +29,7 @@ final class JournalApplier {
         } else if (fact instanceof Event.JobSubmitted submitted) {
             return of(new Existing(state).job(submitted.job()), EventKind.JOB_SUBMITTED, "was submitted");
         } else if (fact instanceof Event.JobMoved moved) {
-            return end(new Existing(state).job(moved.job()), moved);
+            return end(new Existing(state).job(moved.job()), moved, now);
         } else if (fact instanceof Event.WorkerRegistered joined) {
             return of(
                     joined.worker().worker(),
@@ -63,14 +63,18 @@ final class JournalApplier {
                 false);
     }
 
-    /** A job without a result is told of with its verdict: cleaning up may wait long for a worker. */
-    private static @Nullable ClusterEvent end(Job job, Event.JobMoved moved) {
+    /**
+     * A job without a result is recorded with its verdict, because the cleanup may wait long for a worker. A job that may
+     * have published is recorded when it ends, because it can still succeed.
+     */
+    private static @Nullable ClusterEvent end(Job job, Event.JobMoved moved, EntryPosition now) {
         if (job.steps().isLater()) {
             return null;
         } else if (moved.to() == JobState.SUCCEEDED) {
             return of(job, EventKind.JOB_SUCCEEDED, "succeeded");
         }
-        return moved.verdict()
+        boolean waitsForEnd = now.format() >= LogFormat.V8 && Publication.wasAttempted(job);
+        return (waitsForEnd ? job.verdict().filter(cause -> job.isEnded()) : moved.verdict())
                 .map(cause -> cause.kind() == FailureCause.Kind.CANCELLED
                         ? of(job, EventKind.JOB_CANCELLED, "was " + cause.sentence())
                         : of(job, EventKind.JOB_FAILED, "failed: " + cause.sentence()))

@@ -29,7 +29,7 @@ public final class Limits {
     public static final int PARTS_PER_STEP = 100_000;
     /** Bytes that a plan gives to every task. */
     public static final int SHARED_BYTES = 4 << 20;
-    /** Worker ids, those of retired workers included. */
+    /** Workers in the state, including those that have left and are not forgotten yet. */
     public static final int WORKERS = 10_000;
     /** Live attempts that a worker may hold for each of its slots. */
     public static final int ATTEMPTS_PER_SLOT = 64;

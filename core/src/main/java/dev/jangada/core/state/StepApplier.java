@@ -47,6 +47,9 @@ final class StepApplier {
         if (now.format() >= LogFormat.V6) {
             first.steps().change(checkpoints -> checkpoints.since(now.timeMillis()));
         }
+        if (now.format() >= LogFormat.V8) {
+            first.steps().change(checkpoints -> checkpoints.rolledBack(now.timeMillis()));
+        }
     }
 
     private static Optional<JobHistoryEvent.Rollback> rollback(JobSteps steps) {

@@ -47,6 +47,13 @@ final class StepInvariants {
             boolean hasLive = live(job).isPresent();
             report.that(hasLive == (job.state() == JobState.STEPPING), "a job that goes on has one live step", job);
             report.that(hasLive || steps.checkpoints().latest().isEmpty(), "nobody needs its checkpoint", job);
+            int undone = steps.taken().map(StepsTaken::undone).orElse(0);
+            report.that(
+                    steps.checkpoints().rollbacks() <= undone
+                            && steps.checkpoints().rollbackMillis()
+                                    <= steps.checkpoints().sinceMillis(),
+                    "its checkpoints record a rollback that did not happen",
+                    job);
             if (steps.checkpoints().begun() == 0) { // else the steps that count have no numbers in a row
                 steps.taken().ifPresent(taken -> checkCounters(job, taken));
             }

@@ -41,7 +41,11 @@ public final class Transitions<S extends Enum<S> & Documented> {
                     JobState.STEPPING,
                     JobState.FAILING,
                     "a later step fails, results are lost too often, or its deadline passes")
-            .edge(JobState.PUBLISHING, JobState.FAILING, "the PUBLISH task fails")
+            .edge(JobState.PUBLISHING, JobState.FAILING, "the PUBLISH task fails, or its deadline passes")
+            .edge(JobState.PUBLISHING, JobState.CANCELLING, "somebody cancels it")
+            .edge(JobState.CANCELLING, JobState.SUCCEEDED, "the cleanup finds its output published")
+            .edge(JobState.FAILING, JobState.SUCCEEDED, "the cleanup finds its output published")
+            .edge(JobState.CANCELLING, JobState.FAILED, "it is not known whether its output is published")
             .edge(JobState.FAILING, JobState.FAILED, "what it left is removed, or can't be")
             .build();
 

@@ -20,6 +20,15 @@ record WorkerApplier(ClusterState cluster, TransitionWatcher watcher) {
         move(worker, WorkerState.ACTIVE, "", now);
     }
 
+    void retired(Worker worker, EntryPosition now) {
+        move(worker, WorkerState.GONE, worker.reason(), now);
+    }
+
+    void forgotten(Worker worker) {
+        Existing.require(!worker.isTrusted(), worker, "is forgotten while it is trusted");
+        cluster.forget(worker);
+    }
+
     void move(Worker worker, WorkerState to, String why, EntryPosition now) {
         watcher.taken(Transitions.WORKER.edge(worker.state(), to, worker));
         worker.move(to, Limits.cut(why, Limits.REASON_LENGTH), now);

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.api.JobId;
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.AttemptResult;
+import dev.jangada.core.Blob;
 import dev.jangada.core.Command;
 import dev.jangada.core.JobSpec;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.PlanSummary;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
@@ -83,5 +87,25 @@ class TimeLimitsTest {
         quietFor(plan, 2_000);
         assertThat(silent()).containsExactly(new Command.TimeOutAttempt(plan, w1, 2_000, ""));
         assertThat(TimeLimits.late(world.state(), 15_000)).containsExactly(new Command.ExpireJob(job));
+    }
+
+    @Test
+    void publishingAndCleanupTimeOutEvenIfTheJobWaitsForEver() {
+        world.apply(new Command.RaiseFormat(LogFormat.LATEST));
+        JobId job = world.submit(new JobSpec.Options(0, false, 4, 100, true, 0, 10_000, 0, 0));
+        AttemptId plan = world.run(new TaskId(job, TaskKind.PLAN, 0), w1);
+        PlanSummary nothing = new PlanSummary(0, 0, true, true, Blob.EMPTY, 0, 0);
+        world.apply(new Command.CommitAttempt(plan, w1, new AttemptResult.Planned(nothing)));
+        AttemptId publish = world.run(new TaskId(job, TaskKind.PUBLISH, 0), w1);
+        quietFor(publish, 599_999);
+        assertThat(silent()).isEmpty();
+        quietFor(publish, 600_000);
+        assertThat(silent()).containsExactly(new Command.TimeOutAttempt(publish, w1, 600_000, ""));
+        assertThat(TimeLimits.late(world.state(), 11_000)).containsExactly(new Command.ExpireJob(job));
+
+        world.apply(new Command.CancelJob(job, ""));
+        AttemptId abort = world.run(new TaskId(job, TaskKind.ABORT, 0), w1);
+        quietFor(abort, 600_000);
+        assertThat(silent()).containsExactly(new Command.TimeOutAttempt(abort, w1, 600_000, ""));
     }
 }

@@ -52,7 +52,7 @@ final class World {
     WorkerRef worker(String id) {
         WorkerProfile profile = new WorkerProfile(id + ":1", "machine", "/tmp", 2, "test");
         apply(new Command.RegisterWorker(new WorkerId(id), id, profile));
-        return new WorkerRef(new WorkerId(id), 1);
+        return state().worker(new WorkerId(id)).orElseThrow().ref();
     }
 
     JobId submit() {

@@ -65,7 +65,9 @@ final class MemoryStorage implements Storage, OutputArea {
     }
 
     @Override
-    public void abort() {}
+    public boolean abort() {
+        return false;
+    }
 
     private final class Content implements ReadableFile {
         @Override

@@ -51,6 +51,8 @@ public final class AttemptCodec {
             outcome.setKept(KeptOutcome.newBuilder()
                     .setOutputBytes(kept.outputBytes())
                     .setConsumedVersion(kept.consumedVersion()));
+        } else if (result instanceof AttemptResult.Cleaned cleaned) {
+            outcome.setDone(Nothing.getDefaultInstance()).setPublished(cleaned.isPublished());
         } else if (result instanceof AttemptResult.Done) {
             outcome.setDone(Nothing.getDefaultInstance());
         } else {
@@ -79,7 +81,8 @@ public final class AttemptCodec {
                         counters,
                         decode(outcome.getReduced().getPart()),
                         outcome.getReduced().getConsumedVersion());
-            case DONE -> new AttemptResult.Done();
+            case DONE ->
+                outcome.hasPublished() ? new AttemptResult.Cleaned(outcome.getPublished()) : new AttemptResult.Done();
             case RESULT_NOT_SET -> throw new MalformedMessageException("an attempt's outcome has no result");
         };
     }

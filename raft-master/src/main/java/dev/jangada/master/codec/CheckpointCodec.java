@@ -21,7 +21,9 @@ public final class CheckpointCodec {
                 .setBegun(checkpoints.begun())
                 .setWritten(checkpoints.written())
                 .setLastStep(checkpoints.lastStep())
-                .setSinceMillis(checkpoints.sinceMillis());
+                .setSinceMillis(checkpoints.sinceMillis())
+                .setRollbackMillis(checkpoints.rollbackMillis())
+                .setRollbacks(checkpoints.rollbacks());
         checkpoints.latest().map(CheckpointCodec::encode).ifPresent(saved::setLatest);
         return saved.build();
     }
@@ -53,7 +55,9 @@ public final class CheckpointCodec {
                 saved.getBegun(),
                 saved.getWritten(),
                 saved.getLastStep(),
-                saved.getSinceMillis());
+                saved.getSinceMillis(),
+                saved.getRollbackMillis(),
+                saved.getRollbacks());
     }
 
     private static Checkpoint decode(SavedCheckpoint saved) throws MalformedMessageException {

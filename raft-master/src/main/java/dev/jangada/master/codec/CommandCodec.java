@@ -32,7 +32,8 @@ public final class CommandCodec {
             case CANCEL_JOB ->
                 new Command.CancelJob(
                         IdCodec.job(logged.getCancelJob().getJob()),
-                        logged.getCancelJob().getReason());
+                        logged.getCancelJob().getReason(),
+                        logged.getCancelJob().getForce());
             case REGISTER_WORKER -> decode(logged.getRegisterWorker());
             case DRAIN_WORKER ->
                 new Command.DrainWorker(IdCodec.worker(logged.getDrainWorker().getWorker()));
@@ -49,6 +50,8 @@ public final class CommandCodec {
                         AttemptCodec.decodeLogs(logged.getFenceWorker().getLogsList()));
             case RETIRE_WORKER ->
                 new Command.RetireWorker(IdCodec.worker(logged.getRetireWorker().getWorker()));
+            case FORGET_WORKER ->
+                new Command.ForgetWorker(IdCodec.decode(logged.getForgetWorker().getWorker()));
             case BEGIN_TERM ->
                 new Command.BeginTerm(
                         logged.getBeginTerm().getLeaderId(),

@@ -14,6 +14,7 @@ import dev.jangada.protocol.v1.ExpireJobCommand;
 import dev.jangada.protocol.v1.FailAttemptCommand;
 import dev.jangada.protocol.v1.FenceWorkerCommand;
 import dev.jangada.protocol.v1.ForgetJobCommand;
+import dev.jangada.protocol.v1.ForgetWorkerCommand;
 import dev.jangada.protocol.v1.LoggedCommand;
 import dev.jangada.protocol.v1.RaiseFormatCommand;
 import dev.jangada.protocol.v1.RegisterWorkerCommand;
@@ -42,7 +43,8 @@ final class CommandEncoder implements Command.Visitor<LoggedCommand> {
         return LoggedCommand.newBuilder()
                 .setCancelJob(CancelJobCommand.newBuilder()
                         .setJob(command.job().value())
-                        .setReason(command.reason()))
+                        .setReason(command.reason())
+                        .setForce(command.isForced()))
                 .build();
     }
 
@@ -81,6 +83,13 @@ final class CommandEncoder implements Command.Visitor<LoggedCommand> {
         return LoggedCommand.newBuilder()
                 .setRetireWorker(RetireWorkerCommand.newBuilder()
                         .setWorker(command.worker().value()))
+                .build();
+    }
+
+    @Override
+    public LoggedCommand forgetWorker(Command.ForgetWorker command) {
+        return LoggedCommand.newBuilder()
+                .setForgetWorker(ForgetWorkerCommand.newBuilder().setWorker(IdCodec.encode(command.worker())))
                 .build();
     }
 

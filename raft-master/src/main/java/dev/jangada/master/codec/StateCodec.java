@@ -40,6 +40,7 @@ public final class StateCodec {
         SavedState.Builder state = SavedState.newBuilder()
                 .setTimeMillis(image.timeMillis())
                 .setJobsSubmitted(image.jobsSubmitted())
+                .setForgottenEpoch(image.forgottenEpoch())
                 .setFormat(image.format())
                 .setIncarnation(image.incarnation().name())
                 .setIncarnationTerm(image.incarnation().term());

@@ -88,6 +88,7 @@ final class StateDecoder {
                         jobs,
                         forgotten,
                         workers,
+                        state.getForgottenEpoch(),
                         journal,
                         usage,
                         state.getRevocationsList().stream()

@@ -82,6 +82,13 @@ public final class Authorization implements ServerInterceptor {
         }
     }
 
+    /** Refuses a caller who is not an operator. */
+    static void requireOperator(Optional<Identity> caller, String action) {
+        if (caller.isPresent() && caller.get().role() != Role.OPERATE) {
+            throw Errors.exception(ErrorCode.FORBIDDEN, "only an operator may " + action + ": ask one");
+        }
+    }
+
     /** The name of the row of {@code method}. */
     public static String row(MethodDescriptor<?, ?> method) {
         return method.getFullMethodName().replace("jangada.v1.", "");

@@ -211,11 +211,14 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             LeaderSession leader = gate.leader(request.getHeader());
             JobId id = IdCodec.job(request.getJob());
             Optional<Identity> caller = Authorization.caller();
+            if (request.getForce()) {
+                Authorization.requireOperator(caller, "end a job by force");
+            }
             String reason = queries.look(leader, at -> {
                 Authorization.requireOwner(caller, at.job(id));
                 return (caller.map(who -> "(" + who.name() + ") ").orElse("") + request.getReason()).strip();
             });
-            return leader.submit(new Command.CancelJob(id, reason))
+            return leader.submit(new Command.CancelJob(id, reason, request.getForce()))
                     .thenApply(Answers::accepted)
                     .thenApply(decided -> queries.look(leader, at -> at.jobResponse(id)));
         });

@@ -274,6 +274,11 @@ final class AffectedEntities implements Event.Visitor {
     }
 
     @Override
+    public void workerForgotten(Event.WorkerForgotten event) {
+        fenced.add(event.worker()); // a drained worker may have a session, and must register again
+    }
+
+    @Override
     public void workerResumed(Event.WorkerResumed event) {
         workers.add(event.worker());
     }

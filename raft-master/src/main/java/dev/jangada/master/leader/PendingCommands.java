@@ -141,6 +141,7 @@ final class PendingCommands {
     private static boolean isOfPolicy(Command command) {
         return command instanceof Command.FenceWorker
                 || command instanceof Command.RetireWorker
+                || command instanceof Command.ForgetWorker
                 || command instanceof Command.DrainWorker
                 || command instanceof Command.TimeOutAttempt
                 || command instanceof Command.ExpireJob

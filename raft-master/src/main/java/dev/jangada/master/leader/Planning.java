@@ -112,9 +112,19 @@ final class Planning implements WorkerReports.Listener {
             Retention.DEFAULT.outdated(state, wallClock.getAsLong()).stream()
                     .limit(FORGOTTEN_AT_ONCE)
                     .forEach(wanted::add);
+            forgetWorkers(state, nowMillis, wanted);
         }
         wanted.removeIf(undecided::isProposed);
         return wanted;
+    }
+
+    private void forgetWorkers(ClusterState state, long nowMillis, List<Command> wanted) {
+        if (nowMillis >= nobodyIsFencedBefore) { // until then, a drained worker may be looking for this leader
+            Retention.departed(state, soft::isAttached, wallClock.getAsLong()).stream()
+                    .limit(FORGOTTEN_AT_ONCE)
+                    .forEach(wanted::add);
+        }
+        soft.dropContacts(worker -> state.worker(worker).isEmpty(), nowMillis - leaseMillis);
     }
 
     private void lookAtAttempts(ClusterState state, long nowMillis, List<Command> wanted) {

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Predicate;
 
 /** Holds the state that a leader does not replicate. Written by the leader's loop, read by anybody. */
 public final class SoftState {
@@ -121,6 +122,14 @@ public final class SoftState {
 
     void detached(WorkerId worker) {
         contact(worker).ifPresent(last -> heard(worker, false, last.heardMillis()));
+    }
+
+    /** Drops the contacts with unknown workers that have no session and were last heard before a time. */
+    void dropContacts(Predicate<WorkerId> isUnknown, long beforeMillis) {
+        contacts.entrySet()
+                .removeIf(entry -> !entry.getValue().isAttached()
+                        && entry.getValue().heardMillis() < beforeMillis
+                        && isUnknown.test(entry.getKey()));
     }
 
     void progressed(AttemptId attempt, double fraction) {

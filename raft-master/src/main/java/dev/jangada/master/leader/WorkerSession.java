@@ -10,6 +10,7 @@ import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.AttemptState;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Limits;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.Worker;
 import dev.jangada.core.state.WorkerState;
@@ -302,6 +303,9 @@ final class WorkerSession {
 
     private void tellMapOutputs(Job job, KnownJob known, OutputLists outputs, Directives out) {
         if (known.mapOutputs < job.mapOutputsVersion()) {
+            if (located.size() > Limits.WORKERS) {
+                located.clear(); // most have left by now; the others are sent again when they are needed
+            }
             outputs.tell(job, known.mapOutputs, located, out);
             known.mapOutputs = job.mapOutputsVersion();
         }

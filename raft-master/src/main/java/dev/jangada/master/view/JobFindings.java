@@ -10,6 +10,7 @@ import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.HistoryEntry;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.JobHistoryEvent;
+import dev.jangada.core.state.Publication;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Task;
@@ -76,7 +77,10 @@ final class JobFindings {
             findings.add(
                     job.historyDropped() + " entries of its history are not kept; what they told is missing here.");
         }
-        job.verdict().ifPresent(verdict -> findings.add("It ends without a result: " + verdict.sentence() + "."));
+        String end = Publication.isInDoubt(job)
+                ? "It is being stopped, and succeeds only if its output turns out to be published already: "
+                : Publication.isUnknown(job) ? "Its outcome is unknown: " : "It ends without a result: ";
+        job.verdict().ifPresent(verdict -> findings.add(end + verdict.sentence() + "."));
         return findings;
     }
 

@@ -95,7 +95,10 @@ final class Waiting {
                 others.isEmpty()
                         ? "Start a worker, or resume one:"
                         : "It gets a slot when a task ends. Add a worker, or if it can't wait:",
-                others.isEmpty() ? "jangada workers list" : "jangada jobs cancel " + others.get(0)));
+                others.isEmpty()
+                        ? "jangada workers list"
+                        : "jangada jobs cancel " + others.get(0)
+                                + (others.get(0).state().isStopping() ? " --force" : "")));
     }
 
     private boolean hasFreeSlots() {

@@ -73,13 +73,14 @@ public final class SampleCommands {
                         Optional.of(new NextStep(Blob.copyOf(new byte[] {3}), List.of(JOB, new JobId("job-7-2")))),
                         COUNTERS),
                 new AttemptResult.Kept(COUNTERS, 88, 6),
+                new AttemptResult.Cleaned(true),
+                new AttemptResult.Cleaned(false),
                 new AttemptResult.Done());
     }
 
     static Stream<Command> all() {
         Stream<Command> others = Stream.of(
                 new Command.SubmitJob("token", spec("words").with(ORIGIN)),
-                new Command.CancelJob(JOB, "by hand"),
                 new Command.RegisterWorker(WORKER, "incarnation", profile()),
                 new Command.DrainWorker(WORKER),
                 new Command.Revoke("user/ana", 1_700_000_000_000L),
@@ -87,6 +88,8 @@ public final class SampleCommands {
                 new Command.RecordEvent(new ClusterEvent(EventKind.DISK_FULL, "worker/w1", "It has room.", true)),
                 new Command.FenceWorker(REF, "silent", List.of(new LogTail(MAP_ATTEMPT, "tail"))),
                 new Command.RetireWorker(WORKER),
+                new Command.ForgetWorker(REF),
+                new Command.CancelJob(JOB, "it hangs", true),
                 new Command.TimeOutAttempt(MAP_ATTEMPT, REF, 600_001, "about to wait"),
                 new Command.ExpireJob(JOB),
                 new Command.AssignAttempt(MAP_ATTEMPT.task(), REF, "slow", true),

@@ -63,12 +63,20 @@ final class S3Clients {
 
     /** Parts are uploaded with an MD5, which all stores know; newer checksums are refused by some. */
     static S3ClientBuilder builder() {
+        return builder(SILENCE);
+    }
+
+    /** The same, with the time after which a request fails if no byte is sent or received. */
+    static S3ClientBuilder builder(Duration silence) {
         return S3Client.builder()
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                .httpClientBuilder(UrlConnectionHttpClient.builder()
-                        .connectionTimeout(CONNECT)
-                        .socketTimeout(SILENCE))
+                .httpClient(new WriteTimeoutHttpClient(
+                        UrlConnectionHttpClient.builder()
+                                .connectionTimeout(CONNECT)
+                                .socketTimeout(silence)
+                                .build(),
+                        silence))
                 // Stores need not read an empty part: some then close while its last chunk comes, others never ask for
                 // it to be sent.
                 .serviceConfiguration(

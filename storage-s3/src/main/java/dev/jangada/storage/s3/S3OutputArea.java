@@ -151,8 +151,8 @@ final class S3OutputArea implements OutputArea {
     }
 
     @Override
-    public void abort() throws StorageException {
-        new S3Publication(places, objects, new Manifest(places.job(), "", List.of()), observer).abort();
+    public boolean abort() throws StorageException {
+        return new S3Publication(places, objects, new Manifest(places.job(), "", List.of()), observer).abort();
     }
 
     @Override

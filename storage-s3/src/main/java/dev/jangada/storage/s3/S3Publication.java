@@ -114,22 +114,22 @@ final class S3Publication {
         observer.after(S3PublishStep.CLAIMED);
     }
 
-    /** Takes back all that publishers have done, or finishes it if one has published. */
-    void abort() throws StorageException {
+    /** Takes back all that publishers have done, or finishes it if one has published. Returns whether one has. */
+    boolean abort() throws StorageException {
         JobUploads job = tickets.job().orElse(null);
         if (job == null) {
             tickets.discard(Set.of(), false);
-            return;
+            return isPublished();
         }
         uploads.abort(job.manifest()); // From here on nobody publishes.
         uploads.abort(job.claim());
         if (isPublished()) {
             run();
-            return;
+            return true;
         }
         if (job.replaces() != null && isRemoving()) {
             remove();
-            return;
+            return false;
         }
         boolean isClaimed = isOurs(places.claim());
         tickets.discard(Set.of(), isClaimed);
@@ -145,6 +145,7 @@ final class S3Publication {
         uploads.abort(job.success());
         removeSuccessor(job);
         objects.delete(places.jobTicket());
+        return false;
     }
 
     /** Safe once the claim is replaced, or this job can no longer replace it. */

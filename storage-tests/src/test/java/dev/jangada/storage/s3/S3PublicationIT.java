@@ -111,8 +111,8 @@ class S3PublicationIT {
     void abortAfterAnyCrashLeavesAllOrNothing() throws IOException {
         for (int n = 1; crashAfter(n, EnumSet.noneOf(S3PublishStep.class)); n++) {
             boolean isPublished = TestStore.keys(CLIENT, out).contains("_manifest.json");
-            area(JOB).abort();
-            area(JOB).abort();
+            assertThat(area(JOB).abort()).isEqualTo(isPublished);
+            assertThat(area(JOB).abort()).isEqualTo(isPublished);
             if (isPublished) {
                 assertPublished(JOB, manifest());
             } else {

@@ -39,11 +39,16 @@ public final class InProcessExecutor implements Executor {
     /** How long a slot's thread waits for an attempt before it ends, and the engine's buffers with it. */
     static final long SLOT_REST_MILLIS = 30_000;
 
+    /** Threads that are given up and replaced. Beyond this number, a thread that hangs keeps its slot. */
+    private static final int MAX_ABANDONED_THREADS = 1_000;
+
     private final AttemptListener listener;
     private final OutOfMemoryPolicy outOfMemory;
     private final ThreadPoolExecutor slots;
     private final ScheduledThreadPoolExecutor timer;
     private final JobRuntimes jobs;
+    /** Guarded by the lock of {@link #slots}. */
+    private int abandonedThreads;
 
     private final Map<AttemptRef, Running> running = new ConcurrentHashMap<>();
 
@@ -165,9 +170,31 @@ public final class InProcessExecutor implements Executor {
             // what still runs are daemon threads, left to themselves
         }
         jobs.closeAll();
-        slots.shutdownNow();
+        slots.shutdown(); // all attempts were interrupted; doing it again here would wait for storage that hangs
         PlannedClasses.clear();
         timer.shutdownNow();
+    }
+
+    /** Adds a thread in place of one that hangs; false if too many hang already. */
+    private boolean addThread() {
+        synchronized (slots) {
+            if (abandonedThreads == MAX_ABANDONED_THREADS) {
+                return false;
+            }
+            abandonedThreads++;
+            slots.setMaximumPoolSize(slots.getMaximumPoolSize() + 1);
+            slots.setCorePoolSize(slots.getCorePoolSize() + 1);
+            return true;
+        }
+    }
+
+    /** A thread that was replaced has returned. */
+    private void removeThread() {
+        synchronized (slots) {
+            abandonedThreads--;
+            slots.setCorePoolSize(slots.getCorePoolSize() - 1);
+            slots.setMaximumPoolSize(slots.getMaximumPoolSize() - 1);
+        }
     }
 
     /** An attempt that waits for a slot or has one. Ends once: by itself, or by being given up. */
@@ -181,6 +208,7 @@ public final class InProcessExecutor implements Executor {
         private final AtomicBoolean ended = new AtomicBoolean();
         private final CompletableFuture<Void> end = new CompletableFuture<>();
         private long pulse; // of the timer's thread
+        private boolean isReplaced; // guarded by this
 
         Running(JobRuntime job, Assignment assignment) {
             this.job = job;
@@ -199,7 +227,14 @@ public final class InProcessExecutor implements Executor {
             } catch (OutOfMemoryError e) {
                 outcome = outOfMemory.outOfMemory(attempt, e);
             }
+            returned(outcome);
+        }
+
+        private synchronized void returned(Outcome outcome) {
             finish(outcome);
+            if (isReplaced) {
+                removeThread();
+            }
         }
 
         void tellIfAlive() {
@@ -229,8 +264,7 @@ public final class InProcessExecutor implements Executor {
             if (ended.get()) {
                 return;
             }
-            slots.setMaximumPoolSize(slots.getMaximumPoolSize() + 1);
-            slots.setCorePoolSize(slots.getCorePoolSize() + 1);
+            isReplaced = addThread();
             finish(Outcomes.released(
                     attempt,
                     AttemptNames.text(attempt) + " does not stop; its thread is left to itself: "

@@ -28,12 +28,17 @@ public final class UntrustedFiles {
      */
     public static FileChannel open(Path file, OpenOption... options) throws IOException {
         // For the sentence, and for pipes, whose opening would wait. What is safe against a race is the option below.
-        if (isIrregular(file)) {
-            throw new IOException(file + " is a link or no regular file, perhaps of a job's making: delete it");
-        }
+        check(file);
         Set<OpenOption> all = new HashSet<>(List.of(options));
         all.add(LinkOption.NOFOLLOW_LINKS);
         return FileChannel.open(file, all);
+    }
+
+    /** Throws if something other than a regular file is there. A missing file passes. */
+    public static void check(Path file) throws IOException {
+        if (isIrregular(file)) {
+            throw new IOException(file + " is a link or no regular file, perhaps of a job's making: delete it");
+        }
     }
 
     private static boolean isIrregular(Path file) throws IOException {

@@ -39,6 +39,8 @@ public final class WorkerCore {
 
     private static final long SPACING_MILLIS = 1;
     private static final long GATHERING_MILLIS = 5;
+    /** A leader relies on at most the last 20,000 locations that it sent. */
+    private static final int MAX_LOCATIONS = 30_000;
 
     private final Self self;
     private final OutgoingReports reports = new OutgoingReports();
@@ -261,7 +263,11 @@ public final class WorkerCore {
     /** False if changes are missing: a new Hello says what is known, and the leader begins there. */
     private boolean learn(MapOutputs changes, List<Instruction> out) {
         for (WorkerLocation location : changes.getWorkersList()) {
+            locations.remove(location.getWorker()); // so that it becomes the newest
             locations.put(location.getWorker(), location);
+            if (locations.size() > MAX_LOCATIONS) {
+                locations.remove(locations.keySet().iterator().next());
+            }
         }
         Long known = jobs.get(changes.getJob());
         if (known == null || changes.getToVersion() <= known) {

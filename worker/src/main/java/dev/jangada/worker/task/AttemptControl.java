@@ -2,6 +2,7 @@ package dev.jangada.worker.task;
 
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.TaskCancelledException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -12,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 public final class AttemptControl implements CancellationCheck {
 
     private final AtomicLong asked = new AtomicLong();
+    private final AtomicBoolean isInterrupting = new AtomicBoolean();
     private volatile boolean stopped;
-    private @Nullable Thread runner;
+    private volatile @Nullable Thread runner;
 
     /** The calling thread runs the attempt from now on. */
     public synchronized void enter() {
@@ -26,16 +28,34 @@ public final class AttemptControl implements CancellationCheck {
         boolean ignored = Thread.interrupted(); // a late interrupt was meant for this attempt, not for the next one
     }
 
-    /** Tells the attempt to stop, and wakes it if it waits. */
-    public synchronized void stop() {
+    /**
+     * Tells the attempt to stop, and wakes it if it waits. Never blocks. An interrupt closes the file that the attempt is
+     * using, which waits as long as its storage hangs, so another thread delivers it.
+     */
+    public void stop() {
         stopped = true;
-        if (runner != null) {
-            runner.interrupt();
+        if (runner != null && isInterrupting.compareAndSet(false, true)) {
+            Thread interrupter = new Thread(this::interrupt, "attempt-stop");
+            interrupter.setDaemon(true);
+            interrupter.start();
         }
     }
 
+    private synchronized void interrupt() {
+        Thread current = runner;
+        if (current != null) {
+            current.interrupt();
+        }
+        isInterrupting.set(false);
+    }
+
+    /** The storage has completed an operation for the attempt. Any thread may call this. */
+    void progressed() {
+        asked.incrementAndGet();
+    }
+
     /** Whether a thread runs the attempt now. */
-    public synchronized boolean isRunBy(Thread thread) {
+    public boolean isRunBy(Thread thread) {
         return thread.equals(runner);
     }
 

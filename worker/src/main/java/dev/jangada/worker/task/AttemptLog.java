@@ -68,6 +68,7 @@ public final class AttemptLog extends OutputStream {
             if (parent != null) {
                 Files.createDirectories(parent);
             }
+            UntrustedFiles.check(file);
             open = written == 0
                     ? Files.newOutputStream(
                             file,

@@ -77,7 +77,7 @@ public final class AttemptRunner {
         ClassLoader before = thread.getContextClassLoader();
         control.enter();
         OutputCapture.begin(log);
-        RetryCounts retries = new RetryCounts(log);
+        RetryCounts retries = new RetryCounts(log, control);
         StorageRetries.begin(retries);
         StartedProcesses.Watch processes =
                 job.isBuiltIn() ? null : job.classes().processes().watchThisThread();
@@ -208,8 +208,9 @@ public final class AttemptRunner {
     }
 
     private AttemptOutcome abort() throws IOException {
-        job.output().abort();
-        return done();
+        AttemptOutcome.Builder outcome = done().toBuilder();
+        job.output().abort().ifPresent(outcome::setPublished);
+        return outcome.build();
     }
 
     private static AttemptOutcome done() {

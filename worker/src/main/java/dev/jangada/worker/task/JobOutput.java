@@ -113,11 +113,22 @@ record JobOutput(JobRequest request, JobIdentity job) {
         }
     }
 
-    void abort() throws StorageException {
-        if (dataSet().isPresent()) {
-            transaction().abort();
-        } else {
-            area().abort();
+    /**
+     * Discards what was not published, and returns whether the output had been published. For a removal it returns false
+     * if the output is still there, and otherwise nothing: a worker that does not see the storage would miss it, too.
+     */
+    Optional<Boolean> abort() throws StorageException {
+        boolean isPublished = dataSet().isPresent() ? transaction().abort() : area().abort();
+        if (!isRemoval()) {
+            return Optional.of(isPublished);
         }
+        boolean exists = dataSet().isPresent()
+                ? transaction().dataSetExists()
+                : Storages.byPath()
+                        .ancestors(request.getOutput())
+                        .get(0)
+                        .publisher()
+                        .isPresent();
+        return exists ? Optional.of(false) : Optional.empty();
     }
 }

@@ -114,7 +114,7 @@ final class JoinedParts implements OutputArea, Closeable {
     }
 
     @Override
-    public void abort() {
+    public boolean abort() {
         throw new UnsupportedOperationException("aborted by another task");
     }
 

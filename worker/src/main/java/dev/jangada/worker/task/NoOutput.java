@@ -56,7 +56,7 @@ final class NoOutput implements OutputArea {
     }
 
     @Override
-    public void abort() {
-        // there is nothing to discard
+    public boolean abort() {
+        return false; // there is nothing to discard
     }
 }

@@ -11,12 +11,19 @@ import java.time.Duration;
  */
 final class RetryCounts implements StorageRetries.Listener {
     private final AttemptLog log;
+    private final AttemptControl control;
     private long throttled;
     private long failed;
     private long millis;
 
-    RetryCounts(AttemptLog log) {
+    RetryCounts(AttemptLog log, AttemptControl control) {
         this.log = log;
+        this.control = control;
+    }
+
+    @Override
+    public void progressed() {
+        control.progressed();
     }
 
     @Override

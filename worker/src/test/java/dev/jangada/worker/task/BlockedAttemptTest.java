@@ -1,0 +1,67 @@
+package dev.jangada.worker.task;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+
+import java.nio.channels.spi.AbstractInterruptibleChannel;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A file that blocks an attempt does not block the worker. */
+class BlockedAttemptTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+    /** Like a file channel on a mount that hangs: closing it waits for the read, which ignores interrupts. */
+    private static final class HungChannel extends AbstractInterruptibleChannel {
+        private final Semaphore answers = new Semaphore(0);
+
+        void read() {
+            begin();
+            answers.acquireUninterruptibly();
+        }
+
+        @Override
+        protected void implCloseChannel() {
+            answers.acquireUninterruptibly();
+        }
+    }
+
+    @Test
+    void stopDoesNotWaitForStorageThatHangs() {
+        AttemptControl control = new AttemptControl();
+        HungChannel channel = new HungChannel();
+        Thread attempt = new Thread(() -> {
+            control.enter();
+            channel.read();
+        });
+        attempt.start();
+        try {
+            await().atMost(TIMEOUT).until(channel.answers::hasQueuedThreads);
+            assertTimeoutPreemptively(TIMEOUT, control::stop);
+            await().atMost(TIMEOUT).until(() -> channel.answers.getQueueLength() == 2);
+            assertTimeoutPreemptively(
+                    TIMEOUT, () -> assertThat(control.isRunBy(attempt)).isTrue());
+        } finally {
+            channel.answers.release(2);
+        }
+    }
+
+    @Test
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    void logIsNotWrittenToANamedPipe(@TempDir Path directory) throws Exception {
+        Path pipe = directory.resolve("publish.log");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
+        assertTimeoutPreemptively(TIMEOUT, () -> {
+            AttemptLog log = new AttemptLog(pipe);
+            log.write(new byte[] {'x'}, 0, 1);
+            log.close();
+        });
+    }
+}
