@@ -75,6 +75,27 @@ tests:
     promql_expr_test:
       - {eval_time: 10m, expr: &WorkerFlapping 'count(ALERTS{alertname="JangadaWorkerFlapping",alertstate="firing"})', exp_samples: []}
       - {eval_time: 20m, expr: *WorkerFlapping, exp_samples: [{labels: '{}', value: 1}]}
+  - name: JangadaLinkDown
+    interval: 1m
+    input_series:
+      - {series: 'jangada_problems{job="jangada",instance="m1",kind="link_down"}', values: 0+0x10 1+0x10}
+    promql_expr_test:
+      - {eval_time: 10m, expr: &LinkDown 'count(ALERTS{alertname="JangadaLinkDown",alertstate="firing"})', exp_samples: []}
+      - {eval_time: 20m, expr: *LinkDown, exp_samples: [{labels: '{}', value: 1}]}
+  - name: JangadaWorkerExcluded
+    interval: 1m
+    input_series:
+      - {series: 'jangada_problems{job="jangada",instance="m1",kind="worker_excluded"}', values: 0+0x10 1+0x10}
+    promql_expr_test:
+      - {eval_time: 10m, expr: &WorkerExcluded 'count(ALERTS{alertname="JangadaWorkerExcluded",alertstate="firing"})', exp_samples: []}
+      - {eval_time: 20m, expr: *WorkerExcluded, exp_samples: [{labels: '{}', value: 1}]}
+  - name: JangadaJobStalled
+    interval: 1m
+    input_series:
+      - {series: 'jangada_problems{job="jangada",instance="m1",kind="job_stalled"}', values: 0+0x10 1+0x10}
+    promql_expr_test:
+      - {eval_time: 10m, expr: &JobStalled 'count(ALERTS{alertname="JangadaJobStalled",alertstate="firing"})', exp_samples: []}
+      - {eval_time: 20m, expr: *JobStalled, exp_samples: [{labels: '{}', value: 1}]}
   - name: JangadaJobWaiting
     interval: 1m
     input_series:

@@ -53,6 +53,21 @@ groups:
         for: 0s
         labels: {severity: warning}
         annotations: {summary: "Worker {{ $labels.worker }} is lost again and again."}
+      - alert: JangadaLinkDown
+        expr: max(jangada_problems{kind="link_down"}) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "A worker cannot reach another worker or a master."}
+      - alert: JangadaWorkerExcluded
+        expr: max(jangada_problems{kind="worker_excluded"}) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "Tasks fail on one worker, which may not reach the storage."}
+      - alert: JangadaJobStalled
+        expr: max(jangada_problems{kind="job_stalled"}) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "A job keeps failing attempts and makes no progress."}
       - alert: JangadaJobWaiting
         expr: max(jangada_problems{kind="job_waiting"}) > 0
         for: 5m

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import dev.jangada.cli.jobs.GatedWordCount;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
-import dev.jangada.client.JobExplanation;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobState;
 import dev.jangada.client.WorkerStatus;
@@ -78,7 +77,7 @@ class UnreachableHolderIT {
 
     @Test
     @Tag("scenario:worker-reducer-cut-from-mapper")
-    void outputsThatNobodyReachesAreMadeAgainElsewhere() throws Exception {
+    void workerThatNobodyReachesIsFoundAndGetsNoTasks() throws Exception {
         start("w1", "127.9.9.9"); // where nobody listens
         start("w2", "");
         start("w3", "");
@@ -87,39 +86,26 @@ class UnreachableHolderIT {
         try (Jangada jangada = Jangada.connect(masters)) {
             await().atMost(LONG)
                     .until(() -> jangada.workers().stream()
-                                    .filter(worker -> worker.attached())
-                                    .count()
-                            == 3);
+                            .filter(worker -> worker.reason().contains("cut off"))
+                            .map(WorkerStatus::id)
+                            .toList()
+                            .equals(List.of("w1")));
             JobHandle job = jangada.submit(Job.of(GatedWordCount.class)
                     .input(text)
                     .output(directory.resolve("counts"))
                     .reducers(3)
                     .arg("gate", gate.toString())
                     .withoutSpeculation());
-            await().atMost(LONG).until(() -> hasMapOn(jangada, "w1"));
             Files.createFile(gate);
 
             assertThat(job.await(LONG).state()).isEqualTo(JobState.SUCCEEDED);
             assertThat(Outputs.counts(directory.resolve("counts")))
                     .isEqualTo(Outputs.countsOf(Files.readAllBytes(text)));
-            List<String> lost = job.explain().history().stream()
-                    .map(JobExplanation.Event::text)
-                    .filter(line -> line.contains("map output"))
-                    .filter(line -> line.contains("gone"))
-                    .toList();
-            assertThat(lost)
-                    .isNotEmpty()
-                    .allSatisfy(line -> assertThat(line)
-                            .contains("on w1@1", "could not be reached by")
-                            .containsAnyOf("w2@1 and w3@1", "w3@1 and w2@1"));
+            assertThat(job.status().attempts().failed()).isZero();
+            TestConsole console = new TestConsole();
+            console.run("status", "--masters", masters);
+            assertThat(console.out()).contains("DEGRADED", "w2 cannot reach w1 at 127.9.9.9:");
         }
-    }
-
-    /** Whether one of several live attempts is there: the one that plans is alone. */
-    private static boolean hasMapOn(Jangada jangada, String id) {
-        List<WorkerStatus> all = jangada.workers();
-        return all.stream().mapToInt(WorkerStatus::liveAttempts).sum() > 1
-                && all.stream().anyMatch(worker -> worker.id().equals(id) && worker.liveAttempts() > 0);
     }
 
     /** Every line waits at the gate. */

@@ -45,5 +45,24 @@ public enum EventKind {
     /** One task of a job has far more to do than the others. */
     JOB_SKEWED,
     /** A certificate is about to end. */
-    CERTIFICATE_ENDING
+    CERTIFICATE_ENDING,
+    /** A worker cannot reach another worker or a master. */
+    LINK_DOWN(LogFormat.V8),
+    /** A job keeps failing attempts and makes no progress. */
+    JOB_STALLED(LogFormat.V8);
+
+    private final int format;
+
+    EventKind() {
+        this(LogFormat.V7);
+    }
+
+    EventKind(int format) {
+        this.format = format;
+    }
+
+    /** Returns the first log format that may record this kind. */
+    public int format() {
+        return format;
+    }
 }

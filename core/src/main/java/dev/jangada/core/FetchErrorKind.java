@@ -7,5 +7,10 @@ public enum FetchErrorKind {
     /** Its bytes are not what was written: the output is lost. */
     CORRUPT,
     /** Its holder could not be reached: the fault may be on either side, so others are asked first. */
-    UNREACHABLE
+    UNREACHABLE,
+    /**
+     * Its holder could not be reached, and the leader knows that it is on the other side of a cut: all its outputs for the
+     * job are lost. Before log format 8 this counts as {@link #MISSING}, which is how older masters decode it.
+     */
+    CUT_OFF
 }

@@ -45,6 +45,7 @@ final class StoryCommands {
             case "back-up" -> new Command.AssignAttempt(task(rest.get(0)), worker(rest.get(1)), "it is slow", true);
             case "lost" -> lost(rest, FetchErrorKind.MISSING);
             case "corrupt" -> lost(rest, FetchErrorKind.CORRUPT);
+            case "cut-off" -> lost(rest, FetchErrorKind.CUT_OFF);
             case "unreached" -> lost(rest, FetchErrorKind.UNREACHABLE);
             default -> ofAttempt(words.get(0), attempt(rest.get(0)), worker(rest.get(1)), rest.subList(2, rest.size()));
         };

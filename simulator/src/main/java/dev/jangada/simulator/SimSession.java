@@ -121,6 +121,9 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
     }
 
     private WorkerMessage beforeSending(WorkerMessage message) {
+        if (message.hasHello()) {
+            return message;
+        }
         int free = Math.max(0, self.slots() - current().busy());
         int offered = message.getReport().getFreeSlots();
         Ledger.require(

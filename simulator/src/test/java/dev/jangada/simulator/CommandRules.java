@@ -7,6 +7,7 @@ import dev.jangada.core.EntryPosition;
 import dev.jangada.core.Failure;
 import dev.jangada.core.FetchErrorKind;
 import dev.jangada.core.JobSpec;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.Refusal;
 import dev.jangada.core.Reply;
 import dev.jangada.core.TaskId;
@@ -319,8 +320,12 @@ public final class CommandRules {
 
     /** All that a holder keeps is lost together; and one witness is not enough while another worker could try. */
     private static void lost(Event.MapOutputsLost event, Command command, Decision decision, ClusterState state) {
-        boolean isOne =
-                command instanceof Command.ReportOutputLost report && report.trouble() != FetchErrorKind.UNREACHABLE;
+        boolean isCutOff = command instanceof Command.ReportOutputLost report
+                && report.trouble() == FetchErrorKind.CUT_OFF
+                && state.format() >= LogFormat.V8;
+        boolean isOne = !isCutOff
+                && command instanceof Command.ReportOutputLost report
+                && report.trouble() != FetchErrorKind.UNREACHABLE;
         if (isOne) {
             return;
         }
@@ -332,7 +337,7 @@ public final class CommandRules {
                                 .orElse(0)
                         > 0;
         require(!keeps, SimCheck.LOST_TOGETHER, event.holder() + " is lost, and still keeps outputs of " + event.job());
-        if (command instanceof Command.ReportOutputLost report && job.needsMapOutputs()) {
+        if (!isCutOff && command instanceof Command.ReportOutputLost report && job.needsMapOutputs()) {
             WorkerId reader = report.worker().worker();
             long witnesses = job.unreached().stream()
                     .filter(each -> each.holder().equals(event.holder()))

@@ -148,7 +148,8 @@ public final class Worker implements AutoCloseable {
         metrics.register("worker.shuffle.bytes.served", (Gauge<Long>) workplace.shuffleService()::bytesServed);
         WorkerCore.Self self =
                 new WorkerCore.Self(configuration.id(), UUID.randomUUID().toString(), details);
-        Telemetry telemetry = new Telemetry(directory, metrics, workplace::measure, workplace.refusals());
+        Telemetry telemetry =
+                new Telemetry(directory, metrics, workplace::measure, workplace.refusals(), workplace.security());
         Session session =
                 new Session(new WorkerCore(self, directory.clusterId()), workplace, configuration.masters(), telemetry);
         source.follow(session);

@@ -150,7 +150,7 @@ public final class BedCluster implements AutoCloseable {
             return;
         }
         List<String> command = new ArrayList<>(List.of("env"));
-        command.addAll(masters.contains(node) ? masterCommand() : workerCommand(node));
+        command.addAll(masters.contains(node) ? masterCommand() : workerCommand());
         command.addAll(List.of("--id", node, "--directory", home(node), "--security", CREDENTIALS));
         command.addAll(List.of(options));
         processes.put(node, host(node).start(log(node), command));
@@ -166,12 +166,10 @@ public final class BedCluster implements AutoCloseable {
                 "JANGADA_GROUP=" + group, "JANGADA_HOME=" + data().resolve("home"), "jangada", "master", "--bootstrap");
     }
 
-    private List<String> workerCommand(String node) {
+    private List<String> workerCommand() {
         List<String> command = new ArrayList<>();
         command.add("JANGADA_MASTERS=" + apiAddresses());
         command.add("JANGADA_EXECUTOR=" + size.executor());
-        command.add("JANGADA_LISTEN_HOST=" + host(node).address());
-        command.add("JANGADA_LISTEN_PORT=" + DATA_PORT);
         if (size.slots() > 0) {
             command.add("JANGADA_SLOTS=" + size.slots());
         }

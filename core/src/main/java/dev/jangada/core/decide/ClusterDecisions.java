@@ -60,6 +60,9 @@ final class ClusterDecisions {
         if (turn.format() < LogFormat.V7) {
             return notYet("a journal");
         }
+        if (turn.format() < command.event().kind().format()) {
+            return notYet("an event of kind " + command.event().kind());
+        }
         turn.emit(new Event.Recorded(command.event()));
         return CommandContext.accepted();
     }

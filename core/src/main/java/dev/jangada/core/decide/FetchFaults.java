@@ -3,6 +3,7 @@ package dev.jangada.core.decide;
 import dev.jangada.core.Command;
 import dev.jangada.core.Failure;
 import dev.jangada.core.FetchErrorKind;
+import dev.jangada.core.LogFormat;
 import dev.jangada.core.Refusal;
 import dev.jangada.core.Reply;
 import dev.jangada.core.TaskId;
@@ -30,7 +31,8 @@ import java.util.stream.Collectors;
 /**
  * Attributes a failed read of a map output to its reader or its holder. Missing and corrupt outputs are lost at once. A
  * holder that could not be reached keeps its outputs until a second worker misses it too, or nobody else could try;
- * then all that it holds of the job is lost. A reader that alone misses several holders is itself at fault.
+ * then all that it holds of the job is lost. A reader that alone misses several holders is itself at fault. No
+ * second worker is needed if the leader knows that the holder is cut off.
  */
 final class FetchFaults {
     /** Holders that a reader must miss alone to be at fault. */
@@ -87,6 +89,10 @@ final class FetchFaults {
         }
         if (command.trouble() == FetchErrorKind.UNREACHABLE) {
             unreachable(turn, job, reader, output.worker(), command.cause());
+        } else if (command.trouble() == FetchErrorKind.CUT_OFF && turn.format() >= LogFormat.V8) {
+            String cause = "its holder " + output.worker() + " is cut off from " + command.worker() + ", reported by "
+                    + command.reader() + ": " + command.cause();
+            loseHolder(turn, job, output.worker(), cause);
         } else {
             String cause = "reported by " + command.reader() + " on " + command.worker() + ": " + command.cause();
             cause = Limits.cut(cause, Limits.REASON_LENGTH);
@@ -114,6 +120,10 @@ final class FetchFaults {
                 : reader.worker() + ", and nobody else could try";
         String cause = "its holder " + holder + " could not be reached by " + who + ", last reported by " + reader.id()
                 + ": " + why;
+        loseHolder(turn, job, holder, cause);
+    }
+
+    private static void loseHolder(CommandContext turn, Job job, WorkerRef holder, String cause) {
         String told = Limits.cut(cause, Limits.REASON_LENGTH);
         StepLosses.ofHolder(turn, job, holder, told);
         if (job.state() == JobState.RUNNING) {

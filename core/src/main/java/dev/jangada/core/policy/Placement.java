@@ -1,6 +1,7 @@
 package dev.jangada.core.policy;
 
 import dev.jangada.core.Command;
+import dev.jangada.core.Failure;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -41,6 +42,7 @@ public final class Placement {
     private static final long FIRST_BACK_OFF_MILLIS = 100;
     private static final long LONGEST_BACK_OFF_MILLIS = 10_000;
     private static final int MOST_DOUBLINGS = 7;
+    private static final int MAX_FAILURES_ON_ONE_WORKER = 2;
 
     private final ClusterState state;
     private final Set<TaskId> inFlight;
@@ -240,7 +242,7 @@ public final class Placement {
                 chosen = next;
             } else {
                 passed.add(next);
-                inVain = mayRun && inVain == null ? next : inVain;
+                inVain = inVain == null && isLastResort(job, task, worker) ? next : inVain;
             }
         }
         places.addAll(passed);
@@ -255,6 +257,35 @@ public final class Placement {
         }
         assign(task, chosen, reason);
         return true;
+    }
+
+    /** Whether a worker may get a task when no better worker has a place. */
+    private boolean isLastResort(Job job, TaskId task, WorkerId worker) {
+        if (task.kind() == TaskKind.ABORT) {
+            // Cleaning up needs neither room nor other workers, and a job must be able to end when all disks are full.
+            return exclusion.forFailures(job.id(), worker).isEmpty();
+        }
+        return exclusion.from(job.id(), worker).isEmpty()
+                && job.task(task)
+                        .filter(tried -> shouldWaitForAnother(job, tried, worker))
+                        .isEmpty();
+    }
+
+    /**
+     * A worker that cannot reach the storage fails fast and always has a free place. It must not spend the task's whole budget
+     * while the other workers are busy.
+     */
+    private boolean shouldWaitForAnother(Job job, Task task, WorkerId worker) {
+        long failures = task.attempts().stream()
+                .filter(attempt -> attempt.worker().worker().equals(worker)
+                        && attempt.failure().equals(Optional.of(Failure.Kind.ENVIRONMENT)))
+                .count();
+        int allowed = Math.min(MAX_FAILURES_ON_ONE_WORKER, job.spec().options().failureBudget() - 1);
+        return failures >= Math.max(1, allowed)
+                && state.workers().stream()
+                        .anyMatch(other -> other.state() == WorkerState.ACTIVE
+                                && !failedOn(task, other.id())
+                                && exclusion.from(job.id(), other.id()).isEmpty());
     }
 
     private void assign(TaskId task, Place chosen, String reason) {

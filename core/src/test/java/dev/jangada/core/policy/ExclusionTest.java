@@ -60,6 +60,27 @@ class ExclusionTest {
     }
 
     @Test
+    void evidenceAddsUpOverStepsAndOutlastsThemForTenMinutes() {
+        JobId step = world.submit();
+        for (int number = 1; number <= 6; number++) {
+            world.planWithNextStep(step, w2, 1);
+            if (number <= 2) {
+                assertThat(exclusion().from(step, w1.worker())).isEmpty();
+                failsOn(map(step, 0), w1);
+            } else {
+                assertThat(exclusion().from(step, w1.worker()))
+                        .as("step %d", number)
+                        .hasValueSatisfying(why -> assertThat(why).contains("job-1/map/0, job-1-2/map/0 failed there"));
+            }
+            succeedsOn(map(step, 0), w2);
+            step = new JobId("job-1-" + (number + 1));
+        }
+        assertThat(exclusion().from(step, w2.worker())).isEmpty();
+        assertThat(Exclusion.of(world.state(), NOW + 600_001).from(step, w1.worker()))
+                .isEmpty();
+    }
+
+    @Test
     void oneTaskThatFailsOftenIsNoEvidenceAndNeitherIsAFetch() {
         JobId job = world.planned(w2, 5, 1);
         failsOn(map(job, 0), w1);

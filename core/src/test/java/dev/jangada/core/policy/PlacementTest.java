@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.api.JobId;
 import dev.jangada.core.Command;
+import dev.jangada.core.Failure;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
@@ -35,6 +36,22 @@ class PlacementTest {
         world.planned(w1, 4, 1);
         assertThat(assign(new OpenPlaces(w1, 1), new OpenPlaces(w2, 3)))
                 .containsExactly("job-1/map/0 w2@1", "job-1/map/1 w2@1", "job-1/map/2 w1@1", "job-1/map/3 w2@1");
+    }
+
+    @Test
+    void taskThatAWorkerKeepsFailingWaitsForAnotherWorker() {
+        TaskId task = new TaskId(world.planned(w1, 1, 1), TaskKind.MAP, 0);
+        List<OpenPlaces> onlyW1 = List.of(new OpenPlaces(w1, 1));
+        world.fail(world.run(task, w1), w1, Failure.Kind.ENVIRONMENT);
+        assertThat(assign(onlyW1, Set.of(), 1, 60_000)).containsExactly("job-1/map/0 w1@1");
+
+        world.fail(world.run(task, w1), w1, Failure.Kind.ENVIRONMENT);
+        assertThat(assign(onlyW1, Set.of(), 1, 60_000)).as("while w2 is busy").isEmpty();
+
+        world.fail(world.run(task, w2), w2, Failure.Kind.ENVIRONMENT);
+        assertThat(assign(onlyW1, Set.of(), 1, 60_000))
+                .as("after all have tried")
+                .hasSize(1);
     }
 
     @Test

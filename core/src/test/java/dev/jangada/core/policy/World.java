@@ -10,6 +10,7 @@ import dev.jangada.core.EntryPosition;
 import dev.jangada.core.Failure;
 import dev.jangada.core.JobOrigin;
 import dev.jangada.core.JobSpec;
+import dev.jangada.core.NextStep;
 import dev.jangada.core.PlanSummary;
 import dev.jangada.core.Reply;
 import dev.jangada.core.TaskId;
@@ -86,6 +87,15 @@ final class World {
         return job;
     }
 
+    /** Plans {@code step} as maps alone, whose result the next step reads. */
+    void planWithNextStep(JobId step, WorkerRef worker, int maps) {
+        AttemptId plan = run(new TaskId(step, TaskKind.PLAN, 0), worker);
+        apply(new Command.AddSplits(plan, worker, 0, Collections.nCopies(maps, Blob.EMPTY)));
+        PlanSummary summary = new PlanSummary(maps, 0, true, true, Blob.EMPTY, 1, 1);
+        NextStep next = new NextStep(Blob.EMPTY, List.of());
+        apply(new Command.CommitAttempt(plan, worker, new AttemptResult.Planned(summary, Optional.of(next))));
+    }
+
     void assign(TaskId task, WorkerRef worker) {
         apply(new Command.AssignAttempt(task, worker, "test"));
     }
@@ -109,6 +119,10 @@ final class World {
 
     void fail(AttemptId attempt, WorkerRef worker) {
         apply(new Command.FailAttempt(attempt, worker, new Failure(Failure.Kind.USER_CODE, "broken", "")));
+    }
+
+    void fail(AttemptId attempt, WorkerRef worker, Failure.Kind kind) {
+        apply(new Command.FailAttempt(attempt, worker, new Failure(kind, "no route to the storage", "")));
     }
 
     void submitAs(String submitter) {

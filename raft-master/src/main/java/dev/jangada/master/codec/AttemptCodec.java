@@ -209,6 +209,7 @@ public final class AttemptCodec {
             case FETCH_ERROR_KIND_UNSPECIFIED, FETCH_ERROR_KIND_MISSING, UNRECOGNIZED -> FetchErrorKind.MISSING;
             case FETCH_ERROR_KIND_CORRUPT -> FetchErrorKind.CORRUPT;
             case FETCH_ERROR_KIND_UNREACHABLE -> FetchErrorKind.UNREACHABLE;
+            case FETCH_ERROR_KIND_CUT_OFF -> FetchErrorKind.CUT_OFF;
         };
     }
 
@@ -217,6 +218,7 @@ public final class AttemptCodec {
             case MISSING -> dev.jangada.protocol.v1.FetchErrorKind.FETCH_ERROR_KIND_MISSING;
             case CORRUPT -> dev.jangada.protocol.v1.FetchErrorKind.FETCH_ERROR_KIND_CORRUPT;
             case UNREACHABLE -> dev.jangada.protocol.v1.FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE;
+            case CUT_OFF -> dev.jangada.protocol.v1.FetchErrorKind.FETCH_ERROR_KIND_CUT_OFF;
         };
     }
 

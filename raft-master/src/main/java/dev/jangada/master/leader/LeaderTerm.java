@@ -46,6 +46,7 @@ public final class LeaderTerm {
     private final PendingCommands undecided = new PendingCommands();
     private final CommandBatcher proposals;
     private final WorkerSessions sessions;
+    private final WorkerHealth health;
     private final Planning planning;
     private final WorkerReports reports;
     private final EventHandler events = new EventHandler();
@@ -73,8 +74,9 @@ public final class LeaderTerm {
         this.soft = new SoftState(clock.getAsLong());
         this.proposals = new CommandBatcher(term, core, undecided, inbox);
         this.sessions = new WorkerSessions(new WorkerSession.Terms(term, surroundings.clusterId()), core, undecided);
-        this.planning = new Planning(term, surroundings, undecided, soft, sessions);
-        this.reports = new WorkerReports(proposals, undecided, sessions, soft, planning);
+        this.health = new WorkerHealth(term, core, soft, surroundings);
+        this.planning = new Planning(term, surroundings, undecided, soft, sessions, health);
+        this.reports = new WorkerReports(proposals, undecided, sessions, soft, planning, health);
         proposals.add(new Command.BeginTerm(surroundings.self(), outageMillis), CommandBatcher.Answer.NONE);
         propose(core.read(this::upkeep));
     }
@@ -106,6 +108,7 @@ public final class LeaderTerm {
             nextTickMillis = now + surroundings.settings().tick().toMillis();
             propose(core.read(this::upkeep));
             propose(core.read(state -> planning.atTick(state, now)));
+            health.requestProbes(sessions.registered(), now);
             mayPlace = true;
         }
         if (mayPlace) {
@@ -207,6 +210,7 @@ public final class LeaderTerm {
                         .setWelcome(welcome)
                         .build());
         sessions.registered(session, worker);
+        health.attached(session);
         soft.heard(worker.worker(), true, clock.getAsLong());
         mayPlace = true;
         LOG.info(

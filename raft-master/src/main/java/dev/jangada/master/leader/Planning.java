@@ -7,12 +7,14 @@ import dev.jangada.core.LogTail;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.policy.Availability;
 import dev.jangada.core.policy.Exclusion;
 import dev.jangada.core.policy.Liveness;
 import dev.jangada.core.policy.Placement;
 import dev.jangada.core.policy.QueueDepth;
 import dev.jangada.core.policy.Retention;
 import dev.jangada.core.policy.Speculation;
+import dev.jangada.core.policy.StallWatch;
 import dev.jangada.core.policy.TimeLimits;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
@@ -51,6 +53,8 @@ final class Planning implements WorkerReports.Listener {
     private final PendingCommands undecided;
     private final SoftState soft;
     private final WorkerSessions sessions;
+    private final WorkerHealth health;
+    private final StallWatch stalls = new StallWatch();
     private final AttemptWatch watch;
     private final LongSupplier clock;
     private final LongSupplier wallClock;
@@ -59,16 +63,25 @@ final class Planning implements WorkerReports.Listener {
     private final long tickMillis;
     private final Map<JobId, Map<TaskKind, Double>> meanRunMillis = new HashMap<>();
     private Exclusion exclusion = Exclusion.NONE;
+    /** What {@link #exclusion} was computed with. */
+    private Availability availability = Availability.ALL;
+
     private long nobodyIsFencedBefore;
     private long lastTickMillis;
     private int ticks;
 
     Planning(
-            long term, LeaderContext surroundings, PendingCommands undecided, SoftState soft, WorkerSessions sessions) {
+            long term,
+            LeaderContext surroundings,
+            PendingCommands undecided,
+            SoftState soft,
+            WorkerSessions sessions,
+            WorkerHealth health) {
         LeaderSettings settings = surroundings.settings();
         this.undecided = undecided;
         this.soft = soft;
         this.sessions = sessions;
+        this.health = health;
         this.watch = new AttemptWatch(term, soft);
         this.clock = surroundings.clock();
         this.wallClock = surroundings.wallClock();
@@ -133,8 +146,19 @@ final class Planning implements WorkerReports.Listener {
             String log = soft.log(silent.attempt());
             wanted.add(new Command.TimeOutAttempt(silent.attempt(), silent.worker(), silent.silentMillis(), log));
         }
-        exclusion = Exclusion.of(state, wallClock.getAsLong());
+        soft.stalled(stalls.look(state, nowMillis));
+        health.look(state);
+        updateExclusion(state);
+        availability.releases(state).stream()
+                .filter(release -> !undecided.isEnding(release.attempt()))
+                .limit(ASSIGNMENTS_AT_ONCE)
+                .forEach(wanted::add);
         wanted.addAll(speculate(state));
+    }
+
+    private void updateExclusion(ClusterState state) {
+        availability = health.availability(state);
+        exclusion = Exclusion.of(state, wallClock.getAsLong(), availability);
     }
 
     /** What the attempts of a worker that is about to be fenced printed last, as far as it was heard. */
@@ -179,6 +203,9 @@ final class Planning implements WorkerReports.Listener {
     List<Command> place(ClusterState state) {
         if (readyTasks(state) == 0) {
             return List.of();
+        }
+        if (!health.availability(state).unavailable().equals(availability.unavailable())) {
+            updateExclusion(state);
         }
         List<Placement.OpenPlaces> open = new ArrayList<>();
         double runMillis = runMillisOfReady(state);

@@ -5,6 +5,8 @@ import dev.jangada.core.AttemptId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
+import dev.jangada.core.policy.Availability;
+import dev.jangada.core.policy.StallWatch;
 import dev.jangada.core.state.Limits;
 import dev.jangada.protocol.v1.RefusedCalls;
 import dev.jangada.protocol.v1.WorkerMetrics;
@@ -30,6 +32,9 @@ public final class SoftState {
     private final Map<AttemptId, Double> progress = new ConcurrentHashMap<>();
     /** Of live attempts that printed something, a few KB each. */
     private final Map<AttemptId, String> logs = new ConcurrentHashMap<>();
+
+    private volatile Availability availability = Availability.ALL;
+    private volatile List<StallWatch.Stall> stalls = List.of();
 
     /**
      * Holds the time of the last message of a worker.
@@ -84,6 +89,24 @@ public final class SoftState {
         if (last.getSerializedSize() <= METRICS_BYTES) {
             metrics.put(worker, last);
         }
+    }
+
+    /** The links that are down, and the workers that get no tasks because of links or disks. */
+    public Availability availability() {
+        return availability;
+    }
+
+    void decided(Availability latest) {
+        availability = latest;
+    }
+
+    /** The jobs that fail attempts and make no progress. */
+    public List<StallWatch.Stall> stalls() {
+        return stalls;
+    }
+
+    void stalled(List<StallWatch.Stall> latest) {
+        stalls = List.copyOf(latest);
     }
 
     /** How many workers have a session. */

@@ -24,6 +24,7 @@ import dev.jangada.protocol.v1.PlanChunk;
 import dev.jangada.protocol.v1.Report;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Turns what workers report into commands, and settles each report once it is decided. Owned by the leader's loop. */
@@ -33,18 +34,21 @@ final class WorkerReports {
     private final WorkerSessions sessions;
     private final SoftState soft;
     private final Listener listener;
+    private final WorkerHealth health;
 
     WorkerReports(
             CommandBatcher proposals,
             PendingCommands undecided,
             WorkerSessions sessions,
             SoftState soft,
-            Listener listener) {
+            Listener listener,
+            WorkerHealth health) {
         this.proposals = proposals;
         this.undecided = undecided;
         this.sessions = sessions;
         this.soft = soft;
         this.listener = listener;
+        this.health = health;
     }
 
     /** Receives the activity of attempts, for planning. */
@@ -111,6 +115,10 @@ final class WorkerReports {
         report.getRefusalsList().forEach(calls -> soft.refused(worker.worker(), calls));
         if (report.hasMetrics()) {
             soft.measured(worker.worker(), report.getMetrics());
+            health.measured(worker.worker(), report.getMetrics().getResources());
+        }
+        if (report.hasProbeResults()) {
+            health.probed(worker.worker(), report.getProbeResults());
         }
         Command drain = new Command.DrainWorker(worker.worker());
         if (report.getDraining() && session.askForDrain() && !undecided.isProposed(drain)) {
@@ -184,8 +192,13 @@ final class WorkerReports {
         AttemptId reader = IdCodec.decode(report.getReader());
         AttemptId lost = IdCodec.decode(report.getLost());
         FetchErrorKind trouble = AttemptCodec.decode(report.getTrouble());
-        Command command = new Command.ReportOutputLost(reader, worker, lost, trouble, report.getCause());
-        proposals.add(command, (decision, applied) -> {
+        Optional<Command.ReportOutputLost> command =
+                health.judge(new Command.ReportOutputLost(reader, worker, lost, trouble, report.getCause()));
+        if (command.isEmpty()) {
+            sessions.of(worker).ifPresent(session -> session.settleLoss(lost));
+            return;
+        }
+        proposals.add(command.get(), (decision, applied) -> {
             if (!isOfAnotherTerm(decision)) {
                 sessions.of(worker).ifPresent(session -> session.settleLoss(lost));
             }

@@ -21,6 +21,7 @@ import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.Hello;
 import dev.jangada.protocol.v1.JobVersion;
 import dev.jangada.protocol.v1.LeaderMessage;
+import dev.jangada.protocol.v1.Resources;
 import dev.jangada.protocol.v1.WorkerToken;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,6 +44,8 @@ final class WorkerSession {
     private final String incarnation;
     private final WorkerProfile profile;
     private final long saidEpoch;
+    private final boolean answersProbes;
+    private final Resources resources;
     private final Set<AttemptId> given = new LinkedHashSet<>();
     private final Map<JobId, KnownJob> jobs = new HashMap<>();
     private final Set<WorkerToken> located = new HashSet<>();
@@ -69,6 +72,8 @@ final class WorkerSession {
         this.incarnation = hello.getIncarnation();
         this.profile = WorkerCodec.decode(hello.getDetails());
         this.saidEpoch = hello.getEpoch();
+        this.answersProbes = hello.getAnswersProbes();
+        this.resources = hello.getResources();
         for (AttemptRef held : hello.getHeldList()) {
             given.add(IdCodec.decode(held));
         }
@@ -113,6 +118,15 @@ final class WorkerSession {
 
     WorkerProfile profile() {
         return profile;
+    }
+
+    boolean answersProbes() {
+        return answersProbes;
+    }
+
+    /** The worker's disk and heap when it said Hello. */
+    Resources resources() {
+        return resources;
     }
 
     /** The worker with its epoch; empty until it is registered and after it is fenced. */

@@ -115,7 +115,9 @@ public final class ClusterMonitor implements AutoCloseable {
                             + String.join(", ", membersBefore) + ".",
                     false));
         }
-        if (core.read(ClusterState::format) >= LogFormat.V7) {
+        int format = core.read(ClusterState::format);
+        if (format >= LogFormat.V7) {
+            events.removeIf(event -> event.kind().format() > format);
             events.forEach(event -> LOG.info("event={} {}", event.kind(), event.text()));
             CompletableFuture.allOf(events.stream().map(leader::record).toArray(CompletableFuture<?>[]::new))
                     .join();

@@ -42,6 +42,11 @@ final class Conditions {
             EventKind.CERTIFICATE_ENDING,
             "The certificate of %s is not reported as ending any more."));
 
+    static {
+        ENDS.put(EventKind.LINK_DOWN, "No link of worker %s is reported as down any more.");
+        ENDS.put(EventKind.JOB_STALLED, "%s is not reported as stalled any more.");
+    }
+
     private record Change(EventKind kind, String subject, boolean isOver) {}
 
     /** A change counts when two looks in a row find it: a master that is late once is not down. */

@@ -87,6 +87,7 @@ public final class Diagnosis {
     public static List<Problem> problems(ClusterState state, SoftState soft, List<MasterInfo> masters, long nowMillis) {
         List<Problem> problems = new MasterProblems(masters).all();
         problems.addAll(WorkerProblems.all(state, soft, nowMillis));
+        problems.addAll(ConnectivityProblems.all(state, soft, masters));
         problems.addAll(SecurityFindings.problems(state, soft, masters));
         List<Job> recent = state.jobs().stream()
                 .filter(job ->

@@ -4,6 +4,7 @@ import dev.jangada.api.JobId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.policy.Availability;
 import dev.jangada.core.policy.Exclusion;
 import dev.jangada.core.state.AttemptState;
 import dev.jangada.core.state.ClusterState;
@@ -40,11 +41,13 @@ final class JobFindings {
     private final Job job;
     private final JobWithSteps whole;
     private final ClusterState state;
+    private final Availability availability;
     private final ZoneId zone;
     private final List<Task> tasks = new ArrayList<>();
     private final List<String> findings = new ArrayList<>();
 
-    JobFindings(Job job, ClusterState state, ZoneId zone) {
+    JobFindings(Job job, ClusterState state, Availability availability, ZoneId zone) {
+        this.availability = availability;
         this.job = job;
         this.state = state;
         this.zone = zone;
@@ -159,10 +162,10 @@ final class JobFindings {
         if (job.isEnded()) {
             return;
         }
-        Exclusion exclusion = Exclusion.of(state, state.timeMillis());
+        Exclusion exclusion = Exclusion.of(state, state.timeMillis(), availability);
         for (Worker worker : state.workers()) {
             exclusion
-                    .from(whole.step().id(), worker.id())
+                    .forFailures(whole.step().id(), worker.id())
                     .ifPresent(reason -> findings.add("Worker " + worker.id() + " gets no tasks: " + reason + "."));
         }
     }

@@ -17,6 +17,7 @@ final class JobVerdict {
 
     static Problem of(Job job, ClusterState state, SoftState soft, Waiting waiting) {
         return failure(job)
+                .or(() -> ConnectivityProblems.stalled(job, soft))
                 .or(() -> waiting.problem(job))
                 .or(() -> Skew.problem(job, state, soft))
                 .orElseGet(() -> Problems.none(

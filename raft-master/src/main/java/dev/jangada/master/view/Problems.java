@@ -28,6 +28,8 @@ public final class Problems {
                     DISK_FULL,
                     WORKER_FLAPPING,
                     WORKER_EXCLUDED,
+                    LINK_DOWN,
+                    JOB_STALLED,
                     CERTIFICATE_ENDING -> Severity.DEGRADED;
             case ELECTION, JOB_FAILED, CALL_REFUSED, JOB_WAITING, JOB_SKEWED -> Severity.NOTICE;
             case UPGRADE,

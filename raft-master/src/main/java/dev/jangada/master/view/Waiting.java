@@ -103,7 +103,7 @@ final class Waiting {
 
     private boolean hasFreeSlots() {
         return state.workers().stream()
-                .anyMatch(worker -> worker.state() == WorkerState.ACTIVE
+                .anyMatch(worker -> soft.availability().getsTasks(worker)
                         && soft.isAttached(worker.id())
                         && worker.live().size() < worker.profile().slots());
     }
@@ -136,7 +136,7 @@ final class Waiting {
             attached++;
             if (worker.state() != WorkerState.ACTIVE) {
                 draining++;
-            } else {
+            } else if (soft.availability().getsTasks(worker)) {
                 slots += worker.profile().slots();
                 busy += Math.min(worker.live().size(), worker.profile().slots());
             }
@@ -148,6 +148,9 @@ final class Waiting {
             return draining == 1
                     ? "the only worker is draining or drained"
                     : "all " + draining + " workers are draining or drained";
+        }
+        if (slots == 0) {
+            return "every active worker has a full disk or is cut off";
         }
         return busy == slots
                 ? "all slots are busy: " + busy + " of " + slots

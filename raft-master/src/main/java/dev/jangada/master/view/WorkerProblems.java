@@ -1,8 +1,12 @@
 package dev.jangada.master.view;
 
 import dev.jangada.core.EventKind;
+import dev.jangada.core.Failure;
+import dev.jangada.core.WorkerId;
 import dev.jangada.core.policy.Exclusion;
 import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.FailedAttempt;
+import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Worker;
 import dev.jangada.core.state.WorkerState;
 import dev.jangada.master.leader.SoftState;
@@ -12,7 +16,9 @@ import dev.jangada.protocol.v1.Severity;
 import dev.jangada.protocol.v1.WorkerMetrics;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -26,10 +32,18 @@ final class WorkerProblems {
         List<Problem> problems = new ArrayList<>();
         if (state.workers().stream().noneMatch(worker -> worker.state() == WorkerState.ACTIVE)) {
             problems.add(none(state, soft));
+        } else if (state.workers().stream().noneMatch(soft.availability()::getsTasks)) {
+            problems.add(Problems.of(
+                    EventKind.NO_WORKERS,
+                    "worker",
+                    "No worker takes tasks, because the disk of every active worker is full. Jobs wait.",
+                    "Make room on a disk, or cancel a job to delete its files:",
+                    "jangada jobs list"));
         }
         WorkerLosses losses = new WorkerLosses(state, nowMillis);
         losses.sharedCause().ifPresent(problems::add);
-        Exclusion exclusion = Exclusion.of(state, nowMillis);
+        Exclusion exclusion = Exclusion.of(state, nowMillis, soft.availability());
+        Map<WorkerId, String> excludedFromJobs = excludedFromJobs(state, exclusion);
         for (Worker worker : state.workers()) {
             String subject = "worker/" + worker.id();
             String drain = "jangada workers drain " + worker.id();
@@ -49,20 +63,45 @@ final class WorkerProblems {
                                 EventKind.DISK_FULL,
                                 subject,
                                 "The disk of worker " + worker.id() + " is full: " + Problems.room(disk) + ".",
-                                "Tasks that write there fail. Make room on the disk of "
-                                        + worker.profile().directory() + "; until then:",
+                                (soft.availability().getsTasks(worker)
+                                                ? "Tasks that write there may fail."
+                                                : "It gets no tasks while the disk is full.")
+                                        + " Make room on the disk of "
+                                        + worker.profile().directory() + ". To keep it out of service:",
                                 drain)));
                 exclusion
                         .fromAll(worker.id())
+                        .map(why -> why + ".")
+                        .or(() -> Optional.ofNullable(excludedFromJobs.get(worker.id())))
                         .ifPresent(why -> problems.add(Problems.of(
                                 EventKind.WORKER_EXCLUDED,
                                 subject,
-                                "Worker " + worker.id() + " is " + why + ".",
+                                "Worker " + worker.id() + " is " + why,
                                 "It gets tasks again by itself. If its machine is broken:",
                                 drain)));
             }
         }
         return problems;
+    }
+
+    /**
+     * Returns the workers that a live job excludes for failures of their environment, such as storage that they cannot reach,
+     * each with the end of a sentence. Failures of user code are no problem of the cluster.
+     */
+    private static Map<WorkerId, String> excludedFromJobs(ClusterState state, Exclusion exclusion) {
+        Map<WorkerId, String> excluded = new HashMap<>();
+        for (Job job : state.liveJobs()) {
+            for (FailedAttempt failed : job.steps().isLater() ? List.<FailedAttempt>of() : job.recentFailures()) {
+                WorkerId worker = failed.worker().worker();
+                if (failed.failure().kind() == Failure.Kind.ENVIRONMENT) {
+                    exclusion
+                            .forFailures(job.id(), worker)
+                            .ifPresent(
+                                    why -> excluded.put(worker, why + "." + ConnectivityProblems.lastFailure(failed)));
+                }
+            }
+        }
+        return excluded;
     }
 
     /** Only an active worker can be drained. */

@@ -25,7 +25,7 @@ public final class WorkerView {
     public static List<WorkerInfo> all(ClusterState state, SoftState soft, long nowMillis, long wallMillis) {
         Map<String, Integer> losses = recentLosses(state, wallMillis);
         List<WorkerInfo> workers = new ArrayList<>();
-        Exclusion exclusion = Exclusion.of(state, wallMillis);
+        Exclusion exclusion = Exclusion.of(state, wallMillis, soft.availability());
         for (Worker worker : state.workers()) {
             workers.add(one(worker, soft, nowMillis, exclusion)
                     .setRecentLosses(losses.getOrDefault("worker/" + worker.id(), 0))

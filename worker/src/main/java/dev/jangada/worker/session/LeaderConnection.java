@@ -76,7 +76,7 @@ public final class LeaderConnection {
      * Creates a connection that starts to search at the first call of {@link #act}.
      *
      * @param masters the configured addresses, in the order in which to ask them
-     * @param beforeSending may add to each report
+     * @param beforeSending may add to each Hello and report
      */
     public LeaderConnection(
             WorkerCore core,
@@ -87,7 +87,7 @@ public final class LeaderConnection {
         this.core = core;
         this.network = network;
         this.beforeSending = beforeSending;
-        this.search = new LeaderSearch(masters, network, core, pauses);
+        this.search = new LeaderSearch(masters, network, () -> beforeSending.apply(core.hello()), pauses);
     }
 
     /** Returns the addresses of all known masters. The one that carries the session is first. */

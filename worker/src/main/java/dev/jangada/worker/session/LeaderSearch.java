@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +40,7 @@ final class LeaderSearch {
 
     private final List<String> configured;
     private final MasterStream.Network network;
-    private final WorkerCore core;
+    private final Supplier<WorkerMessage> newHello;
     private final LeaderConnection.Pauses pauses;
     private final Set<String> masters;
     private final Map<String, Hello> open = new LinkedHashMap<>();
@@ -57,11 +58,14 @@ final class LeaderSearch {
     private record Hello(MasterStream stream, long sentAt) {}
 
     LeaderSearch(
-            List<String> configured, MasterStream.Network network, WorkerCore core, LeaderConnection.Pauses pauses) {
+            List<String> configured,
+            MasterStream.Network network,
+            Supplier<WorkerMessage> newHello,
+            LeaderConnection.Pauses pauses) {
         this.configured = List.copyOf(configured);
         this.masters = new LinkedHashSet<>(configured);
         this.network = network;
-        this.core = core;
+        this.newHello = newHello;
         this.pauses = pauses;
     }
 
@@ -104,7 +108,7 @@ final class LeaderSearch {
 
     /** Sends a Hello to {@code address} now. The next master is asked after {@code waitNanos} without an answer. */
     void ask(String address, long now, long waitNanos) {
-        WorkerMessage.Builder hello = core.hello().toBuilder();
+        WorkerMessage.Builder hello = newHello.get().toBuilder();
         if (answered.contains(address)) {
             // Not the first time: the leader may also be reachable under another configured address.
             hello.getHelloBuilder().addAllUnreachableMasters(unreachable(now));

@@ -73,7 +73,7 @@ public final class Session implements AutoCloseable {
                 LeaderConnection.Pauses.of(
                         place.security().credentials().isPresent(),
                         () -> ThreadLocalRandom.current().nextLong(millis(ROUND_JITTER_MILLIS))),
-                telemetry::withMetrics);
+                message -> message.hasHello() ? telemetry.withHealth(message) : telemetry.withMetrics(message));
         this.masters = List.copyOf(configuredMasters);
         this.telemetry = telemetry;
         this.reporter = new InboxReporter(core, inbox, this::finished, carrier::start);
@@ -255,8 +255,7 @@ public final class Session implements AutoCloseable {
 
         @Override
         public void message(MasterLink from, LeaderMessage message) {
-            if (message.hasLogQuery()) {
-                telemetry.answer(message.getLogQuery(), answer -> inbox.add(() -> from.offer(answer)));
+            if (telemetry.answer(message, answer -> inbox.add(() -> from.offer(answer)))) {
                 return;
             }
             inbox.add(() -> received(from, message));

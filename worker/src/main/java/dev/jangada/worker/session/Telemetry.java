@@ -7,6 +7,7 @@ import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.ResourceUse;
 import dev.jangada.protocol.TraceIds;
 import dev.jangada.protocol.v1.JobDescription;
+import dev.jangada.protocol.v1.LeaderMessage;
 import dev.jangada.protocol.v1.LogAnswer;
 import dev.jangada.protocol.v1.LogQuery;
 import dev.jangada.protocol.v1.Outcome;
@@ -14,10 +15,12 @@ import dev.jangada.protocol.v1.Report;
 import dev.jangada.protocol.v1.Resources;
 import dev.jangada.protocol.v1.WorkerMessage;
 import dev.jangada.protocol.v1.WorkerMetrics;
+import dev.jangada.security.Security;
 import dev.jangada.worker.attempt.AttemptNames;
 import dev.jangada.worker.executor.Daemons;
 import dev.jangada.worker.local.LogReader;
 import dev.jangada.worker.local.WorkerDirectory;
+import dev.jangada.worker.shuffle.LinkProber;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Executors;
@@ -32,7 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds to a session what only operators need: metrics in its reports, answers to queries for logs, a line of the log for each job
+ * Adds to a session what operators and the scheduler need: metrics in its reports, answers to queries for logs and links, a line of the log for each job
  * and failure, and the probes. No result depends on it. Disks are touched on threads of its own, so that a disk that hangs holds
  * up no heartbeat. Thread-safe.
  */
@@ -46,6 +49,8 @@ public final class Telemetry implements AutoCloseable {
     private final WorkerDirectory directory;
     private final Supplier<WorkerMetrics.Builder> others;
     private final RefusalCounter refusals;
+    private final LinkProber prober;
+    private final boolean isEmbedded;
     private final Counter succeeded;
     private final Counter failed;
     private final Counter spilled;
@@ -53,7 +58,7 @@ public final class Telemetry implements AutoCloseable {
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(2, Daemons.named("telemetry"));
     private final Semaphore queries = new Semaphore(WAITING_QUERIES);
     private final AtomicReference<@Nullable WorkerMetrics> untold = new AtomicReference<>();
-    private volatile Resources resources = Resources.getDefaultInstance();
+    private volatile Resources resources;
     private volatile String probeAddress = "";
     private volatile Standing standing = new Standing(false, false, "none was asked yet", System.nanoTime());
 
@@ -65,7 +70,10 @@ public final class Telemetry implements AutoCloseable {
             WorkerDirectory directory,
             MetricRegistry registry,
             Supplier<WorkerMetrics.Builder> others,
-            RefusalCounter refusals) {
+            RefusalCounter refusals,
+            Security security) {
+        this.prober = new LinkProber(directory::clusterId, security, Daemons.named("link-probe"));
+        this.isEmbedded = !security.secret().isEmpty();
         this.refusals = refusals;
         this.directory = directory;
         this.others = others;
@@ -73,11 +81,17 @@ public final class Telemetry implements AutoCloseable {
         this.failed = registry.counter("worker.attempts.failed");
         this.spilled = registry.counter("worker.sort.bytes.spilled");
         this.shuffled = registry.counter("worker.shuffle.bytes.read");
+        this.resources = measureResources();
         var unused = threads.scheduleWithFixedDelay(this::measure, 0, 1, TimeUnit.SECONDS);
     }
 
+    /** An embedded cluster has no operator who would make room, so its jobs fail on a full disk instead of waiting. */
+    private Resources measureResources() {
+        return isEmbedded ? ResourceUse.ofHeap() : ResourceUse.of(directory.path());
+    }
+
     private void measure() {
-        resources = ResourceUse.of(directory.path());
+        resources = measureResources();
         untold.set(others.get()
                 .setResources(resources)
                 .setAttemptsSucceeded(succeeded.getCount())
@@ -117,6 +131,12 @@ public final class Telemetry implements AutoCloseable {
         standing = now;
     }
 
+    WorkerMessage withHealth(WorkerMessage hello) {
+        return hello.toBuilder()
+                .setHello(hello.getHello().toBuilder().setAnswersProbes(true).setResources(resources))
+                .build();
+    }
+
     WorkerMessage withMetrics(WorkerMessage report) {
         WorkerMetrics metrics = untold.getAndSet(null);
         return metrics == null
@@ -150,8 +170,22 @@ public final class Telemetry implements AutoCloseable {
         }
     }
 
+    /** Answers a query for logs or a request for probes later, on another thread. Returns false for any other message. */
+    boolean answer(LeaderMessage message, Consumer<WorkerMessage> reply) {
+        if (message.hasLogQuery()) {
+            answer(message.getLogQuery(), reply);
+        } else if (message.hasProbeRequest()) {
+            prober.probe(
+                    message.getProbeRequest(),
+                    results -> reply.accept(WorkerMessage.newBuilder()
+                            .setReport(Report.newBuilder().setProbeResults(results))
+                            .build()));
+        }
+        return message.hasLogQuery() || message.hasProbeRequest();
+    }
+
     /** Answers later, or not at all if too many wait: the leader then says that this worker did not answer. */
-    void answer(LogQuery query, Consumer<WorkerMessage> reply) {
+    private void answer(LogQuery query, Consumer<WorkerMessage> reply) {
         if (queries.tryAcquire()) {
             threads.execute(() -> {
                 try {
@@ -171,5 +205,6 @@ public final class Telemetry implements AutoCloseable {
     @Override
     public void close() {
         threads.shutdownNow();
+        prober.close();
     }
 }

@@ -20,17 +20,30 @@ public final class ReaderTls {
     public static final ReaderTls NONE = new ReaderTls(DataPass::getDefaultInstance);
 
     private final Supplier<DataPass> pass;
+    private final @Nullable Credentials worker;
     private @Nullable Loaded loaded;
 
     private record Loaded(String chain, Credentials credentials, SSLContext context) {}
 
     public ReaderTls(Supplier<DataPass> pass) {
+        this(pass, null);
+    }
+
+    private ReaderTls(Supplier<DataPass> pass, @Nullable Credentials worker) {
         this.pass = pass;
+        this.worker = worker;
+    }
+
+    /** For probes, which belong to no job and show the worker's own certificate. */
+    static ReaderTls of(Credentials worker) {
+        return new ReaderTls(DataPass::getDefaultInstance, worker);
     }
 
     private synchronized Loaded load(DataPass now) {
         if (loaded == null || !loaded.chain.equals(now.getChain())) {
-            Credentials credentials = Credentials.of(new PemFiles(now.getAuthorities(), now.getChain(), now.getKey()));
+            Credentials credentials = worker != null
+                    ? worker
+                    : Credentials.of(new PemFiles(now.getAuthorities(), now.getChain(), now.getKey()));
             loaded = new Loaded(now.getChain(), credentials, Tls.client(credentials, Role.WORKER));
         }
         return loaded;
@@ -39,7 +52,7 @@ public final class ReaderTls {
     /** The socket to talk through, once the other end of {@code plain} has shown that it is {@code holder}. */
     Socket secure(Socket plain, String holder, HolderSilence silence) throws IOException {
         DataPass now = pass.get();
-        if (now.getChain().isEmpty()) {
+        if (worker == null && now.getChain().isEmpty()) {
             return plain;
         }
         Loaded own = load(now);

@@ -73,6 +73,12 @@ final class RequestHandler extends SimpleChannelInboundHandler<FetchRequest> {
     }
 
     private ChannelFuture write(ChannelHandlerContext context, FetchRequest request) {
+        if (request.getProbe()) {
+            // A probe needs no pass: it learns nothing about any job.
+            return context.write(Unpooled.wrappedBuffer(FrameHeader.frame(FetchAnswer.newBuilder()
+                    .setRefusal(service.probeRefusal(request))
+                    .build())));
+        }
         try {
             service.guard().admit(context.channel(), request.getMap().getJob());
             ShuffleService.Found found = service.find(request);

@@ -97,6 +97,15 @@ public final class ShuffleService {
         }
     }
 
+    /** Returns the refusal for a probe, or an empty string if this is the worker that it looks for. */
+    String probeRefusal(FetchRequest probe) {
+        Identity me = identity.get();
+        if (!probe.getClusterId().equals(me.clusterId())) {
+            return "a worker of another cluster answers there";
+        }
+        return probe.getHolder().getWorker().equals(me.self().getWorker()) ? "" : "another worker answers there";
+    }
+
     private Path locate(FetchRequest request) throws FetchException {
         Identity me = identity.get();
         if (!request.getClusterId().equals(me.clusterId())) {

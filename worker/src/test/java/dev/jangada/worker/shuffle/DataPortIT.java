@@ -13,6 +13,9 @@ import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FetchRequest;
+import dev.jangada.protocol.v1.ProbeRequest;
+import dev.jangada.protocol.v1.ProbeResults;
+import dev.jangada.protocol.v1.ProbeTarget;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.security.Security;
@@ -26,9 +29,11 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,6 +74,25 @@ class DataPortIT {
     @AfterEach
     void close() {
         server.close();
+    }
+
+    private static List<String> probe(String cluster, ProbeTarget.Builder... targets) throws Exception {
+        ProbeRequest.Builder request = ProbeRequest.newBuilder();
+        Arrays.stream(targets).forEach(request::addTargets);
+        CompletableFuture<ProbeResults> results = new CompletableFuture<>();
+        try (LinkProber prober = new LinkProber(() -> cluster, Security.NONE, Thread::new)) {
+            prober.probe(request.build(), results::complete);
+            return results.get().getErrorsList();
+        }
+    }
+
+    @Test
+    void probeSucceedsOnlyWhereTheExpectedWorkerAnswers() throws Exception {
+        ProbeTarget.Builder here = ProbeTarget.newBuilder().setAddress("127.0.0.1:" + server.port());
+        ProbeTarget.Builder closed = ProbeTarget.newBuilder().setAddress("127.0.0.1:1");
+        assertThat(probe("c1", here.clone().setWorker("w1"), here.clone().setWorker("w2"), here, closed))
+                .containsExactly("", "another worker answers there", "", "Connection refused");
+        assertThat(probe("c2", here.setWorker("w1"))).containsExactly("a worker of another cluster answers there");
     }
 
     private Path runFile(int index) {

@@ -1,0 +1,195 @@
+package dev.jangada.master.leader;
+
+import dev.jangada.core.Command;
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.policy.Availability;
+import dev.jangada.core.policy.Endpoint;
+import dev.jangada.core.policy.LinkTable;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Worker;
+import dev.jangada.master.replication.ReplicatedCore;
+import dev.jangada.protocol.ResourceUse;
+import dev.jangada.protocol.v1.LeaderMessage;
+import dev.jangada.protocol.v1.ProbeRequest;
+import dev.jangada.protocol.v1.ProbeResults;
+import dev.jangada.protocol.v1.ProbeTarget;
+import dev.jangada.protocol.v1.Resources;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Collects the input of {@link Availability}: it asks workers to probe their links, and notes their disks. It publishes the
+ * decision in the {@link SoftState}. Owned by the leader's loop.
+ */
+final class WorkerHealth {
+    private static final Logger LOG = LoggerFactory.getLogger(WorkerHealth.class);
+
+    /** A round without an answer is given up after this time. Workers end their rounds sooner. */
+    private static final long ROUND_TIMEOUT_MILLIS = 20_000;
+
+    private static final Pattern LOOPBACK = Pattern.compile("(127\\.[0-9.]+|localhost|\\[::1]):\\d+");
+
+    private final long term;
+    private final ReplicatedCore core;
+    private final SoftState soft;
+    private final LongSupplier clock;
+    private final long silenceMillis;
+    private final LinkTable links = new LinkTable();
+    private final Map<WorkerId, Long> fullDisks = new TreeMap<>();
+
+    /** The last round of each trusted worker that answers probe requests. */
+    private final Map<WorkerId, Round> rounds = new TreeMap<>();
+
+    /** The machine of each endpoint, in the order of the sweep; empty for a master. */
+    private Map<Endpoint, String> machines = Map.of();
+
+    private List<Endpoint> endpoints = List.of();
+    private List<Endpoint> masters = List.of();
+    private long lastRoundId;
+    private boolean isStale;
+
+    /** A request for probes. It has no targets once it is answered. */
+    private record Round(long id, long startMillis, List<Endpoint> targets) {}
+
+    WorkerHealth(long term, ReplicatedCore core, SoftState soft, LeaderContext context) {
+        this.term = term;
+        this.core = core;
+        this.soft = soft;
+        this.clock = context.clock();
+        this.silenceMillis = 2 * context.settings().heartbeat().toMillis();
+    }
+
+    /** A worker has a new session. */
+    void attached(WorkerSession session) {
+        if (session.answersProbes()) {
+            rounds.put(session.worker(), new Round(0, clock.getAsLong() - ROUND_TIMEOUT_MILLIS, List.of()));
+        } else {
+            rounds.remove(session.worker());
+        }
+        measured(session.worker(), session.resources());
+    }
+
+    /** A worker has measured its disk. */
+    void measured(WorkerId worker, Resources resources) {
+        if (ResourceUse.isDiskFull(resources)) {
+            isStale |= fullDisks.put(worker, resources.getDiskFreeBytes()) == null;
+        } else {
+            isStale |= fullDisks.remove(worker) != null;
+        }
+    }
+
+    /** Follows changes of the workers and masters. Called about once a second. */
+    void look(ClusterState state) {
+        rounds.keySet().removeIf(worker -> !isTrusted(state, worker));
+        fullDisks.keySet().removeIf(worker -> !isTrusted(state, worker));
+        machines = new LinkedHashMap<>();
+        for (WorkerId id : rounds.keySet()) {
+            Worker worker = state.worker(id).orElseThrow();
+            machines.put(Endpoint.of(worker), worker.profile().machine());
+        }
+        masters.stream()
+                .filter(master -> !LOOPBACK.matcher(master.address()).matches())
+                .forEach(master -> machines.put(master, ""));
+        endpoints = List.copyOf(machines.keySet());
+        links.retain(rounds.keySet(), machines.keySet());
+        isStale = true;
+    }
+
+    private static boolean isTrusted(ClusterState state, WorkerId worker) {
+        return state.worker(worker).filter(Worker::isTrusted).isPresent();
+    }
+
+    /** Returns the current decision. */
+    Availability availability(ClusterState state) {
+        if (isStale) {
+            isStale = false;
+            soft.decided(Availability.of(state, links.cuts(), fullDisks));
+        }
+        return soft.availability();
+    }
+
+    /** Sends a request to each worker whose next round is due. Must not be called under the lock of the state. */
+    void requestProbes(Iterable<WorkerSession> sessions, long nowMillis) {
+        masters = core.leadership().masters().stream()
+                .map(master -> new Endpoint(Endpoint.Kind.MASTER, master.id(), master.apiAddress()))
+                .toList();
+        for (WorkerSession session : sessions) {
+            WorkerId worker = session.worker();
+            Round last = rounds.get(worker);
+            if (last == null || !session.channel().isReady()) {
+                continue;
+            }
+            long interval = last.targets().isEmpty() ? links.intervalMillis(worker) : ROUND_TIMEOUT_MILLIS;
+            if (nowMillis - last.startMillis() >= interval) {
+                // Workers of one machine read each other's files, so their links matter only after a fetch has failed.
+                String machine = session.profile().machine();
+                List<Endpoint> targets = links.nextRound(worker, endpoints, to -> !machine.equals(machines.get(to)));
+                Round round = new Round(++lastRoundId, nowMillis, targets);
+                rounds.put(worker, round);
+                if (!targets.isEmpty()) {
+                    session.channel().send(request(round));
+                }
+            }
+        }
+    }
+
+    private LeaderMessage request(Round round) {
+        ProbeRequest.Builder request = ProbeRequest.newBuilder().setId(round.id());
+        for (Endpoint to : round.targets()) {
+            request.addTargets(ProbeTarget.newBuilder()
+                    .setAddress(to.address())
+                    .setWorker(to.worker().map(WorkerId::value).orElse("")));
+        }
+        return LeaderMessage.newBuilder().setTerm(term).setProbeRequest(request).build();
+    }
+
+    /** Records the answer of {@code from}. An answer to anything but its current round is ignored. */
+    void probed(WorkerId from, ProbeResults results) {
+        Round round = rounds.get(from);
+        if (round == null || round.id() != results.getId() || round.targets().size() != results.getErrorsCount()) {
+            return;
+        }
+        rounds.put(from, new Round(round.id(), round.startMillis(), List.of()));
+        for (int i = 0; i < results.getErrorsCount(); i++) {
+            Endpoint to = round.targets().get(i);
+            if (results.getErrors(i).isEmpty()) {
+                if (links.probeSucceeded(from, to)) {
+                    LOG.info("worker={} term={} reaches {} at {} again", from, term, to.id(), to.address());
+                }
+            } else if (isRunning(to) && links.probeFailed(from, to, results.getErrors(i))) {
+                LOG.warn("worker={} term={} cannot reach {} at {}", from, term, to.id(), to.address());
+                isStale = true;
+            }
+        }
+    }
+
+    /** A worker that the leader does not hear either may be dead. That is a matter for the liveness policy. */
+    private boolean isRunning(Endpoint endpoint) {
+        return endpoint.worker()
+                .map(worker -> soft.contact(worker)
+                        .filter(contact ->
+                                contact.isAttached() && clock.getAsLong() - contact.heardMillis() <= silenceMillis)
+                        .isPresent())
+                .orElse(true);
+    }
+
+    /** Records a failed fetch, and returns what to propose for it: see {@link Availability#judge}. */
+    Optional<Command.ReportOutputLost> judge(Command.ReportOutputLost report) {
+        return core.read(state -> {
+            WorkerId reader = report.worker().worker();
+            Availability.unreachedHolder(state, report)
+                    .filter(holder -> !holder.id().equals(reader) && rounds.containsKey(reader))
+                    .map(Endpoint::of)
+                    .filter(holder -> machines.containsKey(holder) && isRunning(holder))
+                    .ifPresent(holder -> links.fetchFailed(reader, holder));
+            return availability(state).judge(state, report);
+        });
+    }
+}

@@ -1,0 +1,128 @@
+package dev.jangada.master.view;
+
+import dev.jangada.core.EventKind;
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.policy.Availability;
+import dev.jangada.core.policy.Cut;
+import dev.jangada.core.policy.StallWatch;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.FailedAttempt;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Limits;
+import dev.jangada.master.leader.SoftState;
+import dev.jangada.protocol.v1.MasterInfo;
+import dev.jangada.protocol.v1.Problem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Reports links that are down, and jobs that fail attempts without making progress. */
+final class ConnectivityProblems {
+    private static final int MAX_LINKS_NAMED = 3;
+    private static final int MAX_SUBJECTS = 20;
+
+    private ConnectivityProblems() {}
+
+    /** Returns the problems of the cluster, causes before their effects. */
+    static List<Problem> all(ClusterState state, SoftState soft, List<MasterInfo> masters) {
+        List<Problem> problems = new ArrayList<>(links(state, soft.availability(), masters));
+        soft.stalls().stream()
+                .limit(MAX_SUBJECTS)
+                .forEach(stall -> state.job(stall.job())
+                        .flatMap(job -> stalled(job, stall))
+                        .ifPresent(problems::add));
+        return problems;
+    }
+
+    /** Returns the sentences that tell a running job why it has fewer workers than the cluster. */
+    static List<String> findings(Job job, ClusterState state, SoftState soft) {
+        if (job.isEnded()) {
+            return List.of();
+        }
+        List<String> findings = new ArrayList<>();
+        links(state, soft.availability(), List.of()).forEach(problem -> findings.add(problem.getSentence()));
+        soft.availability().unavailable().entrySet().stream()
+                .filter(worker -> worker.getValue() == Availability.Reason.DISK_FULL)
+                .limit(MAX_SUBJECTS)
+                .forEach(worker -> findings.add("Worker " + worker.getKey() + " gets no tasks: "
+                        + worker.getValue().clause() + "."));
+        return findings;
+    }
+
+    /** Returns one problem for each worker. A link between workers belongs to the end that gets no tasks. */
+    private static List<Problem> links(ClusterState state, Availability availability, List<MasterInfo> masters) {
+        Map<WorkerId, List<Cut>> byWorker = new TreeMap<>();
+        for (Cut cut : availability.cuts()) {
+            Optional<WorkerId> to = cut.to().worker();
+            // A master that the leader does not reach either is reported as a problem of that master.
+            if (to.isPresent() || isAlive(cut.to().id(), masters)) {
+                boolean readerGetsTasks =
+                        state.worker(cut.from()).filter(availability::getsTasks).isPresent();
+                WorkerId subject = readerGetsTasks ? to.orElse(cut.from()) : cut.from();
+                byWorker.computeIfAbsent(subject, first -> new ArrayList<>()).add(cut);
+            }
+        }
+        return byWorker.entrySet().stream()
+                .limit(MAX_SUBJECTS)
+                .map(entry -> unreachable(entry.getKey(), entry.getValue(), availability))
+                .toList();
+    }
+
+    private static boolean isAlive(String master, List<MasterInfo> masters) {
+        return masters.stream().anyMatch(info -> info.getId().equals(master) && info.getAlive());
+    }
+
+    private static Problem unreachable(WorkerId worker, List<Cut> cuts, Availability availability) {
+        String links = cuts.stream()
+                .limit(MAX_LINKS_NAMED)
+                .map(cut -> cut.from() + " cannot reach " + (cut.to().worker().isPresent() ? "" : "master ")
+                        + cut.to().id() + " at " + cut.to().address() + " (" + cut.error() + ")")
+                .collect(Collectors.joining("; "));
+        int more = cuts.size() - MAX_LINKS_NAMED;
+        boolean isCutOff = availability.unavailable().get(worker) == Availability.Reason.CUT_OFF;
+        boolean isOfMasters = cuts.stream().allMatch(cut -> cut.to().worker().isEmpty());
+        return Problems.of(
+                EventKind.LINK_DOWN,
+                "worker/" + worker,
+                "Worker " + links + (more > 0 ? "; and " + more + " more" : "") + "."
+                        + (isCutOff ? " Worker " + worker + " gets no tasks until this ends." : ""),
+                "Check the firewalls and routes between these hosts"
+                        + (isOfMasters ? "" : ", and the workers' --listen-host and --advertised-host")
+                        + ". The cluster notices by itself when a link works again.",
+                "jangada workers list");
+    }
+
+    /** Returns the problem of {@code job} if it is stalled. */
+    static Optional<Problem> stalled(Job job, SoftState soft) {
+        return soft.stalls().stream()
+                .filter(stall -> stall.job().equals(job.id()))
+                .findFirst()
+                .flatMap(stall -> stalled(job, stall));
+    }
+
+    private static Optional<Problem> stalled(Job job, StallWatch.Stall stall) {
+        if (job.isEnded()) {
+            return Optional.empty();
+        }
+        String last = job.recentFailures().stream()
+                .reduce((earlier, later) -> later)
+                .map(ConnectivityProblems::lastFailure)
+                .orElse("");
+        return Optional.of(Problems.of(
+                EventKind.JOB_STALLED,
+                "job/" + job,
+                Sentences.job(job) + " has made no progress for " + Sentences.duration(stall.millis()) + ", in which "
+                        + Sentences.count(stall.failures(), "attempt") + " failed or were lost." + last,
+                "See which attempts fail, and where:",
+                "jangada jobs explain " + job));
+    }
+
+    /** Returns a sentence that quotes {@code failed}, with a leading space. */
+    static String lastFailure(FailedAttempt failed) {
+        return " The last failure, on " + failed.worker().worker() + ": "
+                + Limits.cut(failed.failure().message(), Limits.WHERE_LENGTH) + ".";
+    }
+}
