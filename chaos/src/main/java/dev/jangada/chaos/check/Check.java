@@ -17,7 +17,11 @@ public enum Check {
     /** Nothing is left of jobs that have ended. */
     NOTHING_LEAKS('G', "no process, file or slot is left behind"),
     /** A fault of the system, or of one job, fails no other job. */
-    OTHERS_UNHARMED('H', "a job ends as its own code deserves, whatever else goes on");
+    OTHERS_UNHARMED('H', "a job ends as its own code deserves, whatever else goes on"),
+    /** A fault costs no more than what it has hit. */
+    COST_IS_EXPLAINED('I', "no worker is fenced, and no finished task runs again, unless a fault touched that worker"),
+    /** Jobs do not wait for a fault to end. */
+    JOBS_PROGRESS('J', "jobs make progress while a majority of the masters and one worker are usable");
 
     private final char letter;
     private final String meaning;
@@ -27,7 +31,7 @@ public enum Check {
         this.meaning = meaning;
     }
 
-    /** A to H. */
+    /** A to J. */
     public char letter() {
         return letter;
     }

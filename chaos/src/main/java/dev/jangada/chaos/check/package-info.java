@@ -1,5 +1,5 @@
 /**
- * What has to hold whatever is broken: checks A to H over what clients see of a cluster. They know nothing of how a cluster
+ * What has to hold whatever is broken: checks A to J over what clients see of a cluster. They know nothing of how a cluster
  * is run or broken.
  */
 @NullMarked

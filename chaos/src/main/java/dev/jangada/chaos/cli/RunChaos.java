@@ -8,6 +8,9 @@ import dev.jangada.chaos.process.ProcessTarget;
 import dev.jangada.chaos.report.ChaosReport;
 import dev.jangada.chaos.run.ChaosRun;
 import dev.jangada.chaos.run.RunResult;
+import dev.jangada.chaos.testbed.BedCluster;
+import dev.jangada.chaos.testbed.BedTarget;
+import dev.jangada.chaos.testbed.TestBed;
 import dev.jangada.cli.CommandException;
 import dev.jangada.cli.Console;
 import dev.jangada.cli.ExitCode;
@@ -31,7 +34,8 @@ import picocli.CommandLine.Option;
         footerHeading = "%nExamples:%n",
         footer = {
             "  jangada chaos run --seed 1 --minutes 10 --report /tmp/chaos-report",
-            "  jangada chaos run --seed 7 --minutes 2 --faults kill,partition"
+            "  jangada chaos run --seed 7 --minutes 2 --faults kill,partition",
+            "  sudo jangada chaos run --hosts --minutes 10"
         })
 final class RunChaos implements Callable<Integer> {
     private final Console console;
@@ -65,6 +69,12 @@ final class RunChaos implements Callable<Integer> {
     private String executor = "process";
 
     @Option(
+            names = "--hosts",
+            description =
+                    "give each node its own network and files, in Linux namespaces; needs root, iproute2 and nftables")
+    private boolean usesHosts;
+
+    @Option(
             names = "--clients",
             paramLabel = "N",
             description = "how many clients submit jobs at once (default: ${DEFAULT-VALUE})")
@@ -73,7 +83,8 @@ final class RunChaos implements Callable<Integer> {
     @Option(
             names = "--bound",
             paramLabel = "SECONDS",
-            description = "how long recovery, and a job, may take after a fault (default: ${DEFAULT-VALUE})")
+            description =
+                    "how long recovery, and a job, may take after a fault, and a job may stall during one (default: ${DEFAULT-VALUE})")
     private int boundSeconds = 90;
 
     @Option(
@@ -116,6 +127,9 @@ final class RunChaos implements Callable<Integer> {
             throw CommandException.usage("--attach kills and stops processes of the cluster at " + attach
                     + " and disturbs whatever runs there: if that is what you want, add --yes-break-it");
         }
+        if (usesHosts) {
+            requireTestBed();
+        }
         Path place = directory == null ? Files.createTempDirectory("jangada-chaos-") : directory;
         String commit = Commit.ofThisProgram();
         String replay = replay(chosen, kinds);
@@ -136,20 +150,36 @@ final class RunChaos implements Callable<Integer> {
         return result.isGreen() ? ExitCode.SUCCEEDED : ExitCode.FAILED;
     }
 
+    private void requireTestBed() {
+        if (attach != null) {
+            throw CommandException.usage(
+                    "--hosts starts a cluster and --attach uses one that runs: give only one of them");
+        }
+        TestBed.obstacle().ifPresent(why -> {
+            throw CommandException.usage("--hosts: " + why);
+        });
+    }
+
     private Set<FaultKind> kinds() {
+        Set<FaultKind> all = usesHosts ? EnumSet.copyOf(BedTarget.KINDS) : EnumSet.allOf(FaultKind.class);
         try {
-            return faults == null ? EnumSet.allOf(FaultKind.class) : FaultKind.parse(faults);
+            return faults == null ? all : FaultKind.parse(faults);
         } catch (IllegalArgumentException e) {
             throw CommandException.usage("--faults: " + e.getMessage());
         }
     }
 
-    private ChaosTarget target(Path place) {
+    private ChaosTarget target(Path place) throws IOException {
         if (attach != null) {
             return new ForeignTarget(attach, data == null ? place.resolve("data") : data.toAbsolutePath());
         }
         LocalCluster.Size size = new LocalCluster.Size(masters, workers, 2, executor);
-        ProcessCluster.Form form = new ProcessCluster.Form(size, true, options -> options);
+        if (usesHosts) {
+            return new BedTarget(BedCluster.create(place.resolve("cluster"), size));
+        }
+        String sandbox = System.getenv().getOrDefault("JANGADA_SANDBOX", "auto");
+        ProcessCluster.Form form =
+                new ProcessCluster.Form(size, true, options -> options.withVariable("JANGADA_SANDBOX", sandbox));
         return new ProcessTarget(
                 new ProcessCluster(place.resolve("cluster"), form, line -> {}),
                 place.toAbsolutePath().resolve("data"));
@@ -171,6 +201,7 @@ final class RunChaos implements Callable<Integer> {
         String list = String.join(",", kinds.stream().map(FaultKind::option).toList());
         String what = attach == null
                 ? "--masters " + masters + " --workers " + workers + " --executor " + executor
+                        + (usesHosts ? " --hosts" : "")
                 : "--attach " + attach + " --yes-break-it" + (data == null ? "" : " --data " + data);
         return "jangada chaos run " + what + " --clients " + clients + " --seed " + chosen + " --minutes " + minutes
                 + " --bound " + boundSeconds + " --faults " + list;

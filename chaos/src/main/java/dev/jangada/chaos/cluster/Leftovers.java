@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * Finds files and processes that jobs should have removed: looked for in the files and processes of a cluster on this
  * machine.
  */
-final class Leftovers {
+public final class Leftovers {
     /** Beside an output: see docs/formats/output.md. */
     private static final Pattern STAGING = Pattern.compile("\\..+\\.jangada-.+");
 
@@ -28,12 +28,24 @@ final class Leftovers {
 
     /** What is there now of any job, a sentence each; meant for a moment when none is live. */
     List<String> find(Path outputs) throws IOException {
+        List<String> found =
+                files(outputs, cluster.workers().stream().map(cluster::home).toList());
+        strayProcesses(found);
+        return found;
+    }
+
+    /**
+     * Describes the staging directories and the workers' files of jobs, in a list that the caller may change.
+     *
+     * @param outputs the directory that the outputs are in, or whose directory {@code out} they are in
+     * @param workerHomes the directories of the workers
+     */
+    public static List<String> files(Path outputs, List<Path> workerHomes) throws IOException {
         List<String> found = new ArrayList<>();
         staging(outputs, found);
-        for (String worker : cluster.workers()) {
-            runFiles(worker, found);
+        for (Path home : workerHomes) {
+            runFiles(home, found);
         }
-        strayProcesses(found);
         return found;
     }
 
@@ -47,8 +59,8 @@ final class Leftovers {
         }
     }
 
-    private void runFiles(String worker, List<String> found) throws IOException {
-        for (Path epoch : list(cluster.home(worker).resolve("epochs"))) {
+    private static void runFiles(Path home, List<String> found) throws IOException {
+        for (Path epoch : list(home.resolve("epochs"))) {
             for (Path job : list(epoch)) {
                 found.add("files of the job " + job.getFileName() + " in " + job);
             }

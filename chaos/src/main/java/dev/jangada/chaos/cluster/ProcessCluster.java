@@ -108,7 +108,7 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     private NodeOptions options(String node) {
-        // The namespace of a sandbox would keep disks mounted that are to lose their power.
+        // Off unless the form turns it on, because a worker in a sandbox cannot write to its hook files.
         NodeOptions options = usual.apply(NodeOptions.NONE.withVariable("JANGADA_SANDBOX", "none"));
         for (String option : HookAgentJar.options(agentJar(), hooks(node))) {
             options = options.withJvm(option);

@@ -2,6 +2,7 @@ package dev.jangada.chaos.docker;
 
 import dev.jangada.chaos.check.Health;
 import dev.jangada.chaos.mix.JobMix;
+import dev.jangada.security.CertificateAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Masters and workers in containers of one network, known by host name as in docker/compose.yaml. What they keep is below a
@@ -28,6 +30,7 @@ final class ContainerCluster implements AutoCloseable {
     private static final Duration START_PATIENCE = Duration.ofMinutes(2);
     private static final Duration STOP_GRACE = Duration.ofSeconds(30);
     private static final String HOME = "/var/lib/jangada";
+    private static final String CREDENTIALS = "/etc/jangada";
 
     private final Engine engine;
     private final Form form;
@@ -97,8 +100,33 @@ final class ContainerCluster implements AutoCloseable {
         return engine.address(container(node), network);
     }
 
-    /** Where clients find the masters. */
+    /** Where clients find the masters, with an operator's certificate; valid once the cluster has started. */
     String masterAddresses() {
+        return authority().place("user", "operator") + "@" + apiAddresses();
+    }
+
+    private CertificateAuthority authority() {
+        return new CertificateAuthority(directory.resolve("security"));
+    }
+
+    /** Issues the certificate of a node, and returns its directory. */
+    private Path certify(String node) throws IOException {
+        String kind = masters.contains(node) ? "master" : "worker";
+        Path place = authority()
+                .issue(
+                        kind + "/" + node,
+                        List.of(node),
+                        CertificateAuthority.LIFE,
+                        authority().place(kind, node));
+        try (Stream<Path> files = Files.walk(place)) {
+            for (Path file : files.toList()) {
+                changeOwner(file);
+            }
+        }
+        return place;
+    }
+
+    private String apiAddresses() {
         return masters.stream().map(id -> id + ":" + API_PORT).collect(Collectors.joining(","));
     }
 
@@ -119,6 +147,13 @@ final class ContainerCluster implements AutoCloseable {
     /** Starts everything and waits until a leader has all workers. */
     void start() throws IOException {
         HostsFile unused = HostsFile.ofThisProcess(); // or fail before anything is started
+        authority()
+                .create(network)
+                .issue(
+                        "user/operator/operate",
+                        List.of(),
+                        CertificateAuthority.LIFE,
+                        authority().place("user", "operator"));
         engine.createNetwork(network);
         giveToUser(data());
         giveToUser(JobMix.outputs(data()));
@@ -131,7 +166,7 @@ final class ContainerCluster implements AutoCloseable {
                     network,
                     command(node),
                     environment(node),
-                    List.of(home(node) + ":" + HOME, data() + ":" + data()));
+                    List.of(home(node) + ":" + HOME, data() + ":" + data(), certify(node) + ":" + CREDENTIALS + ":ro"));
         }
         for (String node : nodes()) {
             engine.start(container(node));
@@ -146,7 +181,10 @@ final class ContainerCluster implements AutoCloseable {
 
     /** The directory, made if it is missing, for the user that runs in the containers. */
     private static void giveToUser(Path path) throws IOException {
-        Files.createDirectories(path);
+        changeOwner(Files.createDirectories(path));
+    }
+
+    private static void changeOwner(Path path) throws IOException {
         Files.setAttribute(path, "unix:uid", USER);
         Files.setAttribute(path, "unix:gid", USER);
     }
@@ -169,12 +207,12 @@ final class ContainerCluster implements AutoCloseable {
                         .map(id -> id + "=" + id + ":" + RAFT_PORT + "/" + id + ":" + API_PORT + "/" + id + ":"
                                 + HTTP_PORT)
                         .collect(Collectors.joining(",")));
-        environment.put("JANGADA_SECURITY", "none");
+        environment.put("JANGADA_SECURITY", CREDENTIALS);
         if (masters.contains(node)) {
             environment.put("JANGADA_BIND_HOST", "0.0.0.0");
             environment.put("JANGADA_CLUSTER_ID", network);
         } else {
-            environment.put("JANGADA_MASTERS", masterAddresses());
+            environment.put("JANGADA_MASTERS", apiAddresses());
             environment.put("JANGADA_LISTEN_HOST", "0.0.0.0");
             environment.put("JANGADA_LISTEN_PORT", String.valueOf(SHUFFLE_PORT));
             environment.put("JANGADA_ADVERTISED_HOST", node);

@@ -1,5 +1,6 @@
 package dev.jangada.chaos.docker;
 
+import dev.jangada.chaos.fault.Impact;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.Roles;
 import java.time.Duration;
@@ -52,7 +53,8 @@ final class KillFaults {
 
     private Optional<Injection> killed(String who, List<String> nodes) {
         nodes.forEach(cluster::kill);
-        return Variant.begun("SIGKILL of " + who + " " + String.join(", ", nodes), () -> cluster.launch(nodes));
+        return Variant.begun(
+                "SIGKILL of " + who + " " + String.join(", ", nodes), Impact.on(nodes), () -> cluster.launch(nodes));
     }
 
     /** The leader, then the next as soon as it leads, and a third; those before are started again, or nobody could lead. */
@@ -69,7 +71,9 @@ final class KillFaults {
             }
         }
         return Variant.begun(
-                "SIGKILL of leaders in a row: " + String.join(", ", victims), () -> cluster.launch(cluster.masters()));
+                "SIGKILL of leaders in a row: " + String.join(", ", victims),
+                Impact.on(List.of(victims.get(victims.size() - 1))),
+                () -> cluster.launch(cluster.masters()));
     }
 
     private Optional<String> otherLeader(String than) throws InterruptedException {
@@ -89,7 +93,7 @@ final class KillFaults {
             cluster.launch(List.of(master));
             List<String> unused = cluster.health().awaitWhole(ELECTION_PATIENCE); // judged after the fault
         }
-        return Variant.begun("rolling restart of all masters", () -> {});
+        return Variant.begun("rolling restart of all masters", Impact.NONE, () -> {});
     }
 
     /** A JVM that runs the code of a job: a child of the worker's. */
@@ -111,7 +115,10 @@ final class KillFaults {
                             .isEmpty();
                     return isGone
                             ? Optional.empty()
-                            : Variant.begun("SIGKILL of an executor of " + worker.get(), () -> {});
+                            : Variant.begun(
+                                    "SIGKILL of an executor of " + worker.get(),
+                                    Impact.NONE.alsoTouching(List.of(worker.get())),
+                                    () -> {});
                 });
     }
 }

@@ -1,6 +1,7 @@
 package dev.jangada.chaos.docker;
 
 import dev.jangada.chaos.docker.Firewall.Fate;
+import dev.jangada.chaos.fault.Impact;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.Roles;
 import java.io.IOException;
@@ -43,7 +44,10 @@ final class NetworkFaults {
     private Optional<Injection> leaderFromMasters(Random random, Roles roles) throws Exception {
         String leader = leader(random, roles);
         cut(leader, others(leader));
-        return Variant.begun("leader " + leader + " cut off from the masters", () -> firewall.clear(node(leader)));
+        return Variant.begun(
+                "leader " + leader + " cut off from the masters",
+                Impact.on(leader),
+                () -> firewall.clear(node(leader)));
     }
 
     private Optional<Injection> oneWay(Random random, Roles roles) throws Exception {
@@ -58,6 +62,7 @@ final class NetworkFaults {
         }
         return Variant.begun(
                 "one-way cut, nothing " + (isOutward ? "from " : "to ") + "leader " + leader + " among the masters",
+                Impact.on(leader),
                 () -> firewall.clear(node(leader)));
     }
 
@@ -68,7 +73,9 @@ final class NetworkFaults {
         String other = others.get(random.nextInt(others.size()));
         cut(leader, List.of(other));
         return Variant.begun(
-                "leader " + leader + " cut off from " + other + " only", () -> firewall.clear(node(leader)));
+                "leader " + leader + " cut off from " + other + " only",
+                Impact.on(leader),
+                () -> firewall.clear(node(leader)));
     }
 
     private Optional<Injection> loss() throws Exception {
@@ -77,13 +84,18 @@ final class NetworkFaults {
                 firewall.incoming(node(master), cluster.address(other), Fate.LOSSY);
             }
         }
-        return Variant.begun("30 % of the packets between the masters lost", () -> clear(cluster.masters()));
+        return Variant.begun(
+                "30 % of the packets between the masters lost",
+                Impact.slowing(cluster.masters()), () -> clear(cluster.masters()));
     }
 
     private Optional<Injection> flapping(Random random, Roles roles) throws Exception {
         String leader = leader(random, roles);
         Flapping flapping = Flapping.start(() -> cut(leader, others(leader)), () -> firewall.clear(node(leader)));
-        return Variant.begun("the links of leader " + leader + " to the masters go and come", flapping::stop);
+        return Variant.begun(
+                "the links of leader " + leader + " to the masters go and come",
+                Impact.slowing(List.of(leader)),
+                flapping::stop);
     }
 
     private Optional<Injection> workersApart(Random random, Roles roles) throws Exception {
@@ -95,7 +107,10 @@ final class NetworkFaults {
             return Optional.empty();
         }
         cut(pair.get(0), List.of(pair.get(1)));
-        return Variant.begun("workers " + String.join(" and ", pair) + " cut off from each other", () -> clear(pair));
+        return Variant.begun(
+                "workers " + String.join(" and ", pair) + " cut off from each other",
+                Impact.on(pair.get(0)).alsoTouching(pair),
+                () -> clear(pair));
     }
 
     private Optional<Injection> resets(Random random, Roles roles) throws Exception {
@@ -105,13 +120,16 @@ final class NetworkFaults {
                 firewall.incoming(node(leader), cluster.address(other), Fate.RESET);
             }
         }
-        return Variant.begun("connections to leader " + leader + " are reset", () -> firewall.clear(node(leader)));
+        return Variant.begun(
+                "connections to leader " + leader + " are reset",
+                Impact.on(leader),
+                () -> firewall.clear(node(leader)));
     }
 
     /** Taken out of the network by the Docker API, and back in, perhaps under another address. */
     private Optional<Injection> disconnected(String who, String node) {
         cluster.engine().disconnect(node(node), cluster.network());
-        return Variant.begun(who + " " + node + " disconnected from the network", () -> {
+        return Variant.begun(who + " " + node + " disconnected from the network", Impact.on(node), () -> {
             cluster.engine().connect(node(node), cluster.network(), node);
             cluster.refreshHosts();
         });

@@ -1,5 +1,6 @@
 package dev.jangada.chaos.docker;
 
+import dev.jangada.chaos.fault.Impact;
 import dev.jangada.chaos.fault.Injection;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +49,9 @@ final class StallFaults {
             return Optional.empty();
         }
         return Variant.begun(
-                "pause of " + who + " " + node, () -> cluster.engine().unpause(container));
+                "pause of " + who + " " + node,
+                Impact.on(node),
+                () -> cluster.engine().unpause(container));
     }
 
     private Optional<Injection> limited(String who, String node, double processors) {
@@ -56,6 +59,7 @@ final class StallFaults {
         cluster.engine().limitCpu(container, processors);
         return Variant.begun(
                 who + " " + node + " gets " + Math.round(processors * 100) + " % of a processor",
+                Impact.slowing(List.of(node)),
                 () -> cluster.engine().unlimitCpu(container));
     }
 }

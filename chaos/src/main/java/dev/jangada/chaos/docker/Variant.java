@@ -1,5 +1,7 @@
 package dev.jangada.chaos.docker;
 
+import dev.jangada.chaos.fault.ActiveFault;
+import dev.jangada.chaos.fault.Impact;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.Roles;
 import java.util.Optional;
@@ -19,24 +21,8 @@ record Variant(String scenario, Attack attack) {
         Optional<Injection> begin(Random random, Roles roles) throws Exception;
     }
 
-    /** Ends a fault. */
-    @FunctionalInterface
-    interface Healing {
-        void run() throws Exception;
-    }
-
     /** A fault under way. */
-    static Optional<Injection> begun(String description, Healing healing) {
-        return Optional.of(new Injection() {
-            @Override
-            public String description() {
-                return description;
-            }
-
-            @Override
-            public void heal() throws Exception {
-                healing.run();
-            }
-        });
+    static Optional<Injection> begun(String description, Impact impact, ActiveFault.Healing healing) {
+        return Optional.of(new ActiveFault(description, impact, healing));
     }
 }

@@ -7,6 +7,9 @@ public interface Injection {
     /** What was done to whom, such as {@code SIGKILL of m2 (leader)}. */
     String description();
 
+    /** The nodes that it hits. */
+    Impact impact();
+
     /**
      * What is wrong with how the cluster has taken the fault, such as that a master goes on with a damaged log; empty if
      * nothing is. Asked once, before the fault is ended; may take a while.

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 
 /**
  * Draws jobs: word count, sort, a filter without reduces, several small ones at once, one that is cancelled, one that fails,
- * one whose maps are random. Thread-safe; what is drawn depends on the caller's {@link Random} alone, but for the numbers
+ * one whose maps are random, and PageRank, which has a loop and seven steps. Thread-safe; what is drawn depends on the caller's {@link Random} alone, but for the numbers
  * in the names.
  */
 public final class JobMix {
@@ -26,6 +26,8 @@ public final class JobMix {
     private static final int SMALL_BYTES = 4_000;
     private static final int SMALL_ONES = 4;
     private static final int CANCELLED_WITHIN_MILLIS = 4_000;
+    private static final int PAGES = 5_000;
+    private static final int ROUNDS = 2;
     private static final String PATTERN = "word7[0-9]* ";
 
     private final Path data;
@@ -38,6 +40,8 @@ public final class JobMix {
     private final OutputCheck smallCounts;
     private final OutputCheck sorted;
     private final OutputCheck matching;
+    private final Path links;
+    private final OutputCheck ranks;
 
     /**
      * Writes the inputs.
@@ -58,6 +62,8 @@ public final class JobMix {
         smallCounts = Outputs.counts(small.counts());
         sorted = Outputs.text(middle.sorted());
         matching = Outputs.text(middle.matching(Pattern.compile(PATTERN).asPredicate()));
+        links = inputs.resolve("links.tsv");
+        ranks = LinkGraph.write(links, PAGES, random).ranksAfter(ROUNDS);
     }
 
     /** Where outputs are. */
@@ -73,20 +79,22 @@ public final class JobMix {
     /** One or several jobs to be run at once. */
     public List<MixedJob> draw(Random random) {
         boolean twice = random.nextInt(4) == 0;
-        return switch (random.nextInt(10)) {
+        return switch (random.nextInt(13)) {
             case 0, 1 ->
-                List.of(job("count", Job.builtIn("wordcount").reducers(3), large, success(largeCounts), twice));
-            case 2, 3 -> List.of(job("sort", Job.builtIn("sort").reducers(3), middle, success(sorted), twice));
+                List.of(job("count", Job.builtIn("wordcount").reducers(3), large.file(), success(largeCounts), twice));
+            case 2, 3 -> List.of(job("sort", Job.builtIn("sort").reducers(3), middle.file(), success(sorted), twice));
             case 4, 5 ->
-                List.of(job("grep", Job.builtIn("grep").arg("pattern", PATTERN), middle, success(matching), twice));
+                List.of(job(
+                        "grep", Job.builtIn("grep").arg("pattern", PATTERN), middle.file(), success(matching), twice));
             case 6 -> smallOnes();
             case 7 -> List.of(cancelled(random));
-            case 8 -> List.of(job("broken", Job.of(BrokenJob.class), small, Expectation.failure(), twice));
+            case 8 -> List.of(job("broken", Job.of(BrokenJob.class), small.file(), Expectation.failure(), twice));
+            case 9, 10, 11 -> List.of(job("pagerank", LinkGraph.pageRank(ROUNDS, 3), links, success(ranks), twice));
             default ->
                 List.of(job(
                         "random",
                         Job.of(RandomKeys.class).reducers(2),
-                        large,
+                        large.file(),
                         success(Outputs.total(large.lines().size())),
                         twice));
         };
@@ -94,19 +102,19 @@ public final class JobMix {
 
     /** A job that is done in a moment, to see that the cluster works. */
     public MixedJob probe() {
-        return job("probe", Job.builtIn("wordcount"), small, success(smallCounts), false);
+        return job("probe", Job.builtIn("wordcount"), small.file(), success(smallCounts), false);
     }
 
     private List<MixedJob> smallOnes() {
         List<MixedJob> jobs = new ArrayList<>();
         for (int i = 0; i < SMALL_ONES; i++) {
-            jobs.add(job("small", Job.builtIn("wordcount"), small, success(smallCounts), false));
+            jobs.add(job("small", Job.builtIn("wordcount"), small.file(), success(smallCounts), false));
         }
         return jobs;
     }
 
     private MixedJob cancelled(Random random) {
-        MixedJob job = job("cancelled", Job.builtIn("wordcount"), large, Expectation.cancelled(), false);
+        MixedJob job = job("cancelled", Job.builtIn("wordcount"), large.file(), Expectation.cancelled(), false);
         Duration after = Duration.ofMillis(random.nextInt(CANCELLED_WITHIN_MILLIS));
         return new MixedJob(job.job(), job.output(), job.expectation(), Optional.of(after), false);
     }
@@ -115,12 +123,12 @@ public final class JobMix {
         return Expectation.success(output);
     }
 
-    private MixedJob job(String kind, Job job, InputText input, Expectation expectation, boolean twice) {
+    private MixedJob job(String kind, Job job, Path input, Expectation expectation, boolean twice) {
         String name = kind + "-" + number.incrementAndGet();
         Path output = outputs().resolve(name);
         Job complete = job.named(name)
                 .token(name)
-                .input(inCluster.apply(input.file().toString()))
+                .input(inCluster.apply(input.toString()))
                 .output(inCluster.apply(output.toString()));
         return new MixedJob(complete, output, expectation, Optional.empty(), twice);
     }

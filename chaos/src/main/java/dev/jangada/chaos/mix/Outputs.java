@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 
 /** Comparisons of published outputs with what they have to be. */
 final class Outputs {
+    private static final double ROUNDING = 1e-9;
+
     private Outputs() {}
 
     /** The parts hold these counts, each key once. */
@@ -41,6 +43,27 @@ final class Outputs {
                         key + " is " + found.getOrDefault(key, 0L) + " and not " + expected.getOrDefault(key, 0L)));
         return wrong.size() + " of " + expected.size() + " counts are wrong, such as: "
                 + String.join(", ", wrong.subList(0, Math.min(3, wrong.size())));
+    }
+
+    /** The parts hold these values up to rounding, each key once. */
+    static OutputCheck fractions(Map<String, Double> expected) {
+        return readable(output -> {
+            Map<String, Double> missing = new TreeMap<>(expected);
+            for (String line : all(output).lines().toList()) {
+                int tab = line.lastIndexOf('\t');
+                Double right = missing.remove(line.substring(0, tab));
+                if (right == null) {
+                    return Optional.of("the key of the line '" + line + "' is unknown or is there twice");
+                }
+                boolean isClose = Math.abs(Double.parseDouble(line.substring(tab + 1)) - right) <= ROUNDING;
+                if (!isClose) {
+                    return Optional.of("the line '" + line + "' should have the value " + right);
+                }
+            }
+            return missing.keySet().stream()
+                    .findFirst()
+                    .map(key -> missing.size() + " keys are missing, such as " + key);
+        });
     }
 
     /** The counts of all parts add up to this. */

@@ -2,6 +2,8 @@ package dev.jangada.chaos.process;
 
 import dev.jangada.chaos.cluster.FakeClock;
 import dev.jangada.chaos.cluster.ProcessCluster;
+import dev.jangada.chaos.fault.ActiveFault;
+import dev.jangada.chaos.fault.Impact;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.PlannedFault;
 import dev.jangada.chaos.fault.Roles;
@@ -37,10 +39,11 @@ final class ClockBreaker implements Breaker {
         cluster.startSpecially(node, clock::on);
         cluster.kill(node);
         cluster.launch(node);
-        return Optional.of(new ProcessFault(node + " is started with its clock at " + offset.toSeconds() + " s", () -> {
-            cluster.startUsually(node);
-            cluster.kill(node);
-            cluster.launch(node);
-        }));
+        return Optional.of(new ActiveFault(
+                node + " is started with its clock at " + offset.toSeconds() + " s", Impact.on(node), () -> {
+                    cluster.startUsually(node);
+                    cluster.kill(node);
+                    cluster.launch(node);
+                }));
     }
 }

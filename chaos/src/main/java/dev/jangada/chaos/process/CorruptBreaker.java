@@ -1,6 +1,8 @@
 package dev.jangada.chaos.process;
 
 import dev.jangada.chaos.cluster.ProcessCluster;
+import dev.jangada.chaos.fault.ActiveFault;
+import dev.jangada.chaos.fault.Impact;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.PlannedFault;
 import dev.jangada.chaos.fault.Roles;
@@ -46,8 +48,10 @@ final class CorruptBreaker implements Breaker {
         if (!flip(run, Files.size(run), random)) {
             return Optional.empty();
         }
-        return Optional.of(
-                new ProcessFault("a bit of " + cluster.directory().relativize(run) + " is flipped", () -> {}));
+        return Optional.of(new ActiveFault(
+                "a bit of " + cluster.directory().relativize(run) + " is flipped",
+                Impact.NONE.alsoTouching(List.of(worker)),
+                () -> {}));
     }
 
     private Optional<Injection> log(String master, Random random) throws IOException {
@@ -65,10 +69,11 @@ final class CorruptBreaker implements Breaker {
         }
         flip(log, used, random);
         cluster.launch(master);
-        return Optional.of(new ProcessFault("a bit of the log of " + master + " is flipped while it is down", () -> {
-                    Files.write(log, before); // as from a copy that is as new as the disk
-                    cluster.launch(master);
-                })
+        return Optional.of(new ActiveFault(
+                        "a bit of the log of " + master + " is flipped while it is down", Impact.on(master), () -> {
+                            Files.write(log, before); // as from a copy that is as new as the disk
+                            cluster.launch(master);
+                        })
                 .judgedBy(() -> cluster.awaitEnd(master, PATIENCE)
                         ? Optional.empty()
                         : Optional.of(master + " runs although a bit of its log is flipped: it has to refuse")));

@@ -1,6 +1,8 @@
 package dev.jangada.chaos.process;
 
 import dev.jangada.chaos.cluster.ProcessCluster;
+import dev.jangada.chaos.fault.ActiveFault;
+import dev.jangada.chaos.fault.Impact;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.PlannedFault;
 import dev.jangada.chaos.fault.Roles;
@@ -37,12 +39,14 @@ final class DelayBreaker implements Breaker {
         if (random.nextBoolean()) {
             Duration delay = Duration.ofMillis(20 + random.nextInt(everywhere ? LONGEST_MILLIS / 10 : LONGEST_MILLIS));
             cluster.links().between(ones, others, LinkRule.late(delay));
-            return Optional.of(
-                    new ProcessFault(whose + " are late by " + delay.toMillis() + " ms", cluster.links()::heal));
+            return Optional.of(new ActiveFault(
+                    whose + " are late by " + delay.toMillis() + " ms", Impact.slowing(ones), cluster.links()::heal));
         }
         int rate = NARROWEST << random.nextInt(6);
         cluster.links().between(ones, others, LinkRule.narrow(rate));
-        return Optional.of(
-                new ProcessFault(whose + " carry " + (rate >> 10) + " KiB/s per connection", cluster.links()::heal));
+        return Optional.of(new ActiveFault(
+                whose + " carry " + (rate >> 10) + " KiB/s per connection",
+                Impact.slowing(ones),
+                cluster.links()::heal));
     }
 }

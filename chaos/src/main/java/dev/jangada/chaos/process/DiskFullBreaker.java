@@ -1,6 +1,8 @@
 package dev.jangada.chaos.process;
 
 import dev.jangada.chaos.cluster.ProcessCluster;
+import dev.jangada.chaos.fault.ActiveFault;
+import dev.jangada.chaos.fault.Impact;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.PlannedFault;
 import dev.jangada.chaos.fault.Roles;
@@ -31,7 +33,7 @@ final class DiskFullBreaker implements Breaker {
         }
         String node = nodes.get(fault.random().nextInt(nodes.size()));
         disks.of(node).fill();
-        return Optional.of(new ProcessFault("the disk of " + node + " is full", () -> {
+        return Optional.of(new ActiveFault("the disk of " + node + " is full", Impact.on(node), () -> {
             disks.of(node).free();
             cluster.launch(node); // unless it still runs
         }));

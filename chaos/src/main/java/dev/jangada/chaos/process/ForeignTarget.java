@@ -1,8 +1,10 @@
 package dev.jangada.chaos.process;
 
 import dev.jangada.chaos.cluster.Signals;
+import dev.jangada.chaos.fault.ActiveFault;
 import dev.jangada.chaos.fault.ChaosTarget;
 import dev.jangada.chaos.fault.FaultKind;
+import dev.jangada.chaos.fault.Impact;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.PlannedFault;
 import dev.jangada.chaos.fault.Roles;
@@ -135,18 +137,20 @@ public final class ForeignTarget implements ChaosTarget {
     private static Injection kill(Running victim) {
         ForeignNode node = victim.node();
         node.kill();
-        return new ProcessFault(
+        return new ActiveFault(
                 "SIGKILL of " + node.id() + " (process " + node.pid() + ")",
+                Impact.on(node.id()),
                 () -> node.startAgain(victim.role(), SUPERVISOR_GRACE));
     }
 
     private static Injection pause(ForeignNode node) {
         Signals.stop(node.pid());
-        return new ProcessFault("SIGSTOP of " + node.id() + " (process " + node.pid() + ")", () -> {
-            if (node.isAlive()) {
-                Signals.goOn(node.pid());
-            }
-        });
+        return new ActiveFault(
+                "SIGSTOP of " + node.id() + " (process " + node.pid() + ")", Impact.on(node.id()), () -> {
+                    if (node.isAlive()) {
+                        Signals.goOn(node.pid());
+                    }
+                });
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.jangada.chaos.process;
 
 import dev.jangada.chaos.cluster.ProcessCluster;
+import dev.jangada.chaos.fault.ActiveFault;
+import dev.jangada.chaos.fault.Impact;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.PlannedFault;
 import dev.jangada.chaos.fault.Roles;
@@ -9,6 +11,7 @@ import dev.jangada.chaos.hook.Hook.Place;
 import dev.jangada.chaos.hook.HookFile;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
@@ -42,7 +45,8 @@ final class FsyncBreaker implements Breaker {
             return Optional.empty(); // it ends, or is not there yet
         }
         String what = isSlow ? "each sync of the log takes 5 s on " : "a sync of the log fails on ";
-        ProcessFault begun = new ProcessFault(what + master, () -> {
+        Impact impact = isSlow ? Impact.slowing(List.of(master)) : Impact.on(master);
+        ActiveFault begun = new ActiveFault(what + master, impact, () -> {
             hooks.remove(hook);
             cluster.launch(master); // unless it still runs
         });

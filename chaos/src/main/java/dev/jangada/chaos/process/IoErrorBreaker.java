@@ -1,6 +1,8 @@
 package dev.jangada.chaos.process;
 
 import dev.jangada.chaos.cluster.ProcessCluster;
+import dev.jangada.chaos.fault.ActiveFault;
+import dev.jangada.chaos.fault.Impact;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.PlannedFault;
 import dev.jangada.chaos.fault.Roles;
@@ -93,7 +95,7 @@ final class IoErrorBreaker implements Breaker {
             cluster.launch(master); // unless it still runs
             return Optional.empty();
         }
-        return Optional.of(new ProcessFault(refusal.says() + master, () -> {
+        return Optional.of(new ActiveFault(refusal.says() + master, Impact.on(master), () -> {
                     detach(strace);
                     cluster.launch(master); // unless it still runs
                 })

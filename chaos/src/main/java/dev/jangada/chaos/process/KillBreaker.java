@@ -1,6 +1,8 @@
 package dev.jangada.chaos.process;
 
 import dev.jangada.chaos.cluster.ProcessCluster;
+import dev.jangada.chaos.fault.ActiveFault;
+import dev.jangada.chaos.fault.Impact;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.PlannedFault;
 import dev.jangada.chaos.fault.Roles;
@@ -36,7 +38,8 @@ final class KillBreaker implements Breaker {
 
     private Injection nodes(String how, List<String> nodes) {
         nodes.forEach(cluster::kill);
-        return new ProcessFault(how + " of " + String.join(", ", nodes), () -> nodes.forEach(cluster::launch));
+        return new ActiveFault(
+                how + " of " + String.join(", ", nodes), Impact.on(nodes), () -> nodes.forEach(cluster::launch));
     }
 
     /** A master and some workers; sometimes all masters. */
@@ -65,7 +68,10 @@ final class KillBreaker implements Breaker {
                         .findFirst());
         return child.map(process -> {
             process.destroyForcibly();
-            return new ProcessFault("SIGKILL of an executor of " + worker.orElseThrow(), () -> {});
+            return new ActiveFault(
+                    "SIGKILL of an executor of " + worker.orElseThrow(),
+                    Impact.NONE.alsoTouching(List.of(worker.orElseThrow())),
+                    () -> {});
         });
     }
 
@@ -84,10 +90,11 @@ final class KillBreaker implements Breaker {
             cluster.kill(leader);
             victims.add(leader);
         });
-        return new ProcessFault(
+        return new ActiveFault(
                 "SIGKILL of the leader " + first
                         + second.map(leader -> " and of the next one, " + leader)
                                 .orElse(""),
+                Impact.on(victims),
                 () -> victims.forEach(cluster::launch));
     }
 }

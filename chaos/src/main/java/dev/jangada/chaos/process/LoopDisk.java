@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -128,6 +129,10 @@ public final class LoopDisk implements AutoCloseable {
     /** It works again, with what is on it. No process may use it any more. */
     public void back() throws IOException {
         unmount();
+        // The sandboxes of other nodes keep the dead file system mounted. A copy of the image gets a new one.
+        Path copy = image.resolveSibling(image.getFileName() + ".copy");
+        Commands.run("cp", "--sparse=always", image.toString(), copy.toString());
+        Files.move(copy, image, StandardCopyOption.ATOMIC_MOVE);
         mount();
         isDead = false;
     }

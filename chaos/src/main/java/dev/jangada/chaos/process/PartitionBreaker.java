@@ -1,6 +1,8 @@
 package dev.jangada.chaos.process;
 
 import dev.jangada.chaos.cluster.ProcessCluster;
+import dev.jangada.chaos.fault.ActiveFault;
+import dev.jangada.chaos.fault.Impact;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.PlannedFault;
 import dev.jangada.chaos.fault.Roles;
@@ -32,10 +34,20 @@ final class PartitionBreaker implements Breaker {
             case 2 -> Optional.of(oneWay(random, master));
             case 3 -> worker.map(node -> apart("worker cut off from all: ", List.of(node), allBut(node)));
             case 4 -> worker.map(node -> apart("worker cut off from the workers: ", List.of(node), otherWorkers(node)));
-            case 5 -> worker.map(node -> swallowed("replies swallowed", new Link(master, node)));
+            case 5 -> worker.map(node -> swallowed("replies swallowed", new Link(master, node), node));
             case 6 -> Optional.of(reset(roles.master(random)));
-            default -> Optional.of(swallowed("half-open", new Link(roles.master(random), master)));
+            default ->
+                halfOpenLink(cluster.masters(), master, random).map(link -> swallowed("half-open", link, link.from()));
         };
+    }
+
+    /** A link from another master to the given one; empty if there is no other. */
+    static Optional<Link> halfOpenLink(List<String> masters, String to, Random random) {
+        List<String> others =
+                masters.stream().filter(other -> !other.equals(to)).toList();
+        return others.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Link(others.get(random.nextInt(others.size())), to));
     }
 
     private List<String> allBut(String node) {
@@ -55,7 +67,9 @@ final class PartitionBreaker implements Breaker {
 
     private Injection apart(String what, List<String> ones, List<String> others) {
         cluster.links().between(ones, others, LinkRule.HOLD);
-        return new ProcessFault(what + String.join(", ", ones), cluster.links()::heal);
+        boolean isAmongWorkers = cluster.workers().containsAll(others);
+        Impact impact = Impact.on(ones).alsoTouching(isAmongWorkers ? others : List.of());
+        return new ActiveFault(what + String.join(", ", ones), impact, cluster.links()::heal);
     }
 
     private Injection oneWay(Random random, String master) {
@@ -66,18 +80,19 @@ final class PartitionBreaker implements Breaker {
             cuts.put(outward ? link : link.reversed(), LinkRule.HOLD);
         }
         cluster.links().set(cuts);
-        return new ProcessFault(
+        return new ActiveFault(
                 "one-way cut, nothing " + (outward ? "from " : "to ") + master + " among masters",
+                Impact.on(master),
                 cluster.links()::heal);
     }
 
-    private Injection swallowed(String what, Link link) {
+    private Injection swallowed(String what, Link link, String victim) {
         cluster.links().set(Map.of(link, LinkRule.SWALLOW));
-        return new ProcessFault(what + ": " + link, cluster.links()::heal);
+        return new ActiveFault(what + ": " + link, Impact.on(victim), cluster.links()::heal);
     }
 
     private Injection reset(String node) {
         cluster.links().between(List.of(node), allBut(node), LinkRule.RESET);
-        return new ProcessFault("connections of " + node + " reset", cluster.links()::heal);
+        return new ActiveFault("connections of " + node + " reset", Impact.on(node), cluster.links()::heal);
     }
 }

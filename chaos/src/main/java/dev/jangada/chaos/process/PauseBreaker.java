@@ -2,6 +2,8 @@ package dev.jangada.chaos.process;
 
 import dev.jangada.chaos.cluster.ProcessCluster;
 import dev.jangada.chaos.cluster.Signals;
+import dev.jangada.chaos.fault.ActiveFault;
+import dev.jangada.chaos.fault.Impact;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.PlannedFault;
 import dev.jangada.chaos.fault.Roles;
@@ -38,8 +40,9 @@ final class PauseBreaker implements Breaker {
                 stopped.add(pid);
             }
         });
-        return new ProcessFault(
+        return new ActiveFault(
                 "SIGSTOP of " + node + (stopped.size() > 1 ? " and its executors" : ""),
+                Impact.on(node),
                 () -> stopped.stream().filter(PauseBreaker::isAlive).forEach(Signals::goOn));
     }
 

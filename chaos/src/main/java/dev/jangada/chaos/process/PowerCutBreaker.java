@@ -1,6 +1,8 @@
 package dev.jangada.chaos.process;
 
 import dev.jangada.chaos.cluster.ProcessCluster;
+import dev.jangada.chaos.fault.ActiveFault;
+import dev.jangada.chaos.fault.Impact;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.PlannedFault;
 import dev.jangada.chaos.fault.Roles;
@@ -37,7 +39,7 @@ final class PowerCutBreaker implements Breaker {
             disks.of(node).cut();
         }
         victims.forEach(cluster::kill);
-        return Optional.of(new ProcessFault("power cut on " + String.join(", ", victims), () -> {
+        return Optional.of(new ActiveFault("power cut on " + String.join(", ", victims), Impact.on(victims), () -> {
             for (String node : victims) {
                 disks.of(node).back();
                 cluster.launch(node);

@@ -2,6 +2,8 @@ package dev.jangada.chaos.process;
 
 import dev.jangada.chaos.cluster.ProcessCluster;
 import dev.jangada.chaos.cluster.Signals;
+import dev.jangada.chaos.fault.ActiveFault;
+import dev.jangada.chaos.fault.Impact;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.PlannedFault;
 import dev.jangada.chaos.fault.Roles;
@@ -33,7 +35,7 @@ final class SlowBreaker implements Breaker {
         Thread braking = new Thread(() -> brake(process, over), "chaos-slow");
         braking.setDaemon(true);
         braking.start();
-        return new ProcessFault(worker + " gets a twentieth of the time", () -> {
+        return new ActiveFault(worker + " gets a twentieth of the time", Impact.slowing(List.of(worker)), () -> {
             over.countDown();
             braking.join();
         });

@@ -1,5 +1,7 @@
 package dev.jangada.chaos.process;
 
+import dev.jangada.chaos.fault.ActiveFault;
+import dev.jangada.chaos.fault.Impact;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.PlannedFault;
 import dev.jangada.chaos.fault.Roles;
@@ -30,9 +32,9 @@ final class TransferBreaker implements Breaker {
         String what = "leadership handed from " + roles.leader().get() + " to " + to;
         try (MasterClient client = new MasterClient(MasterAddresses.parse(addresses), PATIENCE)) {
             String leader = client.transferLeadership(to);
-            return Optional.of(new ProcessFault(what + "; " + leader + " leads", () -> {}));
+            return Optional.of(new ActiveFault(what + "; " + leader + " leads", Impact.NONE, () -> {}));
         } catch (JangadaException e) {
-            return Optional.of(new ProcessFault(what + ", in vain: " + e.getMessage(), () -> {}));
+            return Optional.of(new ActiveFault(what + ", in vain: " + e.getMessage(), Impact.NONE, () -> {}));
         }
     }
 }

@@ -2,6 +2,8 @@ package dev.jangada.chaos.report;
 
 import dev.jangada.chaos.check.Check;
 import dev.jangada.chaos.check.CheckResults.Violation;
+import dev.jangada.chaos.check.FaultCost;
+import dev.jangada.chaos.check.Loss;
 import dev.jangada.chaos.fault.FaultKind;
 import dev.jangada.chaos.run.RunResult;
 import dev.jangada.client.MastersStatus.Failover;
@@ -12,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.TreeSet;
 
 /** Formats the result of a run for people. */
 public final class ChaosReport {
@@ -69,7 +72,7 @@ public final class ChaosReport {
     record Section(String title, List<String> columns, List<List<String>> rows) {}
 
     private List<Section> sections() {
-        return List.of(run(), checks(), violations(), faults(), times(), jobs());
+        return List.of(run(), checks(), violations(), faults(), costs(), times(), jobs());
     }
 
     private Section run() {
@@ -118,6 +121,22 @@ public final class ChaosReport {
                     kind.option(), kind.meaning(), result.plan().faults().contains(kind) ? count : "not asked for"));
         }
         return new Section("Faults", List.of("kind", "what", "times"), rows);
+    }
+
+    private Section costs() {
+        List<List<String>> rows = new ArrayList<>();
+        for (FaultCost cost : result.faults().costs()) {
+            rows.add(List.of(
+                    cost.fault(),
+                    cost.touched().isEmpty() ? "none" : String.join(", ", new TreeSet<>(cost.touched())),
+                    String.valueOf(cost.count(Loss.Kind.FENCE)),
+                    String.valueOf(cost.count(Loss.Kind.TASKS)),
+                    String.valueOf(cost.count(Loss.Kind.ROLLBACK))));
+        }
+        return new Section(
+                "Cost of each fault",
+                List.of("fault", "workers touched", "fences", "finished tasks run again", "jobs rolled back"),
+                rows);
     }
 
     private Section times() {

@@ -11,9 +11,9 @@ import java.util.List;
  * @param p95 19 of 20 are no longer
  * @param max the longest
  */
-record Percentiles(int count, long p50, long p95, long max) {
+public record Percentiles(int count, long p50, long p95, long max) {
     /** By the nearest rank; zeros if there are none. */
-    static Percentiles of(List<Duration> times) {
+    public static Percentiles of(List<Duration> times) {
         List<Long> sorted = times.stream().map(Duration::toMillis).sorted().toList();
         return sorted.isEmpty()
                 ? new Percentiles(0, 0, 0, 0)

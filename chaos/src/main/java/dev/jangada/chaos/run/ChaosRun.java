@@ -45,7 +45,7 @@ public final class ChaosRun {
      * @param lasts how long faults go on
      * @param faults the kinds to choose from
      * @param clients how many clients submit jobs
-     * @param bound how long recovery, and any job, may take once a fault is over
+     * @param bound how long recovery, and any job, may take once a fault is over, and how long a job may stall during one
      * @param leastFaults how many turns there are at least, however long they take
      */
     public record Plan(long seed, Duration lasts, Set<FaultKind> faults, int clients, Duration bound, int leastFaults) {
@@ -81,7 +81,9 @@ public final class ChaosRun {
         JobMix mix = new JobMix(target.data(), file -> target.inCluster(Path.of(file)), plan.seed());
         // a job may meet several faults, one after the other
         Duration patience = plan.bound().multipliedBy(3);
-        try (Workload work = new Workload(mix, ledger, findings, target.masterAddresses(), patience)) {
+        try (Workload work = new Workload(mix, ledger, findings, target.masterAddresses(), patience);
+                FaultChecks checks = new FaultChecks(target, ledger, timeline, findings, plan.bound())) {
+            checks.securityWarnings().forEach(warning -> timeline.add(What.NOTE, warning));
             ReplicaHashes hashes = new ReplicaHashes(findings);
             Health health = new Health(target.masterAddresses(), target.masters(), target.workers());
             Monitor monitor = new Monitor(health, work.client(), ledger, hashes, timeline);
@@ -92,7 +94,7 @@ public final class ChaosRun {
             for (int client = 0; client < plan.clients(); client++) {
                 work.begin(seeds.nextLong());
             }
-            FaultLoop faults = breakThings(seeds.nextLong(), mix, work);
+            FaultLoop faults = breakThings(seeds.nextLong(), mix, work, checks);
             timeline.add(What.NOTE, "no more faults; waiting for the jobs that run");
             boolean isEnded = work.awaitStopped(patience.plus(plan.bound()));
             monitor.stop();
@@ -100,6 +102,7 @@ public final class ChaosRun {
                 findings.broken(Check.RECOVERS_IN_TIME, "clients still wait for jobs at the end of the run");
             }
             settle(work.client(), hashes);
+            checks.readCosts();
             timeline.add(What.NOTE, "over");
             return new RunResult(
                     plan,
@@ -107,7 +110,8 @@ public final class ChaosRun {
                     timeline,
                     findings,
                     ledger.ends(),
-                    new RunResult.Faults(faults.done(), skipped, monitor.failovers(), faults.recoveries(), resumed));
+                    new RunResult.Faults(
+                            faults.done(), skipped, monitor.failovers(), faults.recoveries(), resumed, checks.costs()));
         }
     }
 
@@ -123,12 +127,18 @@ public final class ChaosRun {
         return skipped;
     }
 
-    private FaultLoop breakThings(long seed, JobMix mix, Workload work) throws Exception {
+    private FaultLoop breakThings(long seed, JobMix mix, Workload work, FaultChecks checks) throws Exception {
         // what cannot be done takes its turn nevertheless, so that the rest of the schedule is the same on every
         // machine
         FaultSchedule schedule = new FaultSchedule(seed, target.round(plan.faults()));
         FaultLoop loop = new FaultLoop(
-                target, schedule, timeline, findings, plan.bound(), (bound, after) -> works(mix, work, bound, after));
+                target,
+                schedule,
+                timeline,
+                findings,
+                plan.bound(),
+                (bound, after) -> works(mix, work, bound, after),
+                checks);
         long end = System.nanoTime() + plan.lasts().toNanos();
         boolean goesOn = true;
         for (int turn = 0; goesOn && (turn < plan.leastFaults() || System.nanoTime() < end); turn++) {

@@ -27,6 +27,7 @@ public final class FaultLoop {
     private final CheckResults findings;
     private final Duration bound;
     private final Probe probe;
+    private final Observer observer;
     private final Map<FaultKind, Integer> done = new EnumMap<>(FaultKind.class);
     private final List<Duration> recoveries = new ArrayList<>();
     private final CountDownLatch stopping = new CountDownLatch(1);
@@ -38,10 +39,25 @@ public final class FaultLoop {
         boolean worksWithin(Duration bound, String afterWhat);
     }
 
+    /** Is told of the phases of each fault, on the loop's thread. The loop waits for each call. */
+    interface Observer {
+        /** The next fault is about to begin. */
+        default void beforeFault() {}
+
+        /** A fault has begun. */
+        default void began(PlannedFault fault, Injection injection) {}
+
+        /** A fault has lasted as long as planned, and is healed when this returns. */
+        default void beforeHealing(PlannedFault fault, Injection injection) throws InterruptedException {}
+
+        /** The fault has been healed. */
+        default void healed() {}
+    }
+
     /** Breaks a target, and asks no more of it afterwards than to look whole. */
     public FaultLoop(
             ChaosTarget target, FaultSchedule schedule, Timeline timeline, CheckResults findings, Duration bound) {
-        this(target, schedule, timeline, findings, bound, (within, after) -> true);
+        this(target, schedule, timeline, findings, bound, (within, after) -> true, new Observer() {});
     }
 
     /**
@@ -50,13 +66,14 @@ public final class FaultLoop {
      * @param bound how long after a fault the cluster has to be whole
      * @param probe tries the cluster once it is whole
      */
-    public FaultLoop(
+    FaultLoop(
             ChaosTarget target,
             FaultSchedule schedule,
             Timeline timeline,
             CheckResults findings,
             Duration bound,
-            Probe probe) {
+            Probe probe,
+            Observer observer) {
         this.target = target;
         this.health = new Health(target.masterAddresses(), target.masters(), target.workers());
         this.schedule = schedule;
@@ -64,6 +81,7 @@ public final class FaultLoop {
         this.findings = findings;
         this.bound = bound;
         this.probe = probe;
+        this.observer = observer;
     }
 
     /** Makes {@link #once} come to its end soon: the fault under way is healed at once. May be called by any thread. */
@@ -81,6 +99,7 @@ public final class FaultLoop {
         if (isStoppedWithin(fault.after())) {
             return false;
         }
+        observer.beforeFault();
         Optional<Injection> begun = target.inject(fault, health.roles());
         if (begun.isEmpty()) {
             String why = target.unavailable()
@@ -90,11 +109,14 @@ public final class FaultLoop {
         }
         done.merge(fault.kind(), 1, Integer::sum);
         timeline.add(What.FAULT, fault + ": " + begun.get().description());
+        observer.began(fault, begun.get());
         try {
             boolean unused = isStoppedWithin(fault.lasts());
             begun.get().complaint().ifPresent(what -> findings.broken(Check.JOBS_KEPT, "fault " + fault + ": " + what));
+            observer.beforeHealing(fault, begun.get());
         } finally {
             begun.get().heal();
+            observer.healed();
             timeline.add(What.HEALED, fault.toString());
         }
         return recover(fault) && stopping.getCount() > 0;

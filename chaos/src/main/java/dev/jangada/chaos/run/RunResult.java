@@ -1,6 +1,7 @@
 package dev.jangada.chaos.run;
 
 import dev.jangada.chaos.check.CheckResults;
+import dev.jangada.chaos.check.FaultCost;
 import dev.jangada.chaos.fault.FaultKind;
 import dev.jangada.client.MastersStatus.Failover;
 import java.time.Duration;
@@ -32,13 +33,15 @@ public record RunResult(
      * @param failovers the changes of leader
      * @param recoveries from the end of each fault until the cluster was whole
      * @param resumed the time that a small job took which was submitted then
+     * @param costs the fences and the repeated work of each fault
      */
     public record Faults(
             Map<FaultKind, Integer> done,
             Map<FaultKind, String> skipped,
             List<Failover> failovers,
             List<Duration> recoveries,
-            List<Duration> resumed) {}
+            List<Duration> resumed,
+            List<FaultCost> costs) {}
 
     /** Whether every check held. */
     public boolean isGreen() {

@@ -130,6 +130,11 @@ public final class Host {
                 .toList();
     }
 
+    /** The processes whose parent has ended. */
+    List<ProcessHandle> orphans() {
+        return init.children().toList();
+    }
+
     /** Stops all its {@link #processes} with SIGSTOP. The kernel keeps their connections open. */
     public void stop() throws IOException {
         signal("STOP");

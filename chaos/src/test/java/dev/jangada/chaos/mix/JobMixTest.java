@@ -31,7 +31,7 @@ class JobMixTest {
     void aSeedDeterminesTheJobsAndAllKindsCome() throws IOException {
         List<String> kinds = kinds(4);
         assertThat(kinds).isEqualTo(kinds(4)).doesNotHaveDuplicates();
-        for (String kind : List.of("count", "sort", "grep", "small", "cancelled", "broken", "random")) {
+        for (String kind : List.of("count", "sort", "grep", "small", "cancelled", "broken", "random", "pagerank")) {
             assertThat(kinds).anyMatch(token -> token.startsWith(kind + "-"));
         }
     }
@@ -63,6 +63,17 @@ class JobMixTest {
         assertThat(check.problem(output("a\n", "b\n"))).isEmpty();
         assertThat(check.problem(output("b\n", "a\n")))
                 .hasValueSatisfying(problem -> assertThat(problem).contains("byte 0"));
+    }
+
+    @Test
+    void fractionsMayDifferOnlyByRounding() throws IOException {
+        OutputCheck check = Outputs.fractions(Map.of("a", 0.3, "b", 1.0));
+        assertThat(check.problem(output("a\t0.30000000000000004\n", "b\t1.0\n")))
+                .isEmpty();
+        assertThat(check.problem(output("a\t0.3001\nb\t1.0\n"))).isPresent();
+        assertThat(check.problem(output("a\tNaN\nb\t1.0\n"))).isPresent();
+        assertThat(check.problem(output("a\t0.3\n"))).isPresent();
+        assertThat(check.problem(output("a\t0.3\nb\t1.0\nb\t1.0\n"))).isPresent();
     }
 
     @Test

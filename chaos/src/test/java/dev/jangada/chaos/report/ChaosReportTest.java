@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.chaos.check.Check;
 import dev.jangada.chaos.check.CheckResults;
+import dev.jangada.chaos.check.FaultCost;
+import dev.jangada.chaos.check.Loss;
 import dev.jangada.chaos.fault.FaultKind;
 import dev.jangada.chaos.run.ChaosRun;
 import dev.jangada.chaos.run.RunResult;
@@ -44,7 +46,13 @@ class ChaosReportTest {
                                 .limit(20)
                                 .map(Duration::ofMillis)
                                 .toList(),
-                        List.of()));
+                        List.of(),
+                        List.of(new FaultCost(
+                                "#1 kill: SIGKILL of w1",
+                                Set.of("w1"),
+                                List.of(
+                                        new Loss(Loss.Kind.FENCE, 1, Set.of("w1"), ""),
+                                        new Loss(Loss.Kind.TASKS, 4, Set.of("w1"), ""))))));
         return new ChaosReport(result, "abc123", "jangada chaos run --seed 42");
     }
 
@@ -57,6 +65,7 @@ class ChaosReportTest {
                 .contains("SKIPPED: libfaketime is not installed")
                 .contains("| pause | processes stand still, then go on | not asked for |")
                 .contains("| from the end of a fault until the cluster is whole | 20 | 10 | 19 | 20 |")
+                .contains("| #1 kill: SIGKILL of w1 | w1 | 1 | 4 | 0 |")
                 .contains("| in all | 9 |");
     }
 

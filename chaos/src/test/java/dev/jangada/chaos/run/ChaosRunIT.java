@@ -36,7 +36,9 @@ class ChaosRunIT {
         ChaosRun.Plan plan = new ChaosRun.Plan(SEED, Duration.ofSeconds(45), kinds, 2, Duration.ofMinutes(2));
         LocalCluster.Size size = new LocalCluster.Size(3, 2, 2, "process");
         ProcessCluster cluster = new ProcessCluster(
-                directory.resolve("cluster"), new ProcessCluster.Form(size, true, options -> options), line -> {});
+                directory.resolve("cluster"),
+                new ProcessCluster.Form(size, true, options -> options.withVariable("JANGADA_SANDBOX", "auto")),
+                line -> {});
         RunResult result;
         try (ProcessTarget target = new ProcessTarget(cluster, directory.resolve("data"))) {
             result = new ChaosRun(target, plan, entry -> {}).run();

@@ -1,0 +1,108 @@
+package dev.jangada.chaos.check;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Check I: no worker is fenced, and no finished task runs again, unless a fault touched that worker. Each loss is charged
+ * to the latest fault that explains it. Used by one thread.
+ *
+ * <p>Times are measured on the observer's monotonic clock, from any origin. The cluster's own times are not used, because
+ * some faults set its clocks.
+ */
+public final class CostLedger {
+    /**
+     * How long after its end a fault still explains a loss. TCP waits up to as long as a cut has lasted before it sends
+     * again, and a lease runs out 5 s later.
+     */
+    static final Duration AFTERMATH = Duration.ofSeconds(15);
+
+    private static final int MAX_FAULTS = 20_000;
+    private static final int MAX_LOSSES_PER_FAULT = 10_000;
+
+    private final CheckResults findings;
+    private final List<Account> accounts = new ArrayList<>();
+
+    private static final class Account {
+        private final String fault;
+        private final Set<String> touched;
+        private final List<Loss> losses = new ArrayList<>();
+        private Optional<Duration> healed = Optional.empty();
+
+        Account(String fault, Set<String> touched) {
+            this.fault = fault;
+            this.touched = Set.copyOf(touched);
+        }
+
+        boolean isOverAt(Duration time) {
+            return healed.filter(end -> end.plus(AFTERMATH).compareTo(time) < 0).isPresent();
+        }
+
+        boolean explains(Loss loss) {
+            return loss.workers().isEmpty() ? !touched.isEmpty() : !Collections.disjoint(touched, loss.workers());
+        }
+    }
+
+    /** Creates a ledger without faults. */
+    public CostLedger(CheckResults findings) {
+        this.findings = findings;
+    }
+
+    /**
+     * Notes that a fault has begun. Faults do not overlap.
+     *
+     * @param touched the workers that it touches
+     */
+    public void began(String fault, Set<String> touched) {
+        if (accounts.size() == MAX_FAULTS) {
+            accounts.remove(0);
+        }
+        accounts.add(new Account(fault, touched));
+        findings.made(Check.COST_IS_EXPLAINED);
+    }
+
+    /** Notes that the latest fault has ended. */
+    public void healed(Duration time) {
+        accounts.get(accounts.size() - 1).healed = Optional.of(time);
+    }
+
+    /**
+     * Charges a loss to a fault, and reports a violation if no fault explains it.
+     *
+     * @param notBefore the earliest time of its cause. For a fence, that is when it was last known not to have happened.
+     *     For finished work, it is when the job was last known not to exist, since damage may be found long after a fault
+     */
+    public void charge(Loss loss, Duration notBefore) {
+        for (int i = accounts.size() - 1; i >= 0 && !accounts.get(i).isOverAt(notBefore); i--) {
+            if (accounts.get(i).explains(loss)) {
+                add(accounts.get(i), loss);
+                return;
+            }
+        }
+        String when = "before the first fault";
+        if (!accounts.isEmpty()) {
+            Account latest = accounts.get(accounts.size() - 1);
+            add(latest, loss);
+            when = "after fault " + latest.fault;
+        }
+        findings.broken(
+                Check.COST_IS_EXPLAINED, when + ", a loss that no fault of that worker explains: " + loss.text());
+    }
+
+    private static void add(Account account, Loss loss) {
+        if (account.losses.size() < MAX_LOSSES_PER_FAULT) {
+            account.losses.add(loss);
+        }
+    }
+
+    /** The cost of each fault, oldest first; of the last 20,000 at most. */
+    public List<FaultCost> costs() {
+        return accounts.stream()
+                .map(account -> new FaultCost(account.fault, account.touched, account.losses))
+                .toList();
+    }
+}

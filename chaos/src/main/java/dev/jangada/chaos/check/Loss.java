@@ -1,0 +1,72 @@
+package dev.jangada.chaos.check;
+
+import dev.jangada.protocol.v1.EventInfo;
+import dev.jangada.protocol.v1.HistoryEntry;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * A fence, or finished work that has to be done again, as the cluster's replicated records tell it.
+ *
+ * @param kind what was lost
+ * @param count how many of that kind
+ * @param workers the workers that the record names: the one that lost something, and any that reported it. Empty if it
+ *     names none
+ * @param text the record, for people
+ */
+public record Loss(Kind kind, int count, Set<String> workers, String text) {
+    /** Records name a worker with its epoch, as in {@code w1@3}. */
+    private static final Pattern WORKER = Pattern.compile("([A-Za-z0-9._-]+)@[0-9]+");
+
+    private static final Pattern COUNT = Pattern.compile("[0-9][0-9,]*");
+
+    /** What was lost. */
+    public enum Kind {
+        /** A worker was fenced. */
+        FENCE,
+        /** Finished tasks of the current step have to run again. */
+        TASKS,
+        /** A job goes back to a checkpoint or to its beginning, so whole steps run again. */
+        ROLLBACK
+    }
+
+    /** Copies the set. */
+    public Loss {
+        workers = Set.copyOf(workers);
+    }
+
+    /** Reads an event of the kind {@code WORKER_LOST}. */
+    static Loss of(EventInfo fence) {
+        String worker = fence.getSubject().substring(fence.getSubject().indexOf('/') + 1);
+        return new Loss(Kind.FENCE, 1, Set.of(worker), fence.getText());
+    }
+
+    /** Reads an entry of a job's history; empty if it is not about finished work. */
+    static Optional<Loss> of(String job, HistoryEntry entry, List<String> workers) {
+        String text = job + ": " + entry.getText();
+        Set<String> named = WORKER.matcher(entry.getText())
+                .results()
+                .map(match -> match.group(1))
+                .filter(workers::contains)
+                .collect(Collectors.toSet());
+        return switch (entry.getKind()) {
+            case "OUTPUT_LOST" -> Optional.of(new Loss(Kind.TASKS, leadingNumber(entry.getText()), named, text));
+            case "STEPS_UNDONE" -> Optional.of(new Loss(Kind.ROLLBACK, 1, named, text));
+            // Lost results of reduce tasks have no kind of their own.
+            case "TASK_AGAIN" ->
+                entry.getText().contains("its output is gone")
+                        ? Optional.of(new Loss(Kind.TASKS, 1, named, text))
+                        : Optional.empty();
+            default -> Optional.empty();
+        };
+    }
+
+    private static int leadingNumber(String text) {
+        Matcher number = COUNT.matcher(text);
+        return number.lookingAt() ? Integer.parseInt(number.group().replace(",", "")) : 1;
+    }
+}

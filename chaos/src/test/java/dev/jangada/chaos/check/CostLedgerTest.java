@@ -1,0 +1,85 @@
+package dev.jangada.chaos.check;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.protocol.v1.HistoryEntry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class CostLedgerTest {
+    private final CheckResults findings = new CheckResults(violation -> {});
+    private final CostLedger ledger = new CostLedger(findings);
+
+    private static Loss fence(String worker) {
+        return new Loss(Loss.Kind.FENCE, 1, Set.of(worker), worker + " was lost");
+    }
+
+    private static Optional<Loss> read(String kind, String text) {
+        HistoryEntry entry =
+                HistoryEntry.newBuilder().setKind(kind).setText(text).build();
+        return Loss.of("job-1", entry, List.of("w1", "w2", "w10"));
+    }
+
+    private List<Integer> counts(Loss.Kind kind) {
+        return ledger.costs().stream().map(cost -> cost.count(kind)).toList();
+    }
+
+    @Test
+    void faultOfAMasterExplainsNoLoss() {
+        ledger.began("#1 pause of m1", Set.of());
+        ledger.charge(fence("w1"), Duration.ZERO);
+        ledger.charge(new Loss(Loss.Kind.TASKS, 1, Set.of(), "a reduce task runs again"), Duration.ZERO);
+        assertThat(findings.violations())
+                .hasSize(2)
+                .allSatisfy(violation -> assertThat(violation.toString()).startsWith("I: after fault #1 pause of m1"));
+        assertThat(counts(Loss.Kind.FENCE)).containsExactly(1);
+    }
+
+    @Test
+    void faultOfAWorkerExplainsOnlyItsOwnLosses() {
+        ledger.began("#1 kill of w1", Set.of("w1"));
+        ledger.charge(fence("w1"), Duration.ZERO);
+        assertThat(findings.violations()).isEmpty();
+        ledger.charge(fence("w2"), Duration.ZERO);
+        assertThat(findings.violations()).singleElement().asString().contains("w2 was lost");
+    }
+
+    @Test
+    void lateLossIsChargedToTheFaultThatExplainsItUntilItsAftermathIsOver() {
+        ledger.began("#1 cut of w1", Set.of("w1"));
+        ledger.healed(ofSeconds(10));
+        ledger.began("#2 kill of m1", Set.of());
+        ledger.charge(fence("w1"), CostLedger.AFTERMATH.plusSeconds(10));
+        assertThat(findings.violations()).isEmpty();
+        assertThat(counts(Loss.Kind.FENCE)).containsExactly(1, 0);
+
+        ledger.charge(fence("w1"), CostLedger.AFTERMATH.plusSeconds(11));
+        assertThat(findings.violations()).hasSize(1);
+        assertThat(counts(Loss.Kind.FENCE)).containsExactly(1, 1);
+    }
+
+    @Test
+    void lossWithoutAnyFaultIsAViolation() {
+        ledger.charge(fence("w1"), Duration.ZERO);
+        assertThat(findings.violations()).singleElement().asString().contains("before the first fault");
+    }
+
+    @Test
+    void historyIsReadForFinishedWorkAndTheWorkersItNames() {
+        Loss maps = read("OUTPUT_LOST", "1,200 finished map outputs on w10@2 are gone (reported on w2@1): map 1.")
+                .orElseThrow();
+        assertThat(maps.count()).isEqualTo(1_200);
+        assertThat(maps.workers()).containsExactlyInAnyOrder("w10", "w2");
+        assertThat(read("STEPS_UNDONE", "The job goes back: worker w1@1 was fenced.")
+                        .map(Loss::kind))
+                .hasValue(Loss.Kind.ROLLBACK);
+        assertThat(read("TASK_AGAIN", "Reduce 1 is to run again: its output is gone."))
+                .isPresent();
+        assertThat(read("TASK_AGAIN", "Reduce 1 is to run again: its attempt failed."))
+                .isEmpty();
+    }
+}
