@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,6 +79,25 @@ class JobCounterTest {
                                     .writeText();
                         },
                         "in a thread of its own");
+    }
+
+    /** The calling thread may happen to do all the work of a parallel stream, and then the count is exact. */
+    @Test
+    void aParallelStreamFailsTheJobOrCountsExactly() throws Exception {
+        JobDefinition program = job -> {
+            Counter counter = job.counter("seen");
+            job.generate(1)
+                    .map(n -> {
+                        IntStream.range(0, 2_000_000).parallel().forEach(each -> counter.add(1));
+                        return n;
+                    })
+                    .writeText();
+        };
+        try {
+            assertThat(both().counters(program).user("seen")).isEqualTo(2_000_000);
+        } catch (JobContractException e) {
+            assertThat(e).hasMessageContaining("in a thread of its own");
+        }
     }
 
     /** A failure at a record would let {@code --skip-records} hide the mistake. */
