@@ -64,6 +64,10 @@ final class DataCommand {
         return target.home.find(console, target.cluster.masters(console)).versions(target.name());
     }
 
+    private void read(Target target, HomeOption.Reader reader) throws StorageException {
+        target.home.read(console, target.cluster.masters(console), Optional.of(target.name()), reader);
+    }
+
     @Command(
             name = "put",
             description =
@@ -90,6 +94,7 @@ final class DataCommand {
                             description = "number of parts, and so of tasks that can read them at once")
                     @Nullable
                     Integer reducers,
+            @Mixin PathOptions paths,
             @Mixin OutputForm form)
             throws Exception {
         Job job = Job.builtIn("put").output(DataSetNames.PREFIX + target.name());
@@ -107,7 +112,7 @@ final class DataCommand {
             job = job.reducers(JobWords.atLeastOne("--reducers", reducers));
         }
         return new RunCommand(console, target.cluster, target.home, form)
-                .run(overwrite ? job.overwrite() : job.append());
+                .run(paths.apply(overwrite ? job.overwrite() : job.append()));
     }
 
     @Command(
@@ -121,13 +126,18 @@ final class DataCommand {
             @Option(names = "--keys", description = "print keys only") boolean keysOnly,
             @Mixin OutputForm form)
             throws StorageException {
-        new ObjectPrinter(open(target).snapshot(), console.out(), keysOnly, form.json())
-                .print(keys == null ? List.of() : keys);
+        read(
+                target,
+                home -> new ObjectPrinter(home.versions(target.name()).snapshot(), console.out(), keysOnly, form.json())
+                        .print(keys == null ? List.of() : keys));
     }
 
     @Command(name = "ls", description = "List the data sets of the home.")
     void list(@Mixin HomeOption option, @Mixin ClusterOptions cluster, @Mixin OutputForm form) throws StorageException {
-        Home home = option.find(console, cluster.masters(console));
+        option.read(console, cluster.masters(console), Optional.empty(), home -> printList(home, form));
+    }
+
+    private void printList(Home home, OutputForm form) throws StorageException {
         SortedMap<String, Version> all = home.list();
         if (all.isEmpty() && !form.json()) {
             console.say("there are no data sets in " + home);
@@ -138,8 +148,11 @@ final class DataCommand {
 
     @Command(name = "describe", description = "Show the types, the version and the runs of a data set.")
     void describe(@Mixin Target target, @Mixin OutputForm form) throws StorageException {
-        VersionLog log = open(target);
-        new DataReport(console.out(), form.json()).describe(log, log.snapshot().version());
+        read(target, home -> {
+            VersionLog log = home.versions(target.name());
+            new DataReport(console.out(), form.json())
+                    .describe(log, log.snapshot().version());
+        });
     }
 
     @Command(

@@ -3,7 +3,9 @@ package dev.jangada.cli;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.rpc.MasterAddresses;
 import dev.jangada.client.rpc.MasterClient;
+import dev.jangada.client.shipping.HomeAccess;
 import dev.jangada.data.Home;
+import dev.jangada.storage.StorageException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -19,6 +21,26 @@ final class HomeOption {
 
     boolean isGiven() {
         return home != null;
+    }
+
+    /** Reads from a home. */
+    @FunctionalInterface
+    interface Reader {
+        void read(Home home) throws StorageException;
+    }
+
+    /** Reads one data set, or lists all. It goes through the cluster if this host has no access to the storage. */
+    void read(Console console, Optional<MasterAddresses> masters, Optional<String> dataSet, Reader reader)
+            throws StorageException {
+        Home found = find(console, masters);
+        if (masters.isEmpty()) {
+            reader.read(found);
+            return;
+        }
+        boolean isOwnChoice = isGiven() || Home.named(console.environment()).isPresent();
+        try (MasterClient client = new MasterClient(masters.get(), Jangada.CALL_PATIENCE)) {
+            reader.read(HomeAccess.forReading(client, found, dataSet, isOwnChoice));
+        }
     }
 
     Home find(Console console, Optional<MasterAddresses> masters) {

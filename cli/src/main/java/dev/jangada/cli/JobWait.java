@@ -25,6 +25,7 @@ final class JobWait {
     private final Optional<String> commandSuffix;
     private Consumer<JobStatus> successReport;
     private boolean mustSettle;
+    private Runnable successCheck = () -> {};
     private volatile boolean isWaiting;
 
     /**
@@ -49,6 +50,12 @@ final class JobWait {
     /** Takes a loop that has not settled for a failure, which the exit code says. */
     JobWait settled(boolean isWanted) {
         mustSettle = isWanted;
+        return this;
+    }
+
+    /** Runs a check before a success is reported. The check throws if the success must not be reported. */
+    JobWait onSuccess(Runnable check) {
+        successCheck = check;
         return this;
     }
 
@@ -99,6 +106,9 @@ final class JobWait {
 
     private int report(JobInfo info, OutputForm form, boolean verbose) {
         JobStatus end = StatusDecoder.job(info);
+        if (end.state() == dev.jangada.client.JobState.SUCCEEDED) {
+            successCheck.run();
+        }
         form.print(console, info, () -> {
             if (end.state() == dev.jangada.client.JobState.SUCCEEDED) {
                 successReport.accept(end);

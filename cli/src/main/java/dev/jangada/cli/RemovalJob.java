@@ -3,6 +3,7 @@ package dev.jangada.cli;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.rpc.MasterAddresses;
 import dev.jangada.client.rpc.MasterClient;
+import dev.jangada.client.shipping.SharedPaths;
 import dev.jangada.protocol.Removal;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,7 @@ final class RemovalJob {
      */
     static int run(Console console, MasterAddresses masters, boolean verbose, String place, String name) {
         try (MasterClient client = new MasterClient(masters, Jangada.CALL_PATIENCE)) {
+            SharedPaths.checkRemoval(client, place);
             String id = client.submit(UUID.randomUUID().toString(), Removal.of(place), Map.of());
             return new JobWait(console, client, id, Optional.of(" --masters " + masters))
                     .reportingSuccess(end -> console.say("removed " + name))

@@ -8,6 +8,7 @@ import dev.jangada.client.rpc.JobWatch;
 import dev.jangada.client.rpc.MasterAddresses;
 import dev.jangada.client.rpc.MasterClient;
 import dev.jangada.client.shipping.JobSubmission;
+import dev.jangada.client.shipping.SharedPaths;
 import dev.jangada.embedded.EmbeddedCluster;
 import dev.jangada.embedded.EmbeddedStartException;
 import dev.jangada.protocol.v1.JobInfo;
@@ -119,6 +120,9 @@ final class RunCommand implements Callable<Integer> {
     @Mixin
     private HomeOption home = new HomeOption();
 
+    @Mixin
+    private PathOptions paths = new PathOptions();
+
     RunCommand(Console console) {
         this.console = console;
     }
@@ -139,7 +143,7 @@ final class RunCommand implements Callable<Integer> {
         } catch (IllegalArgumentException e) {
             throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         }
-        return run(job);
+        return run(paths.apply(job));
     }
 
     int run(Job job) throws Exception {
@@ -149,18 +153,21 @@ final class RunCommand implements Callable<Integer> {
                     "--detach needs a cluster that lives on: add --masters HOST:PORT,... or set JANGADA_MASTERS");
         }
         JobSubmission shipment = JobSubmission.of(job, masters.isEmpty(), () -> home.find(console, masters));
-        return masters.isPresent() ? runOnCluster(masters.get(), shipment) : runEmbedded(shipment);
+        return masters.isPresent() ? runOnCluster(masters.get(), job, shipment) : runEmbedded(shipment);
     }
 
-    private int runOnCluster(MasterAddresses masters, JobSubmission shipment) {
+    private int runOnCluster(MasterAddresses masters, Job job, JobSubmission shipment) {
         try (MasterClient client = new MasterClient(masters, Jangada.CALL_PATIENCE)) {
-            String id = submit(client, shipment);
+            SharedPaths shared = new SharedPaths(client, job, console::say);
+            String id = submit(client, shared.prepare(shipment));
             if (detach) {
                 console.out().println(id);
                 return ExitCode.SUCCEEDED;
             }
             announce(id);
-            JobWait wait = new JobWait(console, client, id, Optional.of(" --masters " + masters)).settled(settled);
+            JobWait wait = new JobWait(console, client, id, Optional.of(" --masters " + masters))
+                    .settled(settled)
+                    .onSuccess(shared::verifyOutput);
             try (InterruptHook hook = new InterruptHook(() -> {
                 console.err().println();
                 console.say(id + " goes on" + wait.howToGoOn(" --masters " + masters));

@@ -6,6 +6,7 @@ import dev.jangada.client.rpc.MasterAddresses;
 import dev.jangada.client.rpc.MasterClient;
 import dev.jangada.client.rpc.StatusDecoder;
 import dev.jangada.client.shipping.JobSubmission;
+import dev.jangada.client.shipping.SharedPaths;
 import dev.jangada.client.spi.EmbeddedClusterProvider;
 import dev.jangada.client.spi.EmbeddedClusterProvider.RunningCluster;
 import dev.jangada.data.DataSetAddress;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The way to a cluster, or to a whole cluster in this JVM.
@@ -122,6 +124,7 @@ public final class Jangada implements AutoCloseable {
      * once.
      *
      * @throws InvalidJobException when the job cannot be run as described; nothing was sent then
+     * @throws PathMismatchException when a path does not mean the same on this host and on all workers; nothing was submitted then
      * @throws RefusedException when the masters refuse it
      * @throws NoLeaderException when no leader was found in time; the job may have been accepted or not, and a repeat with
      *     the same {@link Job#token} is safe
@@ -131,9 +134,13 @@ public final class Jangada implements AutoCloseable {
         if (embedded != null) {
             job.type().ifPresent(embeddedClasses::add);
         }
+        SharedPaths paths = new SharedPaths(
+                masters, job, notice -> LoggerFactory.getLogger(Jangada.class).info("{}", notice));
+        JobSubmission checked = embedded == null ? paths.prepare(shipment) : shipment;
         String token = job.token().orElseGet(() -> UUID.randomUUID().toString());
         try {
-            return job(masters.submit(token, shipment.request(), shipment.artifacts()));
+            String id = masters.submit(token, checked.request(), checked.artifacts());
+            return new JobHandle(masters, id, waitPatience, paths::verifyOutput);
         } catch (RefusedException e) {
             if (e.reason() != RefusedException.Reason.TOKEN_CONFLICT) {
                 throw e;
@@ -177,19 +184,21 @@ public final class Jangada implements AutoCloseable {
      *
      * @param output a directory as it was given to {@link Job#output(String)}, or {@code data:NAME} for a data set in the {@link #home}
      * @throws JobFailedException when there is no such output, it belongs to another user, or it holds files that no job wrote
+     * @throws PathMismatchException when the path does not mean the same on this host and on all workers
      * @throws RefusedException when a job is writing there, or the caller may not submit jobs
      */
     public void remove(String output) {
         String place = output.startsWith(DataSetNames.PREFIX)
                 ? new DataSetAddress(home().place(), output.substring(DataSetNames.PREFIX.length()), false).toString()
                 : AbsolutePaths.of(output);
+        SharedPaths.checkRemoval(masters, place);
         job(masters.submit(UUID.randomUUID().toString(), Removal.of(place), Map.of()))
                 .await();
     }
 
     /** A job that was submitted before, here or elsewhere. */
     public JobHandle job(String id) {
-        return new JobHandle(masters, id, waitPatience);
+        return new JobHandle(masters, id, waitPatience, () -> {});
     }
 
     /** The newest jobs first; a limit of 0 means all. */

@@ -39,6 +39,8 @@ public final class Job {
     private int reducers;
     private boolean overwrite;
     private boolean append;
+    private boolean uploadsInputs;
+    private boolean hasRemotePaths;
     private @Nullable Home home;
     private int attempts;
     private boolean backups = true;
@@ -67,6 +69,8 @@ public final class Job {
         reducers = from.reducers;
         overwrite = from.overwrite;
         append = from.append;
+        uploadsInputs = from.uploadsInputs;
+        hasRemotePaths = from.hasRemotePaths;
         home = from.home;
         attempts = from.attempts;
         backups = from.backups;
@@ -128,6 +132,22 @@ public final class Job {
     public Job input(String path) {
         String checked = checkNotEmpty("input", path);
         return with(job -> job.inputs = append(inputs, checked));
+    }
+
+    /**
+     * Sends this host's input files with the job, up to 256 MiB together, even if workers have files of the same names. Without
+     * this, only inputs that no worker has are sent. An embedded cluster ignores it.
+     */
+    public Job uploadInputs() {
+        return with(job -> job.uploadsInputs = true);
+    }
+
+    /**
+     * Says that the job's paths name the workers' storage, so they are not compared with this host's files. The workers must still
+     * agree among themselves.
+     */
+    public Job remotePaths() {
+        return with(job -> job.hasRemotePaths = true);
     }
 
     /** Without this, an empty variable of a shell would name the current directory. */
@@ -349,6 +369,16 @@ public final class Job {
     /** Whether the job adds to a named data set. */
     public boolean appends() {
         return append;
+    }
+
+    /** Whether {@link #uploadInputs} was called. */
+    public boolean uploadsInputs() {
+        return uploadsInputs;
+    }
+
+    /** Whether {@link #remotePaths} was called. */
+    public boolean hasRemotePaths() {
+        return hasRemotePaths;
     }
 
     /** The home, if one was set. */

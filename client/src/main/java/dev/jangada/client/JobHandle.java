@@ -16,7 +16,11 @@ public final class JobHandle {
     private final String id;
     private final Duration waitPatience;
 
-    JobHandle(MasterClient masters, String id, Duration waitPatience) {
+    /** Throws if the output of the job, which has succeeded, is not where its submitter will look. */
+    private final Runnable outputCheck;
+
+    JobHandle(MasterClient masters, String id, Duration waitPatience, Runnable outputCheck) {
+        this.outputCheck = outputCheck;
         this.masters = masters;
         this.id = id;
         this.waitPatience = waitPatience;
@@ -58,6 +62,7 @@ public final class JobHandle {
      * @return the job, which has succeeded
      * @throws JobFailedException when it has failed
      * @throws JobCancelledException when it has been cancelled
+     * @throws PathMismatchException when this handle has submitted it, and its output is on a worker but not on this host
      * @throws NoLeaderException when no leader was found for {@link Jangada#WAIT_PATIENCE}
      */
     public JobStatus await() {
@@ -89,10 +94,14 @@ public final class JobHandle {
     }
 
     private JobStatus watch(JobListener listener, Optional<Duration> atMost) {
-        return StatusDecoder.job(masters.watch(
+        JobStatus end = StatusDecoder.job(masters.watch(
                 id,
                 new JobWatch.Terms(
                         atMost, waitPatience, info -> listener.onStatus(StatusDecoder.job(info)), listener::onNotice)));
+        if (end.state() == JobState.SUCCEEDED) {
+            outputCheck.run();
+        }
+        return end;
     }
 
     private static JobStatus successful(JobStatus end) {

@@ -102,6 +102,11 @@ public final class Home {
         return place;
     }
 
+    /** Returns the same home, read through another storage, such as one that asks a cluster. */
+    public Home through(Storage other) {
+        return new Home(place, other, clock);
+    }
+
     Storage storage() {
         return storage;
     }

@@ -49,6 +49,7 @@ public final class Access {
                 "Client/SubmitJob",
                 "Client/FindMissingArtifacts",
                 "Client/UploadArtifact",
+                "Client/QueryStorage",
                 "Client/CancelJob",
                 "Client/GetJobLogs");
         allow(

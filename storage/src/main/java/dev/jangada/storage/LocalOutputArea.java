@@ -62,6 +62,18 @@ final class LocalOutputArea implements OutputArea {
         }
     }
 
+    @Override
+    public boolean isPrepared() throws StorageException {
+        try {
+            return LocalPaths.present(places.staging().directory());
+        } catch (IOException e) {
+            throw LocalPaths.failure(
+                    "Cannot look into the directory of the output " + places.displayAs(),
+                    e,
+                    "check that its file system is mounted, and the rights of the worker's user there");
+        }
+    }
+
     private void checkOutsideWorkers() throws IOException {
         Path above = places.parent();
         if (above.getFileSystem() != FileSystems.getDefault()) {

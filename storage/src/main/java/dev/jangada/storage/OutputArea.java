@@ -28,6 +28,14 @@ public interface OutputArea {
     void prepare(boolean overwrite) throws StorageException;
 
     /**
+     * Returns false if this process does not see what {@link #prepare} made: the job is over, or the storage is not shared. A storage
+     * that has the same content for all hosts may always return true.
+     */
+    default boolean isPrepared() throws StorageException {
+        return true;
+    }
+
+    /**
      * Starts a part. The bytes are private to the attempt and visible to nobody until {@link #publish}.
      *
      * @param partName the final name, such as {@code part-r-00000}

@@ -1,5 +1,6 @@
 package dev.jangada.storage;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.ServiceLoader;
@@ -64,6 +65,21 @@ public final class Storages {
         throw StorageException.permanent("Cannot use " + path + ": there is no storage for " + scheme
                 + ": here; give a path that every worker sees, or add the storage's jar, such as jangada-storage-s3, to the"
                 + " class path of this program.");
+    }
+
+    /** Returns whether a path names the host's own file system, and so may mean something else on another host. */
+    public static boolean isLocal(String path) {
+        Matcher matcher = SCHEME.matcher(path);
+        return !matcher.matches() || matcher.group(1).equalsIgnoreCase("file") || matcher.group(2) == null;
+    }
+
+    /**
+     * Returns the file that a {@link #isLocal local} path names.
+     *
+     * @throws StorageException if it is not a valid path
+     */
+    public static Path localPath(String path) throws StorageException {
+        return LocalPaths.absolute(path, path);
     }
 
     /** Whether a storage is set up by a variable of the environment. */

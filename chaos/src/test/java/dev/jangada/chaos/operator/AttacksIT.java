@@ -360,6 +360,7 @@ class AttacksIT {
         for (String input : List.of("logs", "*/*.json", "nodes")) {
             Job count = Job.builtIn("wordcount")
                     .input(cluster.cluster().directory() + "/" + input)
+                    .remotePaths()
                     .attempts(1)
                     .output(cluster.data().resolve("hidden"));
             assertThatThrownBy(() -> cluster.client().run(count)).as(input).hasMessageContaining("sandbox");

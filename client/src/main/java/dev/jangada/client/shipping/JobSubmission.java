@@ -22,6 +22,7 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -31,9 +32,10 @@ import java.util.function.Supplier;
  * A job ready to be sent: checked by planning it here, with absolute paths and the classes that the cluster needs.
  *
  * @param request what to submit
- * @param artifacts jars by their digest, in class path order
+ * @param artifacts jars and uploaded inputs by their digest
+ * @param places for each input of the request, its path as the user wrote it
  */
-public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts) {
+public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, List<String> places) {
     /** Classes are held in memory here and on every master: a jar beyond this is a mistake. */
     private static final long LARGEST_JAR = 256L << 20;
     /** Masters take messages of 4 MiB. */
@@ -51,7 +53,14 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts) {
         Map<String, byte[]> artifacts = artifacts(job, embedded);
         JobPlan plan = plan(job, artifacts, embedded);
         try {
-            return new JobSubmission(withPlaces(request(job, artifacts, embedded), job, plan, home, true), artifacts);
+            JobRequest request = withPlaces(request(job, artifacts, embedded), job, plan, home, true);
+            List<String> places = request.getInputsList().stream()
+                    .map(input -> plan.graph()
+                            .inputNames()
+                            .input(input.getDisplayName())
+                            .place())
+                    .toList();
+            return new JobSubmission(request, artifacts, places);
         } catch (RuntimeException e) {
             PlannedClasses.discard(artifacts.keySet());
             throw e;
@@ -155,7 +164,7 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts) {
                 Fault.REQUEST, "cannot read the classes in " + location + ": " + cause.getMessage(), cause);
     }
 
-    private static String digest(byte[] bytes) {
+    static String digest(byte[] bytes) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
         } catch (NoSuchAlgorithmException e) {

@@ -43,6 +43,8 @@ import dev.jangada.protocol.v1.ListMastersRequest;
 import dev.jangada.protocol.v1.ListMastersResponse;
 import dev.jangada.protocol.v1.ListWorkersRequest;
 import dev.jangada.protocol.v1.ListWorkersResponse;
+import dev.jangada.protocol.v1.QueryStorageRequest;
+import dev.jangada.protocol.v1.QueryStorageResponse;
 import dev.jangada.protocol.v1.RevokeRequest;
 import dev.jangada.protocol.v1.RevokeResponse;
 import dev.jangada.protocol.v1.StatusResponse;
@@ -72,6 +74,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
 
     private final RequestGuard gate;
     private final Queries queries;
+    private final StorageRelay storage;
     private final ArtifactTransfers artifacts;
     private final JobWatches watches;
     private final GroupChanges changes;
@@ -85,6 +88,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             LogQueries logs) {
         this.gate = gate;
         this.queries = new Queries(gate, peers, logs);
+        this.storage = new StorageRelay(gate, logs);
         this.artifacts = artifacts;
         this.watches = watches;
         this.changes = changes;
@@ -155,6 +159,11 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
     @Override
     public void getJobLogs(GetJobLogsRequest request, StreamObserver<GetJobLogsResponse> call) {
         Answers.answer(gate, call, () -> queries.logs(request));
+    }
+
+    @Override
+    public void queryStorage(QueryStorageRequest request, StreamObserver<QueryStorageResponse> call) {
+        Answers.answer(gate, call, () -> storage.ask(request));
     }
 
     @Override

@@ -124,8 +124,11 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
                 case REPORT -> {
                     if (session == null) {
                         refuse(Errors.detail(ErrorCode.INVALID, "a worker says Hello before it reports"));
+                    } else if (message.getReport().hasStorageAnswer()) {
+                        logs.answered(this, message.getReport());
+                        receiveNext(); // The leader's loop never sees this message, so it would not ask for the next.
                     } else if (message.getReport().hasLogAnswer()) {
-                        logs.answered(this, message.getReport().getLogAnswer());
+                        logs.answered(this, message.getReport());
                         session.reported(
                                 this, LogQueries.asTails(message.getReport().getLogAnswer()));
                     } else {

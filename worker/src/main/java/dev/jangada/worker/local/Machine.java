@@ -1,9 +1,8 @@
 package dev.jangada.worker.local;
 
+import dev.jangada.storage.HostName;
 import dev.jangada.storage.MountView;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -11,7 +10,6 @@ import java.nio.file.Path;
 public final class Machine {
 
     private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
-    private static final Path HOST = Path.of("/proc/sys/kernel/hostname");
 
     private Machine() {}
 
@@ -21,7 +19,7 @@ public final class Machine {
      * it trusts that.
      */
     public static String name() {
-        StringBuilder name = new StringBuilder(host());
+        StringBuilder name = new StringBuilder(HostName.local());
         try {
             name.append('/').append(Files.readString(BOOT).strip());
             name.append('/').append(MountView.name());
@@ -30,21 +28,5 @@ public final class Machine {
             name.append("/?"); // not Linux, or /proc is hidden
         }
         return name.toString();
-    }
-
-    private static String host() {
-        try {
-            return Files.readString(HOST).strip(); // no name service is asked, which could take seconds
-        } catch (IOException e) {
-            return hostByName();
-        }
-    }
-
-    private static String hostByName() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
-            return "unknown-host";
-        }
     }
 }

@@ -56,6 +56,7 @@ public final class Telemetry implements AutoCloseable {
     private final Counter spilled;
     private final Counter shuffled;
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(2, Daemons.named("telemetry"));
+    private final StorageQueries storage = new StorageQueries();
     private final Semaphore queries = new Semaphore(WAITING_QUERIES);
     private final AtomicReference<@Nullable WorkerMetrics> untold = new AtomicReference<>();
     private volatile Resources resources;
@@ -170,10 +171,12 @@ public final class Telemetry implements AutoCloseable {
         }
     }
 
-    /** Answers a query for logs or a request for probes later, on another thread. Returns false for any other message. */
+    /** Answers a query for logs or about storage, or a request for probes, later and on another thread. Returns false for any other message. */
     boolean answer(LeaderMessage message, Consumer<WorkerMessage> reply) {
         if (message.hasLogQuery()) {
             answer(message.getLogQuery(), reply);
+        } else if (message.hasStorageQuery()) {
+            storage.answer(message.getStorageQuery(), reply);
         } else if (message.hasProbeRequest()) {
             prober.probe(
                     message.getProbeRequest(),
@@ -181,7 +184,7 @@ public final class Telemetry implements AutoCloseable {
                             .setReport(Report.newBuilder().setProbeResults(results))
                             .build()));
         }
-        return message.hasLogQuery() || message.hasProbeRequest();
+        return message.hasLogQuery() || message.hasStorageQuery() || message.hasProbeRequest();
     }
 
     /** Answers later, or not at all if too many wait: the leader then says that this worker did not answer. */
@@ -206,5 +209,6 @@ public final class Telemetry implements AutoCloseable {
     public void close() {
         threads.shutdownNow();
         prober.close();
+        storage.close();
     }
 }

@@ -23,8 +23,8 @@ import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WinningPart;
 import dev.jangada.storage.MountView;
 import dev.jangada.storage.PartSummary;
+import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageRetries;
-import dev.jangada.storage.Storages;
 import dev.jangada.worker.attempt.Outcomes;
 import dev.jangada.worker.local.Trees;
 import dev.jangada.worker.shuffle.OutputMissingException;
@@ -107,10 +107,12 @@ public final class AttemptRunner {
             return remove();
         }
         return switch (attempt.getStage()) {
-            case PLAN, MAP, REDUCE ->
-                CheckpointAttempt.isFor(job)
+            case PLAN, MAP, REDUCE -> {
+                job.paths().checkOutput(job);
+                yield CheckpointAttempt.isFor(job)
                         ? new CheckpointAttempt(job, attempt, control).run(sources)
                         : runStep(graphs());
+            }
             case PUBLISH -> publish();
             case ABORT -> abort();
             case TASK_STAGE_UNSPECIFIED, UNRECOGNIZED ->
@@ -128,7 +130,7 @@ public final class AttemptRunner {
             TaskEnvironment environment = new TaskEnvironment(
                     work,
                     job.site().attemptMemoryBytes(),
-                    Storages.byPath(),
+                    job.paths().storage(),
                     job.output().area(),
                     new ProgressSteps(attempt, listener),
                     control,
@@ -153,6 +155,7 @@ public final class AttemptRunner {
             }
             Position position = job.stepPlan().position();
             if (job.stepPlan().isWhole()) {
+                job.paths().checkInputs(job, graph, attempt.getStage());
                 JobInputs inputs = JobInputs.of(job.request(), graph.inputNames(), position, environment.storage());
                 int number = job.privateNumber(attempt.getNumber());
                 return SmallJob.run(
@@ -166,6 +169,9 @@ public final class AttemptRunner {
 
             graph.bind(position, shared);
             JobPlan plan = graph.plan(position, job.job());
+            if (plan.readsInputs()) {
+                job.paths().checkInputs(job, graph, attempt.getStage());
+            }
             return attempt.getStage() == TaskStage.MAP
                     ? new MapAttempt(job, assignment).run(plan, environment)
                     : new ReduceAttempt(job, assignment, sources).run(plan, environment);
@@ -192,7 +198,15 @@ public final class AttemptRunner {
             parts.add(new PartSummary(
                     part.getName(), PartNumbers.of(winner), part.getRecords(), part.getBytes(), part.getCrc32C()));
         }
-        job.output().publish(parts);
+        try {
+            job.output().publish(parts);
+        } catch (StorageException e) {
+            // Not before: the staging directory is also gone when an earlier attempt has published it.
+            if (!e.retryable()) {
+                job.paths().checkOutput(job);
+            }
+            throw e;
+        }
         return done();
     }
 

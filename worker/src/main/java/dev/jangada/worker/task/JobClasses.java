@@ -53,7 +53,7 @@ final class JobClasses implements Closeable {
         Class<?> known = definition;
         if (known == null || (loader != null && seen.hasSeen(attempt, step))) {
             isReloaded = known != null;
-            known = JobLoader.load(request, newLoader(request.getArtifactsList()));
+            known = JobLoader.load(request, newLoader(request));
             definition = known;
             seen.clear();
         }
@@ -61,7 +61,8 @@ final class JobClasses implements Closeable {
         return known;
     }
 
-    private ClassLoader newLoader(List<String> digests) throws IOException {
+    private ClassLoader newLoader(JobRequest request) throws IOException {
+        List<String> digests = request.getArtifactsList().subList(0, JobPaths.jarCount(request));
         ClassLoader ours = JobClasses.class.getClassLoader();
         if (digests.isEmpty()) {
             return ours;
@@ -69,7 +70,10 @@ final class JobClasses implements Closeable {
         if (!isReloaded && planned == null) {
             planned = PlannedClasses.take(digests).orElse(null);
         }
-        loader = isReloaded || planned == null ? new UserClassLoader(artifacts.paths(digests), ours) : planned;
+        loader = isReloaded || planned == null
+                ? new UserClassLoader(
+                        artifacts.paths(request.getArtifactsList()).subList(0, digests.size()), ours)
+                : planned;
         loadDrivers(loader);
         return loader;
     }

@@ -9,12 +9,14 @@ import dev.jangada.data.Transaction;
 import dev.jangada.engine.InputPattern;
 import dev.jangada.protocol.Removal;
 import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.Storages;
+import dev.jangada.storage.UploadedFiles;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,6 +28,11 @@ record JobOutput(JobRequest request, JobIdentity job) {
 
     private Transaction transaction() throws StorageException {
         return new Transaction(dataSet().orElseThrow().open(Storages.byPath()), job);
+    }
+
+    /** The output as people read it. */
+    String shown() {
+        return DataSetAddress.shown(request.getOutput());
     }
 
     /** Where tasks write. */
@@ -48,16 +55,22 @@ record JobOutput(JobRequest request, JobIdentity job) {
         if (request.hasOutput()) {
             OutputNesting.check(request.getOutput(), job.principal(), Storages.byPath());
         }
-        List<String> places =
-                inputs.ofFiles().stream().map(InputPattern::pattern).toList();
+        // Uploaded inputs lie in no storage, so they cannot overlap the output.
+        List<String> places = inputs.ofFiles().stream()
+                .map(InputPattern::pattern)
+                .filter(pattern -> !UploadedFiles.isUploaded(pattern))
+                .toList();
+        List<InputFile> files = listing.files().stream()
+                .filter(file -> !UploadedFiles.isUploaded(file.path()))
+                .toList();
         if (dataSet().isPresent()) {
-            transaction().checkDisjoint(places, listing.files());
+            transaction().checkDisjoint(places, files);
             transaction()
                     .prepare(
                             mode(dataSet().get(), listing),
                             Schemas.of(graph.written().orElseThrow()));
         } else if (graph.writes()) {
-            inputs.storage().checkDisjoint(places, listing.files(), request.getOutput());
+            inputs.storage().checkDisjoint(places, files, request.getOutput());
             area().prepare(request.getOptions().getOverwrite());
         }
     }

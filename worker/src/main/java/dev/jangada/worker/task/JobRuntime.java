@@ -39,6 +39,7 @@ public final class JobRuntime implements Closeable {
     private final Map<String, Result> results = new ConcurrentHashMap<>();
     private volatile StepPlan stepPlan = new StepPlan(KeyRanges.NONE, Position.START);
     private final JobClasses classes;
+    private final JobPaths paths;
 
     /**
      * Provides a job with the resources of the place where it runs.
@@ -61,6 +62,7 @@ public final class JobRuntime implements Closeable {
         this.surroundings = surroundings;
         this.outputs = new JobOutputs(job);
         this.classes = classes;
+        this.paths = new JobPaths(description.getRequest(), surroundings.artifacts());
         TaskSite site = surroundings.site();
         this.local = new LocalSegments(site.machine(), description.getClusterId(), surroundings.files());
         this.directory = JobDirectory.of(site.directory(), site.worker().getEpoch(), job);
@@ -163,6 +165,11 @@ public final class JobRuntime implements Closeable {
     /** The job's classes. */
     JobClasses classes() {
         return classes;
+    }
+
+    /** The job's storage, and the checks that it is shared. */
+    JobPaths paths() {
+        return paths;
     }
 
     /** Where the job's output goes. */

@@ -23,6 +23,7 @@ import dev.jangada.protocol.v1.Plan;
 import dev.jangada.protocol.v1.PlanChunk;
 import dev.jangada.protocol.v1.StepDescription;
 import dev.jangada.protocol.v1.StepLabel;
+import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.storage.Storage;
 import java.io.IOException;
 import java.util.List;
@@ -49,19 +50,23 @@ final class PlanAttempt {
 
     private final AttemptListener listener;
 
+    /** What the planner of the job's first step saw at its paths; empty for a job without paths. */
+    private Optional<PlannerView> view;
+
     PlanAttempt(JobRuntime job, Assignment assignment, AttemptListener listener) {
         this.job = job;
         this.attempt = assignment.getAttempt();
         this.slots = Math.max(job.site().slots(), assignment.getClusterSlots());
         this.listener = listener;
+        this.view = PlannerView.in(job.description());
     }
 
     AttemptOutcome run(JobGraph graph, TaskEnvironment environment, StepResults shared)
             throws TaskException, IOException {
 
         StepDescription step = job.description().getStep();
-        Position position = Position.decode(step.getFrom().toByteArray());
         JobInputs.Listing wholeInput = null;
+        Position position = Position.decode(PlannerView.skip(step.getFrom().toByteArray()));
         if (position.partitions() == 0) {
             JobInputs.Listing listing = begin(graph, environment.storage());
             wholeInput = listing.distinct();
@@ -83,6 +88,7 @@ final class PlanAttempt {
         graph.bind(position, shared);
         JobPlan plan = graph.plan(position, job.job());
         if (plan.readsInputs() && job.description().hasStep()) {
+            job.paths().checkInputs(job, graph, TaskStage.PLAN);
             inputs.checkUnchanged(position);
         }
         int reduces = plan.reduces(position.partitions());
@@ -105,13 +111,17 @@ final class PlanAttempt {
         return outcome(ResultMessages.counted(counters), planned.build(), plan.next());
     }
 
-    private static Plan.Builder planned(JobGraph graph, int maps, int reduces, StepPlan told) {
+    private Plan.Builder planned(JobGraph graph, int maps, int reduces, StepPlan told) {
         return Plan.newBuilder()
                 .setMaps(maps)
                 .setReduces(reduces)
                 .setDeterministic(graph.deterministic())
                 .setPublishes(graph.writes())
-                .setShared(ByteString.copyFrom(told.encode()));
+                .setShared(withView(told.encode()));
+    }
+
+    private ByteString withView(byte[] bytes) {
+        return ByteString.copyFrom(view.map(seen -> seen.before(bytes)).orElse(bytes));
     }
 
     private static StepLabel label(JobGraph graph, JobPlan plan, Position at) {
@@ -122,12 +132,12 @@ final class PlanAttempt {
         return label.build();
     }
 
-    private static AttemptOutcome outcome(AttemptOutcome.Builder outcome, Plan plan, Optional<NextStep> next) {
+    private AttemptOutcome outcome(AttemptOutcome.Builder outcome, Plan plan, Optional<NextStep> next) {
         if (next.isEmpty()) {
             return outcome.setPlanned(plan).build();
         }
         FollowingStep following = FollowingStep.newBuilder()
-                .setFrom(ByteString.copyFrom(next.get().position().encode()))
+                .setFrom(withView(next.get().position().encode()))
                 .addAllKeeps(next.get().keeps())
                 .build();
         return outcome.setPlannedStep(dev.jangada.protocol.v1.StepPlan.newBuilder()
@@ -141,12 +151,19 @@ final class PlanAttempt {
         JobInputs inputs = JobInputs.of(job.request(), graph.inputNames(), Position.START, storage);
         JobInputs.Listing listing = inputs.list();
         if (job.description().hasStep()) {
-            return listing;
+            return seen(inputs, listing);
         }
         job.output().prepare(graph, inputs, listing);
         // A data set that the job also writes must not be read in a version before the one that its output goes on
         // from.
-        return new JobInputs.Listing(listing.files(), inputs.dataSets());
+        return seen(inputs, new JobInputs.Listing(listing.files(), inputs.dataSets()));
+    }
+
+    private JobInputs.Listing seen(JobInputs inputs, JobInputs.Listing listing) throws IOException {
+        if (job.request().hasOutput() || !inputs.patterns().isEmpty()) {
+            view = Optional.of(PlannerView.of(job.site(), inputs, listing));
+        }
+        return listing;
     }
 
     /** A job that begins again after a loss reads what it read the first time, or its output would depend on the loss. */

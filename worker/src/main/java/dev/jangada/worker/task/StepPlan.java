@@ -59,7 +59,8 @@ public record StepPlan(KeyRanges ranges, Position position, boolean isWhole) {
      *
      * @throws IllegalArgumentException when they are of no known form
      */
-    static StepPlan decode(byte[] bytes) {
+    static StepPlan decode(byte[] shared) {
+        byte[] bytes = PlannerView.skip(shared);
         boolean isWhole = bytes.length > 0 && bytes[0] == ALL_STEPS;
         if (bytes.length == 0 || (bytes[0] != WITH_POSITION && !isWhole)) {
             return new StepPlan(KeyRanges.decode(bytes), Position.START);

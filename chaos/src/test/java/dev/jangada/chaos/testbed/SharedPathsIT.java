@@ -1,0 +1,181 @@
+package dev.jangada.chaos.testbed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import dev.jangada.cli.cluster.LocalCluster;
+import dev.jangada.client.Jangada;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A path means the same on the client and on all workers, or the job is refused. Each host has its own {@code /tmp}. */
+class SharedPathsIT {
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private static Path directory;
+
+    private static BedCluster cluster;
+    private static String sharedInput;
+
+    @BeforeAll
+    static void start() throws IOException {
+        TestBed.obstacle().ifPresent(why -> abort("SKIPPED: " + why));
+        cluster = BedCluster.create(directory.resolve("a"), new LocalCluster.Size(1, 2, 2, "process"));
+        cluster.start();
+        sharedInput = Files.writeString(cluster.data().resolve("in"), "to be or not to be\n")
+                .toString();
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    private static String shared(String name) {
+        return cluster.data().resolve(name).toString();
+    }
+
+    private static Host client() {
+        return cluster.host(BedCluster.CLIENT);
+    }
+
+    private static String succeeds(String... words) throws IOException {
+        CommandResult result = cluster.jangada(words);
+        assertThat(result.exitCode()).as(result.output()).isZero();
+        return result.output();
+    }
+
+    private static String fails(String... words) throws IOException {
+        CommandResult result = cluster.jangada(words);
+        assertThat(result.exitCode()).as(result.output()).isEqualTo(1);
+        return result.output();
+    }
+
+    @Test
+    void outputInADirectoryThatEachHostHasForItselfIsRefused() throws IOException {
+        assertThat(fails("run", "wordcount", sharedInput, "--output", "out"))
+                .contains("not on shared storage", "client on host client", "w1 on host w1", "w2 on host w2", "Mount");
+    }
+
+    @Test
+    void inputWithOtherContentsButEqualLengthAndTimeIsRefused() throws IOException {
+        cluster.host("w1").shell("echo aaa > /tmp/twin && touch -d 2020-01-01 /tmp/twin");
+        cluster.host("w2").shell("echo bbb > /tmp/twin && touch -d 2020-01-01 /tmp/twin");
+
+        assertThat(fails("run", "wordcount", "/tmp/twin", "--output", shared("twin")))
+                .contains("w1 on host w1 sees 1 file of 4 bytes", "w2 on host w2", "other names, contents or times");
+    }
+
+    @Test
+    void inputsThatOnlyTheClientHasAreUploaded() throws IOException {
+        client().shell("mkdir /tmp/mine && cd /tmp/mine && echo to do > a && echo do | gzip > b.gz && : > c");
+
+        String said = succeeds("run", "wordcount", "mine", "mine/a", sharedInput, "--output", shared("mixed"));
+
+        assertThat(said).contains("uploading 2 inputs");
+        assertThat(Path.of(shared("mixed/part-r-00000"))).hasContent("be\t2\ndo\t2\nnot\t1\nor\t1\nto\t3\n");
+    }
+
+    @Test
+    void clientWithoutTheStoragePutsAndGetsObjects() throws IOException {
+        // Random, so that the table takes several reads.
+        client().shell("head -c 600000 /dev/urandom | base64 | cat -n | tr -d ' ' > /tmp/rows");
+        String script = "umount " + cluster.data() + " && cd /tmp && export JANGADA_MASTERS=" + BedCluster.CREDENTIALS
+                + " && jangada data put rows rows --key 1 && jangada data get rows | sort -n | cmp - rows"
+                + " && test \"$(jangada data get rows 7)\" = \"$(sed -n 7p rows | cut -f 2)\" && jangada data ls && jangada data rm rows";
+
+        CommandResult result = client().run("unshare", "-m", "sh", "-c", script);
+
+        assertThat(result.exitCode()).as(result.output()).isZero();
+        assertThat(result.output()).containsPattern("(?m)^rows ");
+    }
+
+    @Test
+    @Tag("nightly")
+    void inputThatOneWorkerLacksIsRefusedUnlessItIsUploaded() throws IOException {
+        client().shell("echo mine > /tmp/partly");
+        cluster.host("w1").shell("echo other > /tmp/partly");
+
+        assertThat(fails("run", "wordcount", "partly", "--output", shared("partly")))
+                .contains("w2 on host w2 sees nothing", "--upload");
+        succeeds("run", "wordcount", "partly", "--upload", "--output", shared("partly"));
+        assertThat(Path.of(shared("partly/part-r-00000"))).hasContent("mine\t1\n");
+    }
+
+    @Test
+    @Tag("nightly")
+    void removalOfWhatEachHostHasForItselfIsRefused() throws IOException {
+        client().shell("mkdir /tmp/old");
+
+        assertThat(fails("output", "rm", "old")).contains("Nothing was removed", "client on host client");
+    }
+
+    @Test
+    @Tag("nightly")
+    void homeThatEachWorkerHasForItselfIsRefused() throws IOException {
+        assertThat(fails("data", "put", "lost", sharedInput, "--home", "/tmp/home"))
+                .contains("'lost' is not shared", "w1 on host w1", "w2 on host w2");
+    }
+
+    @Test
+    @Tag("nightly")
+    void clientWithoutTheStorageSaysThatItMeansThatOfTheWorkers() throws IOException {
+        String run = "umount " + cluster.data() + " && JANGADA_MASTERS=" + BedCluster.CREDENTIALS
+                + " jangada run wordcount " + sharedInput + " --output " + shared("remote");
+
+        CommandResult refused = client().run("unshare", "-m", "sh", "-c", run);
+        CommandResult meant = client().run("unshare", "-m", "sh", "-c", run + " --remote-paths");
+
+        assertThat(refused.output()).contains("not on shared storage", "--remote-paths");
+        assertThat(meant.exitCode()).as(meant.output()).isZero();
+        assertThat(meant.output()).contains("will not be visible on this host");
+        assertThat(Path.of(shared("remote/_SUCCESS"))).exists();
+    }
+
+    @Test
+    @Tag("nightly")
+    void uploadMayHave256MebibytesAndNoMore() throws IOException {
+        client().shell("yes 1234567 | head -c 268435456 > /tmp/large && echo > /tmp/more");
+
+        assertThat(fails("run", "wordcount", "large", "more", "--output", shared("large")))
+                .contains("the workers do not have it (w1, w2)", "256 MiB");
+        succeeds("run", "wordcount", "large", "--reducers", "1", "--output", shared("large"));
+        assertThat(Path.of(shared("large/part-r-00000"))).hasContent("1234567\t33554432\n");
+        client().shell("rm /tmp/large");
+    }
+
+    @Test
+    @Tag("nightly")
+    void outputOnAWorkerThatJoinedAfterTheSubmitIsReported() throws Exception {
+        try (BedCluster late = BedCluster.create(directory.resolve("b"), new LocalCluster.Size(1, 1, 2, "process"));
+                Jangada jangada = Jangada.connect(late.masterAddresses())) {
+            late.launch("m1");
+            await().atMost(Duration.ofMinutes(2))
+                    .ignoreExceptions()
+                    .until(() -> jangada.jobs(1).isEmpty());
+            String input =
+                    Files.write(late.data().resolve("in"), List.of("word")).toString();
+            FutureTask<CommandResult> run =
+                    new FutureTask<>(() -> late.jangada("run", "wordcount", input, "--output", "out"));
+            new Thread(run).start();
+            await().atMost(Duration.ofMinutes(2)).until(() -> !jangada.jobs(1).isEmpty());
+
+            late.launch("w1");
+
+            assertThat(run.get().exitCode()).as(run.get().output()).isEqualTo(1);
+            assertThat(run.get().output()).contains("not on this host", "w1 on host w1 sees a directory /tmp/out");
+        }
+    }
+}
