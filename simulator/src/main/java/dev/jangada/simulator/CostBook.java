@@ -12,6 +12,8 @@ import java.util.Set;
  * A worker stays touched for the rest of the run.
  */
 final class CostBook {
+    private static final long CUT_FOUND_WITHIN = 40 * Agenda.SECOND;
+
     private final Simulation sim;
     private final Set<String> touched = new HashSet<>();
 
@@ -31,6 +33,14 @@ final class CostBook {
                 touch(worker);
             }
         }
+    }
+
+    /** Checks that tasks stop reading across a lasting cut, once the leader has had time to find it. */
+    void fetchMeetsCut(SimWorker reader, SimWorker holder) {
+        Ledger.require(
+                sim.agenda().now() - sim.schedule().healAt() < CUT_FOUND_WITHIN,
+                SimCheck.CUT_IS_AVOIDED,
+                reader.id() + " still reads from " + holder.id() + ", which it cannot reach");
     }
 
     void take(Event event) {

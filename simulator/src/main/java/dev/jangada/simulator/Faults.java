@@ -117,6 +117,20 @@ final class Faults {
                 }
             }
             case FREEZE_WORKER -> touched(fault).freeze();
+            case SPLIT_WORKERS -> splitWorkers(fault.target());
+        }
+    }
+
+    private void splitWorkers(int firstMachine) {
+        List<SimWorker> workers = sim.firstWorkers();
+        int machines = sim.schedule().machines();
+        for (int from = 0; from < workers.size(); from++) {
+            for (int to = 0; to < workers.size(); to++) {
+                if ((from % machines < firstMachine) != (to % machines < firstMachine)) {
+                    sim.costs().touch(workers.get(from));
+                    cut(workers.get(from).node(), workers.get(to).node(), FOR_GOOD);
+                }
+            }
         }
     }
 

@@ -76,6 +76,11 @@ public record Schedule(
         return faults.stream().filter(fault -> fault.kind() == SimFault.Kind.UPGRADE_MASTER);
     }
 
+    /** Whether workers probe their links. Other faults end before the probes could confirm a cut. */
+    boolean hasProbes() {
+        return faults.stream().anyMatch(fault -> fault.kind() == SimFault.Kind.SPLIT_WORKERS);
+    }
+
     /** Whether nothing goes wrong at all. */
     boolean isCalm() {
         return faults.isEmpty() && rates.isEmpty() && choices.isEmpty();

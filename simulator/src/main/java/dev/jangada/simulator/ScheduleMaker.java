@@ -49,6 +49,7 @@ public final class ScheduleMaker {
         faults = new ScheduleMaker(seed + 0x4E57).withRest(faults, workers);
         faults = withUpgrade(faults, masters, new SplittableRandom(~seed));
         faults = isCalm ? faults : new ScheduleMaker(seed + 0x511E).withLastingFault(faults, masters, workers);
+        faults = isCalm ? faults : new ScheduleMaker(seed + 0x5B11).withSplitWorkers(faults, machines);
         return new Schedule(seed, mode, masters, slots, machines, snapshotEvery, jobs, faults, rates, Map.of(), false);
     }
 
@@ -171,6 +172,17 @@ public final class ScheduleMaker {
         return all;
     }
 
+    /** In one run in eight that has several machines, the workers split into two sides that never reach each other again. */
+    private List<SimFault> withSplitWorkers(List<SimFault> faults, int machines) {
+        if (machines < 2 || random.nextInt(8) > 0) {
+            return faults;
+        }
+        List<SimFault> all = new ArrayList<>(faults);
+        all.add(fault(SimFault.Kind.SPLIT_WORKERS, 1, machines));
+        all.sort(Comparator.comparingLong(SimFault::at));
+        return all;
+    }
+
     private SimFault fault(SimFault.Kind kind, int masters, int workers) {
         long at = random.nextLong(FAULTS_UNTIL);
         long length = any(50, 300, 1_500, 3_000, 7_000) * Agenda.MILLI;
@@ -186,6 +198,7 @@ public final class ScheduleMaker {
                 new SimFault(at, kind, worker, 0, length);
             case FREEZE_LEADER, UNPLUG_LEADER, CUT_LEADER_FROM_WORKERS -> new SimFault(at, kind, master, 0, 0);
             case FREEZE_WORKER -> new SimFault(at, kind, worker, 0, 0);
+            case SPLIT_WORKERS -> new SimFault(at / 4, kind, Math.max(1, worker), 0, 0);
             case ISOLATE -> new SimFault(at, kind, random.nextInt(nodes), 0, length);
             case CUT, FLAP -> {
                 int from = random.nextInt(nodes);

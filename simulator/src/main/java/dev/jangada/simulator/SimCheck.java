@@ -120,6 +120,8 @@ public enum SimCheck {
     HEALTHY_IS_NOT_FENCED,
     /** No finished task runs again unless a fault has touched the worker that holds its output. */
     FINISHED_WORK_IS_KEPT,
+    /** Jobs move to one side of a lasting cut between workers. */
+    CUT_IS_AVOIDED,
     /** A worker id never gets an epoch twice, even if the worker was forgotten in between. */
     EPOCHS_ARE_NEW,
     /** A job that may have published succeeds if it has, and says so if that is not known. */

@@ -53,7 +53,9 @@ public record SimFault(long at, Kind kind, int target, int other, long length) {
         /** The leader is cut off from all workers for good, and still reaches the other masters. */
         CUT_LEADER_FROM_WORKERS,
         /** A worker stands still for good. */
-        FREEZE_WORKER;
+        FREEZE_WORKER,
+        /** The workers of the machines before the target are cut off from the other workers for good. */
+        SPLIT_WORKERS;
 
         /** Returns whether the fault is never undone. Jobs must end all the same. */
         boolean isLasting() {

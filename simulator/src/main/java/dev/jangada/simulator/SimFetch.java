@@ -97,6 +97,9 @@ final class SimFetch {
         if (isDropped) {
             sim.costs().touchLink(self.node(), there);
         }
+        if (!sim.network().isWhole(self.node(), there)) {
+            sim.costs().fetchMeetsCut(self, holder);
+        }
         if (isDropped || !sim.network().isWhole(self.node(), there)) {
             sim.agenda()
                     .in(

@@ -122,7 +122,10 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
 
     private WorkerMessage beforeSending(WorkerMessage message) {
         if (message.hasHello()) {
-            return message;
+            return message.toBuilder()
+                    .setHello(message.getHello().toBuilder()
+                            .setAnswersProbes(sim.schedule().hasProbes()))
+                    .build();
         }
         int free = Math.max(0, self.slots() - current().busy());
         int offered = message.getReport().getFreeSlots();
@@ -144,7 +147,9 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
 
     @Override
     public void received(SimStream from, LeaderMessage message) {
-        if (connection.listensTo(from)) {
+        if (message.hasProbeRequest()) {
+            SimProbes.answer(sim, self, message.getProbeRequest(), from::send);
+        } else if (connection.listensTo(from)) {
             receive(message, () -> connection.received(from, message, nanos()));
             turn();
         }
