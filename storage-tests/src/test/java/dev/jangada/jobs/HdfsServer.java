@@ -70,6 +70,14 @@ public final class HdfsServer implements AutoCloseable {
         return start(directory, port);
     }
 
+    /** Stops the process without closing its connections. Only {@link #close} may follow. */
+    public void freeze() throws IOException {
+        new ProcessBuilder("kill", "-STOP", String.valueOf(process.pid()))
+                .start()
+                .onExit()
+                .join();
+    }
+
     /** Where the name node listens. */
     public int port() {
         return port;

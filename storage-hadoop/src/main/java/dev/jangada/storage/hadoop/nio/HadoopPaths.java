@@ -8,6 +8,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -34,7 +35,18 @@ public final class HadoopPaths implements Function<String, Path> {
             "dfs.client.retry.policy.enabled", "true",
             "dfs.client.retry.policy.spec", "500,6,2000,4");
 
-    private static final String DEFAULT = "hdfs-default.xml";
+    /**
+     * Timeouts for servers that fall silent. A call to a name node is tried 12 times, so with these it fails within the default attempt
+     * timeout. Hadoop's own defaults are 120 s for an answer (older versions wait for ever), 15 minutes for a connection, and 8 minutes
+     * for a write to a data node. The site files take precedence.
+     */
+    private static final Map<String, String> TIMEOUTS = Map.of(
+            "ipc.client.rpc-timeout.ms", "40000",
+            "ipc.client.connect.timeout", "10000",
+            "ipc.client.connect.max.retries.on.timeouts", "1",
+            "dfs.datanode.socket.write.timeout", "120000");
+
+    private static final Set<String> DEFAULT_FILES = Set.of("core-default.xml", "hdfs-default.xml");
 
     private final Configuration configuration;
     /** By what users write, such as {@code hdfs:///}, and by their own addresses. */
@@ -46,12 +58,15 @@ public final class HadoopPaths implements Function<String, Path> {
     public HadoopPaths() {
         configuration = withOwnClasses(HdfsConfiguration::new);
         configuration.setClassLoader(HadoopPaths.class.getClassLoader());
-        PATIENCE.forEach((name, value) -> {
-            String @Nullable [] files = configuration.getPropertySources(name);
-            if (files == null || DEFAULT.equals(files[files.length - 1])) {
-                configuration.set(name, value);
-            }
-        });
+        PATIENCE.forEach(this::setDefault);
+        TIMEOUTS.forEach(this::setDefault);
+    }
+
+    private void setDefault(String name, String value) {
+        String @Nullable [] files = configuration.getPropertySources(name);
+        if (files == null || DEFAULT_FILES.contains(files[files.length - 1])) {
+            configuration.set(name, value);
+        }
     }
 
     @Override
