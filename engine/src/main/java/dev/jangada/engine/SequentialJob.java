@@ -15,13 +15,13 @@ import dev.jangada.engine.task.TaskException;
 import dev.jangada.storage.PartSummary;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -41,7 +41,7 @@ public final class SequentialJob {
     /**
      * Prepares a run.
      *
-     * @param environment what tasks have; each gets a directory of its own below the one that it names
+     * @param environment what tasks have; they share its directory, which is created if need be
      * @param request what to read; how many reduces each step has
      * @param delivery how segments reach a reduce: in which order, as files or as streams
      */
@@ -58,22 +58,27 @@ public final class SequentialJob {
      *     function or a condition remembers has the same effect here as there
      */
     public SequentialJob run(Supplier<JobGraph> graphs) throws TaskException, IOException {
+        Files.createDirectories(environment.workDirectory());
         Position position =
                 Position.START.begun(request.reducers(), 0, graphs.get().shape());
         Counters counted = Counters.NONE;
         for (Optional<NextStep> next = Optional.of(new NextStep(position, List.of())); next.isPresent(); ) {
             String step = "step-" + ++steps;
-            SharedResults shared = new SharedResults(forTask("shared"));
+            SharedResults shared = new SharedResults(environment);
             JobGraph graph = graphs.get();
-            Position at =
-                    Planner.resolve(graph, next.get().position(), counted.user(), shared, request, forTask("resolve"));
+            Position at = Planner.resolve(graph, next.get().position(), counted.user(), shared, request, environment);
             JobPlan plan = plan(graph, at, step, shared);
             counted = runStep(plan, () -> plan(graphs.get(), at, step, shared), step);
             counters = counters.plus(counted).plus(Counters.of(Counter.LOOPS_UNSETTLED, graph.unsettled()));
             next = plan.next();
             Set<String> keeps = new HashSet<>(next.map(NextStep::keeps).orElse(List.of()));
             keeps.add(step);
-            results.keySet().retainAll(keeps);
+            for (String earlier : List.copyOf(results.keySet())) {
+                if (!keeps.contains(earlier)) {
+                    delete(of(earlier));
+                    results.remove(earlier);
+                }
+            }
         }
         return this;
     }
@@ -87,21 +92,22 @@ public final class SequentialJob {
         Counters counted = Counters.NONE;
         int reduces = plan.reduces(request.reducers());
         PlanRequest wanted = new PlanRequest(request.inputs(), reduces, request.splitBytes(), request.slots());
-        PlanResult planned = Planner.plan(plan, wanted, forTask("plan"));
+        PlanResult planned = Planner.plan(plan, wanted, environment);
         List<RunFile> runs = new ArrayList<>();
         for (int index = 0; index < planned.splits().size(); index++) {
             Split split = Split.decode(planned.splits().get(index).encode());
             MapTask task = new MapTask(index, 0, split, reduces, planned.ranges());
             tasks++;
-            MapResult result = MapRunner.run(taskPlans.get(), task, forTask("map-" + index));
+            MapResult result = MapRunner.run(taskPlans.get(), task, environment);
             counted = counted.plus(result.counters());
-            result.run().ifPresent(runs::add);
+            keep(result.run(), runs);
             result.part().ifPresent(parts::add);
         }
         if (plan.isMapOnly()) {
             results.put(step, runs);
             return counted;
         }
+        List<RunFile> mapOutputs = List.copyOf(runs);
         plan.merged().forEach(earlier -> runs.addAll(of(earlier)));
         List<RunFile> made = new ArrayList<>();
         for (int partition = 0; partition < reduces; partition++) {
@@ -109,23 +115,31 @@ public final class SequentialJob {
             Iterator<Segment> segments =
                     delivery.apply(segments(runs, partition)).iterator();
             tasks++;
-            ReduceResult result =
-                    ReduceRunner.run(taskPlans.get(), task, segments::next, forTask("reduce-" + partition));
+            ReduceResult result = ReduceRunner.run(taskPlans.get(), task, segments::next, environment);
             counted = counted.plus(result.counters());
-            result.run().ifPresent(made::add);
+            keep(result.run(), made);
             result.part().ifPresent(parts::add);
         }
+        delete(mapOutputs);
         results.put(step, made);
         return counted;
     }
 
     private List<RunFile> of(String step) {
-        return results.getOrDefault(step, List.of());
+        return Objects.requireNonNull(results.get(step), () -> "the result of " + step + " was not kept");
     }
 
-    private TaskEnvironment forTask(String name) throws IOException {
-        Path directory = environment.workDirectory().resolve(steps + "-" + name);
-        return environment.in(Files.createDirectories(directory));
+    /** Moves the output of a task out of the way of the next one. A directory for each task would cost more than a tiny task. */
+    private void keep(Optional<RunFile> output, List<RunFile> kept) throws IOException {
+        if (output.isPresent()) {
+            kept.add(RunFile.move(output.get(), environment.workDirectory().resolve("task-" + tasks + ".run")));
+        }
+    }
+
+    private static void delete(List<RunFile> runs) throws IOException {
+        for (RunFile run : runs) {
+            Files.delete(run.path());
+        }
     }
 
     private static List<Segment> segments(List<RunFile> runs, int partition) {
@@ -176,7 +190,7 @@ public final class SequentialJob {
 
                 @Override
                 public void close() {
-                    // files stay until the job is over
+                    // files stay until no step needs them
                 }
             };
         }

@@ -17,6 +17,7 @@ final class StoredLocation implements Place {
     private static final byte GENERATED = 1;
     private static final byte SAME_FILE = 2;
     private static final byte NEW_FILE = 3;
+    private static final int KIND_BITS = 2;
     private static final byte[] NO_NAME = {};
 
     private final ByteSink encoded = new ByteSink(32);
@@ -25,44 +26,74 @@ final class StoredLocation implements Place {
     private String file = "";
 
     private long offset;
+    /** The last line number that was known. */
     private long lineNumber;
 
-    /** Appends the location that a place is at. */
+    private boolean hasLineNumber;
+    /** Where in the cursor's array the next number is read. */
+    private int position;
+
+    /** Appends the location that a place is at. Numbers are stored as differences, which mostly take one or two bytes. */
     void write(Place place, RunWriter out) throws IOException {
         byte[] name = NO_NAME;
         encoded.clear();
         if (place.hasLocation()) {
             String now = place.fileOrNull();
-            if (now == null || now.equals(file)) {
-                encoded.write(now == null ? GENERATED : SAME_FILE);
-            } else {
-                encoded.write(NEW_FILE);
+            kind = now == null ? GENERATED : now.equals(file) ? SAME_FILE : NEW_FILE;
+            if (now != null && kind == NEW_FILE) {
                 file = now;
                 // Chars, because UTF-8 cannot hold every name.
                 name = new byte[now.length() * Character.BYTES];
                 ByteBuffer.wrap(name).asCharBuffer().put(now);
             }
-            encoded.writeLong(place.offset());
+            writeNumber(((place.offset() - offset) << KIND_BITS) | kind);
+            offset = place.offset();
             if (place.lineNumber() != 0) {
-                encoded.writeLong(place.lineNumber());
+                writeNumber(place.lineNumber() - lineNumber);
+                lineNumber = place.lineNumber();
             }
         } else {
-            encoded.write(NONE);
+            writeNumber(NONE);
         }
         out.append(name, 0, name.length, encoded.bytes(), 0, encoded.length());
     }
 
+    /** Writes a signed number as a varint in zigzag encoding. */
+    private void writeNumber(long number) {
+        long rest = (number << 1) ^ (number >> (Long.SIZE - 1));
+        for (; (rest & ~0x7fL) != 0; rest >>>= 7) {
+            encoded.write((byte) (rest | 0x80));
+        }
+        encoded.write((byte) rest);
+    }
+
     /** Becomes the location that the current record of a cursor holds. */
     void read(RecordCursor cursor) {
-        ByteBuffer value = ByteBuffer.wrap(cursor.bytes(), cursor.valueOffset(), cursor.valueLength());
-        kind = value.get();
+        position = cursor.valueOffset();
+        long first = readNumber(cursor.bytes());
+        kind = (byte) (first & ((1 << KIND_BITS) - 1));
+        offset += first >> KIND_BITS;
+        hasLineNumber = position < cursor.valueOffset() + cursor.valueLength();
+        if (hasLineNumber) {
+            lineNumber += readNumber(cursor.bytes());
+        }
         if (kind == NEW_FILE) {
             file = ByteBuffer.wrap(cursor.bytes(), cursor.keyOffset(), cursor.keyLength())
                     .asCharBuffer()
                     .toString();
         }
-        offset = value.hasRemaining() ? value.getLong() : 0;
-        lineNumber = value.hasRemaining() ? value.getLong() : 0;
+    }
+
+    private long readNumber(byte[] bytes) {
+        long zigzag = 0;
+        byte next;
+        int shift = 0;
+        do {
+            next = bytes[position++];
+            zigzag |= (next & 0x7fL) << shift;
+            shift += 7;
+        } while (next < 0);
+        return (zigzag >>> 1) ^ -(zigzag & 1);
     }
 
     @Override
@@ -82,6 +113,6 @@ final class StoredLocation implements Place {
 
     @Override
     public long lineNumber() {
-        return lineNumber;
+        return hasLineNumber ? lineNumber : 0;
     }
 }

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Random programs give the same through the engine as what {@link LocalRun} says that they mean. */
+/**
+ * Random programs of one step give the same bytes, in the same order, through the engine and in {@link LocalRun}. Programs of several
+ * steps are in {@code programs.DifferentialSimTest}.
+ */
 class LocalRunSimTest {
     private static final int SEEDS = Boolean.getBoolean("test.nightly") ? 200 : 60;
 
@@ -43,20 +46,7 @@ class LocalRunSimTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void theEngineGivesTheSame(int seed) throws Exception {
-        check(new RandomProgram(seed), seed);
-    }
-
-    static IntStream seedsOfSteps() {
-        return IntStream.range(0, SEEDS / 2);
-    }
-
-    @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seedsOfSteps")
-    void theEngineGivesTheSameAfterSeveralSteps(int seed) throws Exception {
-        check(new RandomSteps(seed), seed);
-    }
-
-    private void check(JobDefinition program, int seed) throws Exception {
+        JobDefinition program = new RandomProgram(seed);
         JobPlan plan = JobPlan.of(program, Arguments.none());
         Random random = new Random(-seed);
         Map<String, String> inputs = new TreeMap<>();
@@ -72,11 +62,7 @@ class LocalRunSimTest {
         InMemoryStorage one = storage(inputs);
         Counters counters =
                 job(program, one, inputs, "one").splitBytes(random.nextInt(100)).run();
-        if (program instanceof RandomProgram) {
-            assertThat(one.output()).isEqualTo(text);
-        } else {
-            assertThat(sorted(one.output())).isEqualTo(sorted(text)); // Maps leave parts in their own order.
-        }
+        assertThat(one.output()).isEqualTo(text);
         expected.counters()
                 .forEach((name, count) ->
                         assertThat(counters.user(name)).as(name).isEqualTo(count));

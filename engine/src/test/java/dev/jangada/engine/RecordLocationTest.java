@@ -12,10 +12,12 @@ import dev.jangada.api.Shared;
 import dev.jangada.api.TaskContext;
 import dev.jangada.api.Utf8;
 import dev.jangada.engine.ProgramRunner.Result;
+import dev.jangada.testing.LocalRun;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -72,6 +74,45 @@ class RecordLocationTest {
         });
 
         assertThat(result.lines("places")).isEqualTo(LOCATED);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void failureNamesTheLocationAfterASecondUse(ProgramRunner runner) {
+        JobDefinition program = job -> {
+            DataSet<String> words = words(job);
+            words.map(word -> 1 / word.compareTo("c")).writeText("quotients");
+            words.distinct().writeText("distinct");
+        };
+
+        assertThatThrownBy(() -> run(runner, program))
+                .hasMessageStartingWith("the map function failed at file words, byte offset 4, line 3: ");
+    }
+
+    @Test
+    void locationsOfSeveralFilesInOneTaskStayApart() throws Exception {
+        InMemoryStorage storage = new InMemoryStorage()
+                .with("first", "x".repeat(70_000) + "\ny\n")
+                .with("second", "z\n");
+        JobDefinition program = job -> {
+            DataSet<Integer> lengths = job.readNumberedText().map(Utf8::length);
+            lengths.toList();
+            located(lengths).writeText();
+        };
+
+        new LocalJob(program, storage, work).run();
+
+        assertThat(storage.output().lines()).containsExactly("70000 first 0 1", "1 first 70001 2", "1 second 0 1");
+    }
+
+    @Test
+    void keyOfALoadedObjectIsItsFileInALocalRun() {
+        LocalRun run = LocalRun.of(job -> job.load("users", String.class, Long.class)
+                .values()
+                .flatMap(STRING, (n, out) -> out.emit(out.context().file() + n))
+                .writeText());
+
+        assertThat(run.data("users", Map.of("ana", 1L)).run().output()).containsExactly("ana1");
     }
 
     @ParameterizedTest

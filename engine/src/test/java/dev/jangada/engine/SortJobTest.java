@@ -146,7 +146,7 @@ class SortJobTest {
         assertThat(counters.get(Counter.SPILLED_RECORDS))
                 .as("spill, first pass and last pass")
                 .isGreaterThan(2 * 110_000);
-        assertThat(work.resolve("1-map-0")).isDirectoryNotContaining("glob:**spill*");
+        assertThat(work).isDirectoryNotContaining("glob:**spill*");
     }
 
     @Test

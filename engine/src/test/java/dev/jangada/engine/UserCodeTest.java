@@ -410,11 +410,11 @@ class UserCodeTest {
         AtomicInteger checks = new AtomicInteger();
         CancellationCheck removeDirectory = () -> {
             if (checks.incrementAndGet() == 3) {
-                delete(work.resolve("1-map-0"));
+                delete(work.resolve("disk"));
             }
         };
         assertThatExceptionOfType(TaskIoException.class)
-                .isThrownBy(() -> new LocalJob(job, storage, work)
+                .isThrownBy(() -> new LocalJob(job, storage, work.resolve("disk"))
                         .memory(1)
                         .cancellation(removeDirectory)
                         .run())

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,7 +87,7 @@ final class Interpreter {
     private void each(Node node, Stage out) {
         boolean isLoop = node instanceof Node.RoundInput || node instanceof Node.Loop;
         if (isLoop || (program.isKept(node) && !(node instanceof Node.Read))) {
-            decoded(all(node), program.graph().typesOf(node), "a data set that is used twice", out);
+            decoded(all(node), program.graph().typesOf(node), Interpreter::failedAt, out);
         } else {
             compute(node, out);
         }
@@ -151,7 +152,14 @@ final class Interpreter {
         if (variation.order()) {
             Collections.reverse(objects);
         }
-        decoded(objects, stored.types(), "the data set '" + stored.name() + "'", out);
+        String dataSet = " of the data set '" + stored.name() + "'";
+        decoded(objects, stored.types(), (object, number) -> "a function failed at record " + number + dataSet, out);
+    }
+
+    private static String failedAt(Computed.Element element, int number) {
+        return element.place() == null
+                ? "a function failed at record " + number + " of a data set that is used twice"
+                : "the map function failed at " + element.place();
     }
 
     /** All elements of a data set, computed if that has not happened yet. */
@@ -210,7 +218,12 @@ final class Interpreter {
         return isEnough;
     }
 
-    private void decoded(List<Computed.Element> all, Written types, String what, Stage out) {
+    /** Puts kept elements into a stage; {@code failed} begins the message for a failure at an element with a number. */
+    private void decoded(
+            List<Computed.Element> all,
+            Written types,
+            BiFunction<Computed.Element, Integer, String> failed,
+            Stage out) {
         for (int i = 0; i < all.size(); i++) {
             if (variation.begins(i, all.size())) {
                 begin();
@@ -220,7 +233,7 @@ final class Interpreter {
             attempt.call(
                     encoded -> out.accept(Computed.decode(types, (Shuffle.Encoded) encoded)),
                     all.get(i).encoded(),
-                    () -> "a function failed at record " + number + " of " + what);
+                    () -> failed.apply(all.get(number - 1), number));
         }
     }
 

@@ -4,11 +4,9 @@ import dev.jangada.api.JobDefinitionException;
 import dev.jangada.api.Mapper;
 import dev.jangada.api.Utf8;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Numbers the nodes of a graph in the order in which they were defined, and knows the types of what they are. */
 final class DataNodes {
@@ -18,14 +16,14 @@ final class DataNodes {
     private final IdentityHashMap<Node, Entry> entries = new IdentityHashMap<>();
     private final List<Node> inOrder = new ArrayList<>();
 
-    private final Set<Node> withContext = Collections.newSetFromMap(new IdentityHashMap<>());
-
     private record Entry(
             int number, int chain, Optional<ElementType> keyType, ElementType valueType, Call call, List<Node> users) {}
 
     /** Adds a node, after those that it is made of; does nothing if it is known. */
     void add(Node node, Optional<ElementType> keyType, ElementType valueType) {
-        add(node, keyType, valueType, Call.present());
+        if (!entries.containsKey(node)) {
+            add(node, keyType, valueType, Call.present());
+        }
     }
 
     /** Adds a node for an earlier call of the program. */
@@ -66,16 +64,6 @@ final class DataNodes {
                 entry.keyType(),
                 ElementType.of(new Tagged.ValueType(entry.valueType().type())));
         return tagged;
-    }
-
-    /** Notes that the function of a node is given a context, in which it can ask for the location of its record. */
-    void addContext(Node node) {
-        withContext.add(node);
-    }
-
-    /** Whether the function of a node can ask for the location of its record. */
-    boolean hasContext(Node node) {
-        return withContext.contains(node);
     }
 
     private Entry entry(Node node) {

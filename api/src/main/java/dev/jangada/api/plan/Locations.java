@@ -12,8 +12,8 @@ import java.util.Set;
 /**
  * Decides which intermediate results store the input location of each record.
  *
- * <p>A record has the location of the input record that it was made from, until it is grouped or joined. Storing locations takes
- * space, so a result has them only if a later function is given a {@link dev.jangada.api.TaskContext} and can ask for them.
+ * <p>A record has the location of the input record that it was made from, until it is grouped or joined. A result stores locations
+ * if its records reach another function before that. The function may ask for the location, and if it fails, the message names it.
  */
 final class Locations {
     private final DataNodes nodes;
@@ -21,7 +21,7 @@ final class Locations {
     private final IdentityHashMap<Node, Node> roundEnds = new IdentityHashMap<>();
     /** The nodes whose records may have a location. */
     private final Set<Node> known;
-    /** The nodes whose records may be asked for their location later. */
+    /** The nodes whose records reach a function before they are grouped or joined. */
     private final Set<Node> wanted;
 
     Locations(DataNodes nodes) {
@@ -43,7 +43,7 @@ final class Locations {
                 nodes.all().stream().filter(Node.Read.class::isInstance).toList(), downstream);
         this.wanted = reachable(
                 nodes.all().stream()
-                        .filter(nodes::hasContext)
+                        .filter(Node.Step.class::isInstance)
                         .flatMap(node -> node.madeOf().stream())
                         .toList(),
                 upstream);

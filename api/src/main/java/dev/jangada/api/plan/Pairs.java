@@ -51,10 +51,6 @@ final class Pairs<K, V> implements Keyed<K, V> {
         job.nodes().add(node, Optional.of(keyType), valueType);
     }
 
-    Node node() {
-        return node;
-    }
-
     private Written types() {
         return new Written(Optional.of(keyType.type()), valueType.type());
     }

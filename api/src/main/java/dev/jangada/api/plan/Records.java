@@ -35,7 +35,7 @@ final class Records<T> implements DataSet<T> {
         return new Written(Optional.empty(), type.type());
     }
 
-    private <R> Records<R> then(RecordStep step, ElementType next) {
+    private <R> DataSet<R> then(RecordStep step, ElementType next) {
         job.use(this);
         return job.made(new Records<>(job, new Node.Step(node, step), next));
     }
@@ -70,9 +70,7 @@ final class Records<T> implements DataSet<T> {
 
     @Override
     public <R> DataSet<R> flatMap(Type<R> result, FlatMapFunction<? super T, R> function) {
-        Records<R> next = then(new RecordStep.FlatMap(erase(function)), ElementType.of(result));
-        job.nodes().addContext(next.node);
-        return next;
+        return then(new RecordStep.FlatMap(erase(function)), ElementType.of(result));
     }
 
     @Override
@@ -94,9 +92,7 @@ final class Records<T> implements DataSet<T> {
 
     @Override
     public <K, V> Keyed<K, V> map(Type<K> keyType, Type<V> valueType, MapFunction<? super T, K, V> function) {
-        Pairs<K, V> next = pairs(erase(function), ElementType.of(keyType), ElementType.of(valueType));
-        job.nodes().addContext(next.node());
-        return next;
+        return pairs(erase(function), ElementType.of(keyType), ElementType.of(valueType));
     }
 
     @Override

@@ -52,12 +52,6 @@ public record TaskEnvironment(
                 PartCache.NONE);
     }
 
-    /** The same with another directory, for another attempt. */
-    public TaskEnvironment in(Path directory) {
-        return new TaskEnvironment(
-                directory, memoryBytes, storage, output, progress, cancellation, skipMode, steps, cache);
-    }
-
     /** The same with another place for parts. */
     public TaskEnvironment with(OutputArea parts) {
         return new TaskEnvironment(

@@ -1,0 +1,68 @@
+package dev.jangada.engine.programs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.engine.ProgramRunner;
+import dev.jangada.engine.ProgramRunner.Result;
+import dev.jangada.engine.task.TaskException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Random programs give the same outputs and counters in the model, in {@code LocalRun}, and in the engine with few and with many tasks.
+ * {@code -Dprograms.first=SEED -Dprograms.count=N} chooses other programs.
+ */
+class DifferentialSimTest {
+    private static final long FIRST = Long.getLong("programs.first", 0);
+    private static final long COUNT = Long.getLong("programs.count", Boolean.getBoolean("test.nightly") ? 2000 : 200);
+
+    @TempDir
+    private Path work;
+
+    static LongStream seeds() {
+        return LongStream.range(FIRST, FIRST + COUNT);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void everyRunnerAgreesWithTheModel(long seed) {
+        Random random = new Random(new SplittableRandom(seed).nextLong());
+        Map<String, String> inputs = ProgramGenerator.inputs(random);
+        List<Statement> program;
+        Optional<Result> expected;
+        do {
+            program = ProgramGenerator.program(random);
+            expected = Model.run(program, inputs);
+        } while (expected.isEmpty());
+
+        for (ProgramRunner runner : ProgramRunner.values()) {
+            String description = "seed " + seed + " in " + runner + ":\n" + listing(program, "  ");
+            Result actual;
+            try {
+                actual = runner.run(ProgramDefinition.of(program), inputs, work);
+            } catch (TaskException | IOException | RuntimeException e) {
+                throw new AssertionError(description + e, e);
+            }
+            assertThat(actual).as("%s", description).isEqualTo(expected.get());
+        }
+    }
+
+    private static String listing(List<Statement> statements, String indent) {
+        return statements.stream()
+                .map(statement -> statement instanceof Statement.Loop loop
+                        ? indent + new Statement.Loop(loop.result(), loop.start(), loop.rounds(), List.of(), loop.end())
+                                + "\n" + listing(loop.body(), indent + "  ")
+                        : indent + statement + "\n")
+                .collect(Collectors.joining());
+    }
+}
