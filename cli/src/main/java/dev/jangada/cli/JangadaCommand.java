@@ -58,6 +58,7 @@ public final class JangadaCommand {
         commands.put("why", WhyCommand::new);
         commands.put("logs", LogsCommand::new);
         commands.put("status", StatusCommand::new);
+        commands.put("doctor", DoctorCommand::new);
         commands.put("top", TopCommand::new);
         commands.put("events", EventsCommand::new);
         commands.put("data", DataCommand::new);

@@ -3,14 +3,54 @@ package dev.jangada.protocol;
 import dev.jangada.protocol.v1.Reachability;
 import io.grpc.Status;
 import io.netty.channel.ConnectTimeoutException;
+import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
+import java.net.Proxy;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** Tells apart the ways in which a port cannot be reached. Thread-safe. */
 public final class PortCheck {
+    /** Allows for one lost packet. */
+    private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
+
+    /** Java has no timeout for resolving a name. A resolver usually turns to its second server after 5 s. */
+    private static final long LOOKUP_TIMEOUT_MILLIS = 6_000;
+
     private PortCheck() {}
+
+    /**
+     * Opens a TCP connection to {@code address}, which is {@code host:port}, and closes it. Each call uses a daemon thread.
+     *
+     * @return a future that completes within 8 s, and never fails
+     */
+    public static CompletableFuture<Reachability> connect(String address) {
+        CompletableFuture<Reachability> result = new CompletableFuture<>();
+        Thread thread = new Thread(() -> result.complete(tryToConnect(address)), "port-check");
+        thread.setDaemon(true);
+        thread.start();
+        return result.completeOnTimeout(
+                Reachability.UNKNOWN_NAME, LOOKUP_TIMEOUT_MILLIS + CONNECT_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private static Reachability tryToConnect(String address) {
+        int colon = address.lastIndexOf(':');
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            InetAddress host = InetAddress.getByName(address.substring(0, Math.max(0, colon)));
+            socket.connect(
+                    new InetSocketAddress(host, Integer.parseInt(address.substring(colon + 1))),
+                    CONNECT_TIMEOUT_MILLIS);
+            return Reachability.REACHED;
+        } catch (IOException | IllegalArgumentException e) {
+            return classify(e);
+        }
+    }
 
     /** Returns what the failure of a connection or of a gRPC call shows about the other end. */
     public static Reachability classify(Throwable failure) {

@@ -78,6 +78,7 @@ final class MasterSelf implements Function<DescribeRequest, MasterInfo> {
                 .setElections((long) measured.applyAsDouble("ratis.leader_election.electionCount"))
                 .setSnapshotIndex(replica.snapshotIndex())
                 .setLeaderSilentMillis(here.silentMillis())
+                .setClockMillis(System.currentTimeMillis())
                 .setStartedAtMillis(startedMillis);
         security.credentials().map(Transport::describe).ifPresent(info::setCertificate);
         if (!request.getBrief()) {

@@ -43,6 +43,12 @@ public record DirectoryView(int missingLevels, long inode, long changedNanos) {
         }
     }
 
+    /** Returns whether this process may create files in a local directory or, if that is missing, in its nearest ancestor. */
+    public static boolean isWritable(String path) throws StorageException {
+        Path found = nearestExisting(LocalPaths.absolute(path, path));
+        return Files.isDirectory(found) && Files.isWritable(found);
+    }
+
     /** Returns the directory that holds a local path, or the root for the root. */
     public static String parentOf(String path) throws StorageException {
         Path absolute = LocalPaths.absolute(path, path);

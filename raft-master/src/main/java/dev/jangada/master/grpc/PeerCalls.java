@@ -11,6 +11,7 @@ import dev.jangada.protocol.v1.FindMissingArtifactsRequest;
 import dev.jangada.protocol.v1.FindMissingArtifactsResponse;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.PeerGrpc;
+import dev.jangada.protocol.v1.PeerLink;
 import dev.jangada.protocol.v1.Reachability;
 import dev.jangada.protocol.v1.RequestHeader;
 import dev.jangada.protocol.v1.WorkerGrpc;
@@ -46,6 +47,7 @@ public final class PeerCalls implements AutoCloseable {
     private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
     private final PeerLinks links = new PeerLinks();
     private CompletableFuture<List<MasterInfo>> glanced = new CompletableFuture<>();
+    private CompletableFuture<List<PeerLink>> raftPorts = CompletableFuture.completedFuture(List.of());
     private String glancedGroup = "";
     private long glancedAt;
 
@@ -87,6 +89,23 @@ public final class PeerCalls implements AutoCloseable {
     /** The same without hashes, and with the patience that calling a master down takes. */
     public CompletableFuture<List<MasterInfo>> survey(boolean takesRefusals) {
         return describeAll(brief().setTakesRefusals(takesRefusals).build(), master -> SURVEY_WITHIN);
+    }
+
+    /** Tries the Raft port of each other master. Callers share a check that is under way. Never fails. */
+    synchronized CompletableFuture<List<PeerLink>> checkRaftPorts() {
+        if (raftPorts.isDone()) {
+            List<CompletableFuture<PeerLink>> checks = others().stream()
+                    .map(master -> PortCheck.connect(master.raftAddress())
+                            .thenApply(result -> PeerLink.newBuilder()
+                                    .setMaster(master.id())
+                                    .setReachability(result)
+                                    .build()))
+                    .toList();
+            raftPorts = CompletableFuture.allOf(checks.toArray(CompletableFuture[]::new))
+                    .thenApply(
+                            done -> checks.stream().map(CompletableFuture::join).toList());
+        }
+        return raftPorts;
     }
 
     private DescribeRequest.Builder brief() {

@@ -39,6 +39,8 @@ import dev.jangada.protocol.v1.ListWorkersRequest;
 import dev.jangada.protocol.v1.ListWorkersResponse;
 import dev.jangada.protocol.v1.LogAnswer;
 import dev.jangada.protocol.v1.LogQuery;
+import dev.jangada.protocol.v1.MasterInfo;
+import dev.jangada.protocol.v1.PeerLink;
 import dev.jangada.protocol.v1.RequestHeader;
 import dev.jangada.protocol.v1.ResponseHeader;
 import dev.jangada.protocol.v1.StatusResponse;
@@ -196,12 +198,20 @@ final class Queries {
 
     CompletableFuture<ListMastersResponse> masters(ListMastersRequest request) {
         gate.checkCluster(request.getHeader().getClusterId());
-        return (request.getBrief() ? peers.glance() : peers.describeAll()).thenApply(masters -> {
-            ListMastersResponse.Builder response =
-                    ListMastersResponse.newBuilder().setHeader(gate.header()).addAllMasters(masters);
-            gate.core().read(FailoverView::last).ifPresent(response::setLastFailover);
-            return response.build();
-        });
+        if (request.getCheckPorts()) {
+            return peers.survey(false).thenCombine(peers.checkRaftPorts(), this::masterList);
+        }
+        return (request.getBrief() ? peers.glance() : peers.describeAll())
+                .thenApply(masters -> masterList(masters, List.of()));
+    }
+
+    private ListMastersResponse masterList(List<MasterInfo> masters, List<PeerLink> raftLinks) {
+        ListMastersResponse.Builder response = ListMastersResponse.newBuilder()
+                .setHeader(gate.header())
+                .addAllMasters(masters)
+                .addAllRaftLinks(raftLinks);
+        gate.core().read(FailoverView::last).ifPresent(response::setLastFailover);
+        return response.build();
     }
 
     CompletableFuture<StatusResponse> status(GetStatusRequest request) {

@@ -51,6 +51,7 @@ public final class StorageAnswers {
                     for (String path : query.getDirectories().getPathsList()) {
                         answer.addViews(
                                 ByteString.copyFrom(DirectoryView.of(path).encode()));
+                        answer.addWritable(DirectoryView.isWritable(path));
                     }
                 }
                 case READ -> read(query.getRead()).map(ByteString::copyFrom).ifPresent(answer::setContent);

@@ -100,6 +100,7 @@ public final class Telemetry implements AutoCloseable {
                 .setSpilledBytes(spilled.getCount())
                 .setShuffleReadBytes(shuffled.getCount())
                 .setProbeAddress(probeAddress)
+                .setClockMillis(System.currentTimeMillis())
                 .setEnding(standing.isDraining())
                 .build());
     }

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.jangada.cli.doctor;
+
+import org.jspecify.annotations.NullMarked;
