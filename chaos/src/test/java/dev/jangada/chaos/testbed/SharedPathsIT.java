@@ -124,6 +124,20 @@ class SharedPathsIT {
 
     @Test
     @Tag("nightly")
+    void jobOfSeveralStepsWithCheckpointsReadsSharedAndUploadedInputsAlike() throws IOException {
+        client().shell("printf 'a b\\nb c\\nc a\\nc b\\n' | tr ' ' '\\t' | tee /tmp/links > " + shared("links"));
+        String options = " --arg rounds=2 --arg tolerance=0 --reducers 4 --checkpoint-every 1ms --output ";
+
+        succeeds(("run pagerank links" + options + shared("ranks-uploaded")).split(" "));
+        succeeds(("run pagerank " + shared("links") + options + shared("ranks-shared")).split(" "));
+
+        assertThat(client().shell("cat " + shared("ranks-uploaded") + "/part-*"))
+                .isNotBlank()
+                .isEqualTo(client().shell("cat " + shared("ranks-shared") + "/part-*"));
+    }
+
+    @Test
+    @Tag("nightly")
     void homeThatEachWorkerHasForItselfIsRefused() throws IOException {
         assertThat(fails("data", "put", "lost", sharedInput, "--home", "/tmp/home"))
                 .contains("'lost' is not shared", "w1 on host w1", "w2 on host w2");
