@@ -184,10 +184,9 @@ final class WorkerCommand extends ServerCommand {
                 Path.of(settings.find("directory").orElse("/")).toAbsolutePath().normalize();
         boolean isWanted = !wish.equals("none") && settings.text("executor").equals("process");
         for (Path path : isWanted ? hidden : List.<Path>of()) {
-            if (!Files.exists(path) || own.startsWith(path)) {
+            if (!Files.exists(path) || own.equals(path)) {
                 settings.problem(
-                        "hide",
-                        path + " can't be hidden: it must exist, and the worker's --directory must lie elsewhere");
+                        "hide", path + " can't be hidden: it must exist, and must not be the worker's --directory");
             }
         }
         Sandbox sandbox = isWanted ? Sandbox.hiding(hidden) : Sandbox.NONE;

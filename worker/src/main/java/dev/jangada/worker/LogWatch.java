@@ -47,7 +47,7 @@ final class LogWatch extends ForwardingListener {
     /** Reads what has changed. Takes a file access for each running attempt. */
     void look() {
         for (AttemptRef attempt : List.copyOf(running.keySet())) {
-            Path log = logs.attempt(attempt);
+            Path log = logs.whileRunning(attempt.getJob()).attempt(attempt);
             long length = log.toFile().length();
             Long before = running.get(attempt);
             if (before != null && length != before && running.replace(attempt, before, length)) {

@@ -60,6 +60,9 @@ public final class Leftovers {
     }
 
     private static void runFiles(Path home, List<String> found) throws IOException {
+        for (Path job : list(home.resolve("jobs"))) {
+            found.add("the sandbox of the job " + job.getFileName() + " at " + job);
+        }
         for (Path epoch : list(home.resolve("epochs"))) {
             for (Path job : list(epoch)) {
                 found.add("files of the job " + job.getFileName() + " in " + job);

@@ -40,7 +40,7 @@ final class CorruptBreaker implements Breaker {
     }
 
     private Optional<Injection> mapOutput(String worker, Random random) throws IOException {
-        List<Path> runs = files(cluster.home(worker).resolve("epochs"), ".run");
+        List<Path> runs = files(cluster.home(worker), ".run");
         if (runs.isEmpty()) {
             return Optional.empty();
         }

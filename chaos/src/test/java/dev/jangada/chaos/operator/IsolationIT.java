@@ -2,7 +2,11 @@ package dev.jangada.chaos.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.jangada.api.JobBuilder;
+import dev.jangada.api.JobDefinition;
+import dev.jangada.api.Type;
 import dev.jangada.chaos.junit.JangadaCluster;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.Job;
@@ -33,6 +37,21 @@ class IsolationIT {
 
     private static final Operator OPERATOR = new Operator(cluster);
     private static final Map<String, Path> PROFILES = new HashMap<>();
+
+    /** Prints a secret in each task, and shuffles between the workers. */
+    public static final class Printing implements JobDefinition {
+        @Override
+        public void define(JobBuilder job) {
+            job.inMemory();
+            job.generate(8)
+                    .map(Type.STRING, Type.LONG, (task, out) -> {
+                        System.out.println("ana's secret");
+                        out.emit("tasks", 1);
+                    })
+                    .sum()
+                    .writeText();
+        }
+    }
 
     private static String masters(String user) {
         Path profile = PROFILES.computeIfAbsent(
@@ -121,5 +140,52 @@ class IsolationIT {
 
     private static Program removeDataSet(String user) {
         return OPERATOR.jangada("data", "rm", "counts", "--home", home().place(), "--masters", masters(user));
+    }
+
+    @Test
+    void stepsOfAJobFindEachOthersResultsInTheirSandboxes() throws IOException {
+        Path links = Files.writeString(cluster.data().resolve("links"), "a\tb\nb\tc\nc\ta\nd\ta\n");
+        JobStatus end = run(
+                "ana",
+                Job.builtIn("pagerank")
+                        .input(links)
+                        .arg("rounds", "2")
+                        .reducers(4)
+                        .output(cluster.data().resolve("ranks")));
+
+        assertThat(end.outputRecords()).isEqualTo(4);
+        assertThat(end.attempts().failed()).isZero();
+    }
+
+    @Test
+    void noInputLeadsIntoTheDirectoryOfAWorker() throws IOException {
+        Program.require("bwrap");
+        Operator.soon()
+                .until(() -> OPERATOR.json("m1", "/v1/workers")
+                                .findValues("unsandboxed")
+                                .size()
+                        == 2);
+        assumeTrue(
+                OPERATOR.json("m1", "/v1/status").path("warnings").isEmpty(), "SKIPPED: bubblewrap does not work here");
+        Path counted = cluster.data().resolve("printed");
+        JobStatus ofAna = run("ana", Job.of(Printing.class).reducers(2).output(counted));
+        assertThat(ofAna.outputRecords()).isEqualTo(1);
+        assertThat(ofAna.attempts().failed()).isZero();
+        assertThat(OPERATOR.jangada("logs", ofAna.id(), "--masters", masters("ana"))
+                        .out())
+                .contains("ana's secret");
+
+        for (String worker : cluster.workers()) {
+            Path own = cluster.cluster().home(worker);
+            Path link = Files.createSymbolicLink(cluster.data().resolve("link-" + worker), own.resolve("logs"));
+            for (Path input : List.of(own, own.resolve("logs"), link)) {
+                Job grep = Job.builtIn("grep")
+                        .arg("pattern", "secret")
+                        .input(input)
+                        .attempts(1)
+                        .output(cluster.data().resolve("loot"));
+                assertThatThrownBy(() -> run("bob", grep)).as(input.toString()).hasMessageContaining(input.toString());
+            }
+        }
     }
 }

@@ -99,9 +99,7 @@ public record LocalSecurity(Path cluster) {
         List<String> arguments = new ArrayList<>(
                 List.of("--security", authority().place(kind(name, plan), name).toString()));
         if (plan.workers().contains(name)) {
-            List<Path> hidden = Stream.concat(
-                            Stream.of("security", "logs", "pids"),
-                            plan.masters().stream().map(master -> "nodes/" + master.id()))
+            List<Path> hidden = Stream.of("security", "logs", "pids", "nodes")
                     .map(cluster::resolve)
                     .toList();
             hidden.forEach(LocalSecurity::made);

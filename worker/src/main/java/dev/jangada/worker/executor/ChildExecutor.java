@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs user code in child JVMs, one for each job and one more for each attempt that is to run alone; one that has nothing
- * to do is ended after a while. Publishing and cleaning up, which run no user code, stay in this process.
+ * to do is ended after a while. Publishing and cleaning up, which run no user code, stay in this process unless there is a sandbox.
  */
 public final class ChildExecutor implements Executor {
 
@@ -166,7 +166,7 @@ public final class ChildExecutor implements Executor {
     @Override
     public void start(Assignment assignment) {
         AttemptRef attempt = assignment.getAttempt();
-        if (!runsUserCode(attempt)) {
+        if (runsInWorker(attempt)) {
             own.start(assignment);
             return;
         }
@@ -213,13 +213,15 @@ public final class ChildExecutor implements Executor {
         }
     }
 
-    private static boolean runsUserCode(AttemptRef attempt) {
-        return attempt.getStage() != TaskStage.PUBLISH && attempt.getStage() != TaskStage.ABORT;
+    /** Publishing and cleaning up move and delete files where jobs can put links, so they must not see more than a job does. */
+    private boolean runsInWorker(AttemptRef attempt) {
+        return (attempt.getStage() == TaskStage.PUBLISH || attempt.getStage() == TaskStage.ABORT)
+                && !tools.launch().sandbox().isEnabled();
     }
 
     @Override
     public void stop(AttemptRef attempt) {
-        if (!runsUserCode(attempt)) {
+        if (runsInWorker(attempt)) {
             own.stop(attempt);
             return;
         }

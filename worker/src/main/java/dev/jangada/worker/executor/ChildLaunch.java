@@ -1,6 +1,9 @@
 package dev.jangada.worker.executor;
 
 import dev.jangada.storage.MountView;
+import dev.jangada.worker.local.SandboxDirectory;
+import dev.jangada.worker.task.TaskSite;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -94,16 +97,33 @@ public record ChildLaunch(
                 sandbox);
     }
 
-    /** The command line of one that warms up until it has a job, and keeps its files in a directory meanwhile. */
-    List<String> spareCommand(int slots, Path logs, Path warmth) {
-        List<String> command = command(slots, logs);
-        command.add(warmth.toString());
-        return command;
+    /** Creates the directory for a new sandbox, of which the caller holds one reference; null if children run without a sandbox. */
+    @Nullable
+    SandboxDirectory newDirectory(TaskSite site) throws IOException {
+        return sandbox.isEnabled() ? SandboxDirectory.create(site.directory(), site.memory()) : null;
     }
 
-    /** The command line. */
-    List<String> command(int slots, Path logs) {
-        List<String> wrapper = sandbox.wrapper();
+    /**
+     * Starts a child.
+     *
+     * @param own from {@link #newDirectory}; the child holds a reference to it until it has ended
+     * @param log where its stderr goes
+     * @param arguments for {@link ExecutorMain}
+     */
+    ChildProcess start(TaskSite site, @Nullable SandboxDirectory own, Path log, List<String> arguments)
+            throws IOException {
+        List<String> command = own == null
+                ? command(site.slots(), List.of(), site.logs().path().resolve("hs_err_%p.log"))
+                : command(site.slots(), sandbox.wrapper(own), own.crashReport());
+        command.addAll(arguments);
+        ChildProcess child = ChildProcess.start(command, environment, log);
+        if (own != null) {
+            child.hold(own);
+        }
+        return child;
+    }
+
+    private List<String> command(int slots, List<String> wrapper, Path crashReport) {
         List<String> command = new ArrayList<>(wrapper);
         boolean movesPipes = Files.isExecutable(SHELL) && Files.isDirectory(DESCRIPTORS);
         if (movesPipes) {
@@ -133,7 +153,7 @@ public record ChildLaunch(
         command.add("-Xlog:disable");
         command.add("-Xlog:all=error:stderr");
         command.add("-XX:-UsePerfData");
-        command.add("-XX:ErrorFile=" + logs.resolve("hs_err_%p.log"));
+        command.add("-XX:ErrorFile=" + crashReport);
         if (sharedArchive != null) {
             command.add("-XX:SharedArchiveFile=" + sharedArchive);
             command.add("-Xshare:auto");

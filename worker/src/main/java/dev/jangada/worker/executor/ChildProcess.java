@@ -2,6 +2,7 @@ package dev.jangada.worker.executor;
 
 import dev.jangada.protocol.v1.ExecutorCommand;
 import dev.jangada.protocol.v1.ExecutorEvent;
+import dev.jangada.worker.local.SandboxDirectory;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -39,6 +40,7 @@ final class ChildProcess {
     private final boolean isWrapped;
     private Path log;
     private int jobsDone;
+    private @Nullable SandboxDirectory directory;
     private @Nullable Owner owner;
     private @Nullable End end;
     /** Complete when the process has ended, and all that user code has started in it. */
@@ -127,6 +129,19 @@ final class ChildProcess {
             throw new IllegalStateException("a child that has not begun has no owner");
         }
         return owner;
+    }
+
+    /** Keeps the directory of its sandbox until the process has ended. The caller must hold a reference meanwhile. */
+    synchronized void hold(SandboxDirectory own) {
+        if (own.retain()) {
+            directory = own;
+            CompletableFuture<Void> unused = allEnded.thenRunAsync(own::release);
+        }
+    }
+
+    /** The directory of its sandbox; null if it has none. */
+    synchronized @Nullable SandboxDirectory directory() {
+        return directory;
     }
 
     /** Whether it has begun, and so had a job. */

@@ -3,12 +3,14 @@ package dev.jangada.worker.executor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.WireFormat;
+import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.ExecutorEvent;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,5 +108,18 @@ final class EventFrames {
                 .map(c -> Character.isISOControl(c) || c == 0xFFFD ? '.' : c)
                 .forEach(shown::appendCodePoint);
         return shown.toString();
+    }
+
+    /** The attempt that an event reports on; empty for events about the JVM or a whole job. */
+    static Optional<AttemptRef> subject(ExecutorEvent event) {
+        return switch (event.getEventCase()) {
+            case STARTED -> Optional.of(event.getStarted());
+            case PROGRESS -> Optional.of(event.getProgress().getAttempt());
+            case ALIVE -> Optional.of(event.getAlive());
+            case PLANNED -> Optional.of(event.getPlanned().getAttempt());
+            case LOST -> Optional.of(event.getLost().getReader());
+            case FINISHED -> Optional.of(event.getFinished().getAttempt());
+            case CLOSED, LAST_WORDS, RESOURCES, EVENT_NOT_SET -> Optional.empty();
+        };
     }
 }

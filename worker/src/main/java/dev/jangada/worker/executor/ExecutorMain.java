@@ -58,7 +58,7 @@ public final class ExecutorMain {
         OutputCapture.install(System.err, null);
         watchParent();
         if (args.length > 0) {
-            WarmUpThread.start(Path.of(args[0]));
+            WarmUpThread.start(Path.of(args[0]), Path.of(args[1]));
         }
         try {
             String pipes = System.getProperty(ChildLaunch.PIPES_PROPERTY);

@@ -1,6 +1,7 @@
 package dev.jangada.worker.executor;
 
 import dev.jangada.protocol.v1.ExecutorEvent;
+import dev.jangada.worker.local.SandboxDirectory;
 import dev.jangada.worker.local.UntrustedFiles;
 import dev.jangada.worker.local.WorkerDirectory;
 import dev.jangada.worker.task.TaskSite;
@@ -159,16 +160,23 @@ final class ExecutorPool implements ChildProcess.Owner {
     }
 
     private void start(int next) {
+        SandboxDirectory own = null;
         try {
-            Path log = site.logs().spare(next);
-            Path warmth = warmth().resolve(String.valueOf(next));
-            Files.createDirectories(warmth);
-            List<String> command = launch.spareCommand(site.slots(), site.logs().path(), warmth);
-            add(ChildProcess.start(command, launch.environment(), log));
+            own = launch.newDirectory(site);
+            Path files = own == null
+                    ? warmth().resolve(String.valueOf(next))
+                    : own.writable().resolve(WorkerDirectory.WARMTH);
+            Files.createDirectories(files);
+            Path pause = (own == null ? warmth() : own.warmUpSignals()).resolve(WarmUpThread.PAUSE);
+            add(launch.start(site, own, site.logs().spare(next), List.of(files.toString(), pause.toString())));
         } catch (IOException e) {
             LOG.warn("a spare executor cannot be started: {}", e.toString());
             synchronized (this) {
                 starting--;
+            }
+        } finally {
+            if (own != null) {
+                own.release();
             }
         }
     }

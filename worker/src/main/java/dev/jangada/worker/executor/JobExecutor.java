@@ -12,17 +12,14 @@ import dev.jangada.protocol.v1.JobClosing;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.MapOutputs;
 import dev.jangada.protocol.v1.Outcome;
-import dev.jangada.protocol.v1.PoisonRecord;
 import dev.jangada.worker.attempt.AttemptNames;
 import dev.jangada.worker.attempt.Outcomes;
 import dev.jangada.worker.attempt.TaskHistory;
-import dev.jangada.worker.local.JobDirectory;
 import dev.jangada.worker.task.AttemptListener;
 import dev.jangada.worker.task.AttemptLog;
 import dev.jangada.worker.task.JobLoader;
-import dev.jangada.worker.task.RecordMark;
+import dev.jangada.worker.task.JobRuntime;
 import dev.jangada.worker.task.StepPlan;
-import dev.jangada.worker.task.TaskSite;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,6 +53,7 @@ final class JobExecutor implements ChildProcess.Owner {
 
     private final Map<AttemptRef, Assignment> running = new LinkedHashMap<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private final JobLauncher launcher;
     /** Of the step that was described last: all have the same request. */
     private JobDescription description;
 
@@ -77,6 +75,12 @@ final class JobExecutor implements ChildProcess.Owner {
     private int number;
 
     JobExecutor(JobDescription description, ChildExecutor.Tools tools, AttemptListener listener) {
+        this(description, tools, listener, new JobLauncher(JobRuntime.owner(description), tools.site()));
+    }
+
+    private JobExecutor(
+            JobDescription description, ChildExecutor.Tools tools, AttemptListener listener, JobLauncher launcher) {
+        this.launcher = launcher;
         this.description = description;
         this.tools = tools;
         this.listener = listener;
@@ -85,8 +89,9 @@ final class JobExecutor implements ChildProcess.Owner {
 
     /** The same job as it is known now, for an attempt that gets a child of its own. */
     synchronized JobExecutor forOne(AttemptRef attempt, ChildExecutor.Tools ownTools, AttemptListener ownListener) {
+        launcher.keepFor(this);
         KnownStep step = stepOf(attempt);
-        JobExecutor one = new JobExecutor(step.description(), ownTools, ownListener);
+        JobExecutor one = new JobExecutor(step.description(), ownTools, ownListener, launcher);
         one.mapOutputs(step.outputs().snapshot());
         return one;
     }
@@ -179,39 +184,16 @@ final class JobExecutor implements ChildProcess.Owner {
                 described = description;
                 number = tools.children().incrementAndGet();
             }
-            List<Path> jars = tools.artifacts().paths(described.getRequest().getArtifactsList());
-            TaskSite site = tools.site();
-            Path log = executorLog();
-            Optional<ChildProcess> spare = tools.spares().take(JobLoader.isBuiltIn(described.getRequest()), log);
-            attach(spare.isPresent() ? spare.get() : startNew(log), setup(site, jars));
+            JobLauncher.Launched launched = launcher.launch(this, tools, described.getRequest(), executorLog());
+            attach(launched.child(), launched.setup());
             noticeIdle();
         } catch (IOException e) {
             launchFailed(e);
         }
     }
 
-    private ChildProcess startNew(Path log) throws IOException {
-        List<String> command =
-                tools.launch().command(tools.site().slots(), tools.site().logs().path());
-        return ChildProcess.start(command, tools.launch().environment(), log);
-    }
-
     private synchronized Path executorLog() {
         return tools.site().logs().executor(description.getJob(), number);
-    }
-
-    private static ExecutorSetup setup(TaskSite site, List<Path> jars) {
-        ExecutorSetup.Builder setup = ExecutorSetup.newBuilder()
-                .setWorker(site.worker())
-                .setMachine(site.machine())
-                .setDirectory(site.directory().toString())
-                .setSlots(site.slots())
-                .setAttemptMemoryBytes(site.attemptMemoryBytes())
-                .setOutputMemory(site.memory().directory())
-                .setOutputMemoryForAll(site.memory().isForAll())
-                .setCacheBytes(site.cacheBytes());
-        jars.forEach(jar -> setup.addArtifacts(jar.toString()));
-        return setup.build();
     }
 
     private synchronized void attach(ChildProcess started, ExecutorSetup setup) {
@@ -295,7 +277,7 @@ final class JobExecutor implements ChildProcess.Owner {
         }
         unsent.forEach(attempt -> listener.finished(Outcomes.released(attempt, "its job is closed")));
         completeIfClosed();
-        return closed;
+        return launcher.releaseWhen(closed, this);
     }
 
     /** One that does not say in time what is left in it is not to be used again. */
@@ -308,7 +290,6 @@ final class JobExecutor implements ChildProcess.Owner {
 
     /** The child has closed this job. If nothing is left of it, another job may have the child. */
     private void closedIn(ChildProcess from, JobClosed answer) {
-        boolean isFree = answer.getLeft().isEmpty();
         synchronized (this) {
             CompletableFuture<Void> step = forgotten.remove(answer.getJob());
             if (step != null) {
@@ -318,16 +299,24 @@ final class JobExecutor implements ChildProcess.Owner {
             if (!from.equals(child)) {
                 return;
             }
-            if (isFree) {
-                child = null;
-            } else {
+            // User code can send this event, too. Its JVM must never serve another job.
+            if (!closing || !isBuiltIn() || !answer.getLeft().isEmpty()) {
                 LOG.debug("the executor of {} is not used again: it has left {}", answer.getJob(), answer.getLeft());
                 from.end();
                 killLater(from);
+                return;
             }
+            child = null;
+            retiring++;
         }
-        if (isFree) {
-            tools.spares().giveBack(from);
+        if (!launcher.vacate(this)) {
+            from.end();
+            killLater(from);
+            return;
+        }
+        tools.spares().giveBack(from);
+        synchronized (this) {
+            retiring--;
         }
         completeIfClosed();
     }
@@ -389,6 +378,9 @@ final class JobExecutor implements ChildProcess.Owner {
 
     @Override
     public void event(ChildProcess from, ExecutorEvent event) {
+        if (!EventFrames.subject(event).map(this::isRunning).orElse(true)) {
+            return; // User code can send any event. It must not speak for the attempts of other jobs.
+        }
         switch (event.getEventCase()) {
             case STARTED -> {
                 synchronized (this) {
@@ -416,7 +408,12 @@ final class JobExecutor implements ChildProcess.Owner {
         }
     }
 
+    private synchronized boolean isRunning(AttemptRef attempt) {
+        return running.containsKey(attempt);
+    }
+
     private void finished(Outcome outcome) {
+        launcher.keepLog(outcome.getAttempt());
         boolean isKnown;
         synchronized (this) {
             isKnown = running.remove(outcome.getAttempt()) != null;
@@ -451,6 +448,8 @@ final class JobExecutor implements ChildProcess.Owner {
                     stray,
                     tools.launch().heapBytes(),
                     tools.site().slots());
+            running.keySet().forEach(launcher::keepLog);
+            launcher.keepCrashReport(executorLog());
             begun.retainAll(running.keySet());
             CrashAttribution blame = CrashAttribution.of(death, running.keySet(), begun);
             running.keySet().forEach(victim -> outcomes.add(outcomeOf(victim, blame)));
@@ -481,14 +480,9 @@ final class JobExecutor implements ChildProcess.Owner {
         String log = executorTail.isEmpty() ? tail : tail + "\n--- the executor ---\n" + executorTail;
         Outcome failed = Outcomes.failed(victim, kind.get(), blame.sentence(victim), log);
         return kind.get() == FailureKind.EXECUTOR_DIED
-                ? lastRecord(victim).map(record -> Outcomes.at(failed, record)).orElse(failed)
+                ? launcher.lastRecord(victim)
+                        .map(record -> Outcomes.at(failed, record))
+                        .orElse(failed)
                 : failed;
-    }
-
-    /** Which record user code of an attempt was given last, if the job lets records be skipped. */
-    private Optional<PoisonRecord> lastRecord(AttemptRef victim) {
-        TaskSite site = tools.site();
-        JobDirectory directory = JobDirectory.of(site.directory(), site.worker().getEpoch(), victim.getJob());
-        return RecordMark.read(directory.mark(victim));
     }
 }

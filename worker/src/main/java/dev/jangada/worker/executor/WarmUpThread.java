@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 
 /** Warms up the JVM of an executor until it has something to do. */
 final class WarmUpThread {
-    /** While a file of this name lies beside their directories, JVMs wait with warming up. */
+    /** While a file of this name lies in the worker's directory {@code warm}, JVMs wait with warming up. */
     static final String PAUSE = "pause";
 
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -23,8 +23,7 @@ final class WarmUpThread {
     private WarmUpThread() {}
 
     /** Begins; files lie in a directory that exists. */
-    static void start(Path directory) {
-        Path pause = directory.resolveSibling(PAUSE);
+    static void start(Path directory, Path pause) {
         Thread thread = new Thread(
                 () -> {
                     try {

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +30,21 @@ public record LogDirectory(Path path) {
     /** The log of an attempt; the file is made when something is printed. */
     public Path attempt(AttemptRef attempt) {
         return path.resolve(attempt.getJob()).resolve(AttemptNames.fileName(attempt) + ".log");
+    }
+
+    /** The name that a log gets when it is full and a new one begins. */
+    public static Path olderHalf(Path log) {
+        return log.resolveSibling(log.getFileName() + ".old");
+    }
+
+    /** Where a job's attempts log while they run: in the job's sandbox if it has one, and otherwise here. */
+    public LogDirectory whileRunning(String job) {
+        return SandboxDirectory.rootsOf(
+                        Objects.requireNonNull(path.toAbsolutePath().getParent()), job)
+                .stream()
+                .findFirst()
+                .map(root -> new LogDirectory(root.resolve(path.getFileName())))
+                .orElse(this);
     }
 
     /** The log of a child JVM: what it says outside of attempts. */

@@ -16,10 +16,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads the ends of attempts' logs for the leader. Only regular files that are named like such logs are read. Thread-safe. */
 public final class LogReader {
@@ -37,7 +40,13 @@ public final class LogReader {
 
     /** Answers {@code query}; a log that is deleted meanwhile is left out. */
     public static LogAnswer answer(LogDirectory logs, LogQuery query) throws IOException {
-        List<Found> found = find(logs, query);
+        Map<AttemptRef, Found> byAttempt = new LinkedHashMap<>();
+        // In the order in which a log moves, so that it is not missed.
+        for (LogDirectory each :
+                Stream.of(logs.whileRunning(query.getJob()), logs).distinct().toList()) {
+            find(each, query).forEach(log -> byAttempt.put(log.attempt(), log));
+        }
+        List<Found> found = new ArrayList<>(byAttempt.values());
         found.sort(Comparator.comparingLong(Found::changedMillis).reversed());
         int bytes = Math.max(LEAST_BYTES_EACH, Math.min(MOST_BYTES, query.getMostBytes()));
         int count = Math.min(found.size(), bytes / LEAST_BYTES_EACH);
@@ -55,11 +64,7 @@ public final class LogReader {
     private static List<Found> find(LogDirectory logs, LogQuery query) throws IOException {
         List<Found> found = new ArrayList<>();
         long since = System.currentTimeMillis() - query.getJobAgeMillis() - SLACK_MILLIS;
-        for (String step : names(logs.path())) {
-            if (!(step + "-").startsWith(query.getJob() + "-")
-                    || Files.isSymbolicLink(logs.path().resolve(step))) {
-                continue;
-            }
+        for (String step : stepsOf(query.getJob(), logs.path())) {
             for (String name : names(logs.path().resolve(step))) {
                 Matcher parts = NAME.matcher(name);
                 if (!parts.matches()) {
@@ -84,7 +89,14 @@ public final class LogReader {
         return found;
     }
 
-    private static List<String> names(Path directory) {
+    /** The directories in {@code logs} that belong to a job or its steps. */
+    static List<String> stepsOf(String job, Path logs) {
+        return names(logs).stream()
+                .filter(step -> (step + "-").startsWith(job + "-") && !Files.isSymbolicLink(logs.resolve(step)))
+                .toList();
+    }
+
+    static List<String> names(Path directory) {
         String[] names = directory.toFile().list();
         return names == null ? List.of() : List.of(names);
     }

@@ -16,7 +16,8 @@ import java.util.Set;
 
 /**
  * Opens files where jobs can write. A job may have put a link there, to what only its worker can reach: keys, or the worker's own memory
- * in /proc. Links among the directories above are harmless as long as the file's name is one that the worker has chosen. Thread-safe.
+ * in /proc. Within the directory of a sandbox, no link among the directories above is followed either: it could lead to another job's file
+ * of the same name. Thread-safe.
  */
 public final class UntrustedFiles {
     private UntrustedFiles() {}
@@ -31,7 +32,7 @@ public final class UntrustedFiles {
         check(file);
         Set<OpenOption> all = new HashSet<>(List.of(options));
         all.add(LinkOption.NOFOLLOW_LINKS);
-        return FileChannel.open(file, all);
+        return SandboxFiles.covers(file) ? SandboxFiles.open(file, all) : FileChannel.open(file, all);
     }
 
     /** Throws if something other than a regular file is there. A missing file passes. */

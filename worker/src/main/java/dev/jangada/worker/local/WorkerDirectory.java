@@ -6,8 +6,10 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 public final class WorkerDirectory implements Closeable {
 
     static final String EPOCHS = "epochs";
+
+    /** Copies of the parts of data sets. */
+    public static final String CACHE = "cache";
     /** What executors write while they warm up, a directory each. */
     public static final String WARMTH = "warm";
 
@@ -60,6 +65,7 @@ public final class WorkerDirectory implements Closeable {
                 refuseForeignFiles(path);
                 marker.write(path);
             }
+            SandboxDirectory.deleteAll(path);
             Trees.delete(path.resolve(EPOCHS));
             Trees.delete(path.resolve(WARMTH));
             Trees.delete(path.resolve("artifacts"));
@@ -89,7 +95,7 @@ public final class WorkerDirectory implements Closeable {
             if (!Files.getFileStore(fileSystem).type().equals("tmpfs")) {
                 throw new IOException(fileSystem + " is not in memory");
             }
-            share = ProcessDirectory.take(fileSystem);
+            share = ProcessDirectory.take(memoryOfThisUser(fileSystem));
             memory = new OutputMemory(share.path().toString(), forAllJobs);
         } catch (IOException e) {
             throw new WorkerDirectoryException(
@@ -97,6 +103,17 @@ public final class WorkerDirectory implements Closeable {
                             + " that its user may write to, or let it keep them on disk.",
                     e);
         }
+    }
+
+    /** All workers of an operating system user keep their memory in one directory, so that a sandbox can hide those that start later, too. */
+    private Path memoryOfThisUser(Path fileSystem) throws IOException {
+        UserPrincipal self = Files.getOwner(artifacts()); // This process has just created it.
+        Path directory = fileSystem.resolve("jangada-workers-" + self.getName());
+        OwnDirectories.create(directory);
+        if (!Files.getOwner(directory, LinkOption.NOFOLLOW_LINKS).equals(self) || Files.isSymbolicLink(directory)) {
+            throw new IOException(directory + " is a link, or belongs to another user");
+        }
+        return directory;
     }
 
     private static FileChannel lock(Path path) throws IOException, WorkerDirectoryException {
@@ -183,6 +200,9 @@ public final class WorkerDirectory implements Closeable {
     /** Deletes all that was kept for a job in an epoch, except logs. */
     public void forgetJob(long epoch, String job) throws IOException {
         for (Path root : roots()) {
+            Trees.delete(JobDirectory.of(root, epoch, job).path());
+        }
+        for (Path root : SandboxDirectory.rootsOf(path, job)) {
             Trees.delete(JobDirectory.of(root, epoch, job).path());
         }
     }

@@ -3,7 +3,9 @@ package dev.jangada.worker.shuffle;
 import dev.jangada.engine.Segment;
 import dev.jangada.engine.run.Extent;
 import dev.jangada.protocol.v1.WorkerLocation;
+import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.worker.local.JobDirectory;
+import dev.jangada.worker.local.SandboxDirectory;
 import dev.jangada.worker.local.WorkerMarker;
 import dev.jangada.worker.shuffle.MapOutputTable.Place;
 import java.io.IOException;
@@ -22,8 +24,21 @@ public final class LocalSegments {
     /** Whether the directory of a holder on this machine is what it seems to be. */
     private final Map<WorkerLocation, Boolean> holders = new ConcurrentHashMap<>();
 
+    /** In a sandbox: the own worker, and the directory that stands for the worker's. The outputs of other workers are hidden there. */
+    private final Map<WorkerToken, Path> sandbox;
+
     /** For a process on a machine, in a cluster. */
     public LocalSegments(String machine, String clusterId, RunFiles files) {
+        this(machine, clusterId, files, Map.of());
+    }
+
+    /** For an executor of the worker {@code self} that keeps its files in {@code directory}, which may be that of a sandbox. */
+    public LocalSegments(String machine, String clusterId, RunFiles files, WorkerToken self, Path directory) {
+        this(machine, clusterId, files, SandboxDirectory.contains(directory) ? Map.of(self, directory) : Map.of());
+    }
+
+    private LocalSegments(String machine, String clusterId, RunFiles files, Map<WorkerToken, Path> sandbox) {
+        this.sandbox = sandbox;
         this.machine = machine;
         this.clusterId = clusterId;
         this.files = files;
@@ -39,7 +54,8 @@ public final class LocalSegments {
             return Optional.empty();
         }
         try {
-            Path file = JobDirectory.mapOutput(Path.of(holder.getDirectory()), holder.getWorker(), place.attempt());
+            Path directory = sandbox.getOrDefault(holder.getWorker(), Path.of(holder.getDirectory()));
+            Path file = JobDirectory.mapOutput(directory, holder.getWorker(), place.attempt());
             if (!Files.isReadable(file)) {
                 return Optional.empty();
             }
@@ -52,6 +68,9 @@ public final class LocalSegments {
 
     /** Whether the files of a holder can be read here, without asking it. */
     boolean isHere(WorkerLocation holder) {
+        if (!sandbox.isEmpty()) {
+            return sandbox.containsKey(holder.getWorker());
+        }
         return holder.getMachine().equals(machine) && holders.computeIfAbsent(holder, this::sharesFiles);
     }
 

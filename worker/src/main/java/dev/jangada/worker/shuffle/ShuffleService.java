@@ -6,12 +6,14 @@ import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.worker.attempt.AttemptNames;
 import dev.jangada.worker.local.JobDirectory;
+import dev.jangada.worker.local.SandboxDirectory;
 import dev.jangada.worker.local.UntrustedFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
@@ -70,24 +72,28 @@ public final class ShuffleService {
      */
     Found find(FetchRequest request) throws IOException {
         Path path = locate(request);
-        Extent extent = files.extent(path, request.getPartition());
-        long offset = request.getOffset();
-        if (offset < 0 || offset > extent.length()) {
-            throw FetchException.gone("the segment has " + extent.length() + " bytes, and no byte " + offset, null);
-        }
-        FileChannel file = open(path);
-        if (file.size() < extent.offset() + extent.length()) {
+        FileChannel file = open(path); // First, because this refuses the links that reading the footer would follow.
+        try {
+            Extent extent = files.extent(path, request.getPartition());
+            long offset = request.getOffset();
+            if (offset < 0 || offset > extent.length()) {
+                throw FetchException.gone("the segment has " + extent.length() + " bytes, and no byte " + offset, null);
+            }
+            if (file.size() < extent.offset() + extent.length()) {
+                throw FetchException.gone(path + " is shorter than its footer said", null);
+            }
+            return new Found(file, extent.offset() + offset, extent.length() - offset, extent.length());
+        } catch (IOException | RuntimeException e) {
             file.close();
-            throw FetchException.gone(path + " is shorter than its footer said", null);
+            throw e;
         }
-        return new Found(file, extent.offset() + offset, extent.length() - offset, extent.length());
     }
 
     private static FileChannel open(Path path) throws IOException {
         try {
             // An output in memory is a link to a file of the same name. A job may have made any other, to what it can't
             // see itself.
-            Path file = Files.isSymbolicLink(path) ? path.toRealPath() : path;
+            Path file = !SandboxDirectory.contains(path) && Files.isSymbolicLink(path) ? path.toRealPath() : path;
             if (!file.endsWith(path.getFileName())) {
                 throw FetchException.gone(path + " is no run file", null);
             }
@@ -126,7 +132,17 @@ public final class ShuffleService {
             if (stage != TaskStage.MAP && stage != TaskStage.REDUCE) {
                 throw new IllegalArgumentException("only map and reduce tasks have outputs to fetch");
             }
-            return JobDirectory.mapOutput(directory, me.self(), request.getMap());
+            List<Path> roots =
+                    SandboxDirectory.rootsOf(directory, request.getMap().getJob());
+            if (roots.isEmpty()) {
+                return JobDirectory.mapOutput(directory, me.self(), request.getMap());
+            }
+            // In a sandbox a link only says that the output is in memory. Where it leads is the job's choice, and is
+            // ignored.
+            Path onDisk = JobDirectory.mapOutput(roots.get(0), me.self(), request.getMap());
+            return Files.isSymbolicLink(onDisk)
+                    ? JobDirectory.mapOutput(roots.get(1), me.self(), request.getMap())
+                    : onDisk;
         } catch (IllegalArgumentException e) {
             throw FetchException.gone(String.valueOf(e.getMessage()), e);
         }

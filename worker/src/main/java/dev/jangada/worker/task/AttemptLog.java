@@ -1,6 +1,7 @@
 package dev.jangada.worker.task;
 
 import dev.jangada.worker.attempt.Outcomes;
+import dev.jangada.worker.local.LogDirectory;
 import dev.jangada.worker.local.UntrustedFiles;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -25,7 +26,6 @@ public final class AttemptLog extends OutputStream {
     static final int MOST_BYTES = 1 << 20;
 
     private static final int TAIL_BYTES = 4 * Outcomes.LOG_TAIL_LENGTH;
-    private static final String OLD = ".old";
 
     private final Path file;
     private @Nullable OutputStream out;
@@ -97,7 +97,7 @@ public final class AttemptLog extends OutputStream {
     }
 
     private static Path old(Path file) {
-        return file.resolveSibling(file.getFileName() + OLD);
+        return LogDirectory.olderHalf(file);
     }
 
     /** The last characters of a log, possibly of another process; empty if there is none. */

@@ -64,7 +64,8 @@ public final class JobRuntime implements Closeable {
         this.classes = classes;
         this.paths = new JobPaths(description.getRequest(), surroundings.artifacts());
         TaskSite site = surroundings.site();
-        this.local = new LocalSegments(site.machine(), description.getClusterId(), surroundings.files());
+        this.local = new LocalSegments(
+                site.machine(), description.getClusterId(), surroundings.files(), site.worker(), site.directory());
         this.directory = JobDirectory.of(site.directory(), site.worker().getEpoch(), job);
         describe(description);
     }

@@ -4,6 +4,7 @@ import dev.jangada.data.PartCache;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.worker.local.LogDirectory;
 import dev.jangada.worker.local.OutputMemory;
+import dev.jangada.worker.local.WorkerDirectory;
 import java.nio.file.Path;
 
 /**
@@ -38,6 +39,6 @@ public record TaskSite(
 
     /** Where parts of named data sets are kept. */
     public PartCache cache() {
-        return new PartCache(directory.resolve("cache"), cacheBytes);
+        return new PartCache(directory.resolve(WorkerDirectory.CACHE), cacheBytes);
     }
 }
