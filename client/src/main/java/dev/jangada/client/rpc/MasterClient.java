@@ -193,6 +193,11 @@ public final class MasterClient implements AutoCloseable {
                         ClientGrpc.newBlockingStub(channels.to(master))
                                 .withDeadlineAfter(ONE_ANSWER.toMillis(), TimeUnit.MILLISECONDS),
                         header));
+                if (!headerOf.apply(answers.get(answers.size() - 1))
+                        .getLeaderId()
+                        .isEmpty()) {
+                    view.leads(master); // The next search starts here, not at a master that is silent.
+                }
             } catch (StatusRuntimeException e) {
                 // It does not run, or has not heard of the job yet: another may know.
                 isRefused |= Failure.of(e).refusal().isPresent();
