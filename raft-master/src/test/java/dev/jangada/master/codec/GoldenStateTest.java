@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Every state that a version of this program has written into a snapshot is read as it was meant. */
 class GoldenStateTest {
     private static final String KIND = "state";
-    private static final String NEWEST = "v5";
+    private static final String NEWEST = "v6";
 
     /** A state in which every component differs from its default; no cluster would ever be in it. */
     @BeforeAll
