@@ -135,7 +135,7 @@ public final class ChaosReport {
         }
         return new Section(
                 "Cost of each fault",
-                List.of("fault", "workers touched", "fences", "finished tasks run again", "jobs rolled back"),
+                List.of("fault", "workers touched", "fences", "single tasks run again", "rollbacks of whole steps"),
                 rows);
     }
 

@@ -45,7 +45,7 @@ class PageRankOnHostsIT {
         trial = new PageRankTrial(cluster, 20_000, 6);
         cluster.start();
         undisturbed = trial.run((faults, roles) -> new ActiveFault("nothing happens", Impact.NONE, () -> {}));
-        System.out.println("| fault | recovery, s | job, s | fences | finished tasks run again | rollbacks"
+        System.out.println("| fault | recovery, s | job, s | fences | single tasks run again | rollbacks"
                 + " | extra attempts |\n|---|---|---|---|---|---|---|");
         print("none", undisturbed);
     }
