@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
 
 /** Runs PageRank on a healthy cluster, begins a fault in its second round, and measures the cost. Used by one thread. */
 final class PageRankTrial implements AutoCloseable {
@@ -81,7 +82,7 @@ final class PageRankTrial implements AutoCloseable {
         CostLedger ledger = new CostLedger(findings);
         CostMeter meter = new CostMeter(masters, cluster.workers(), ledger, () -> Duration.ZERO);
         Path output = cluster.data().resolve("ranks-" + ++runs);
-        Roles roles = cluster.health().roles();
+        Roles roles = awaitLeader(cluster);
         JobHandle job = client.submit(
                 LinkGraph.pageRank(rounds, 4).withoutSpeculation().input(input).output(output));
         poll("the second round begins", () -> isPastFirstRound(job.status()));
@@ -125,13 +126,22 @@ final class PageRankTrial implements AutoCloseable {
     }
 
     static void poll(String what, Callable<Boolean> condition) {
-        await(what)
+        polling(what).until(condition);
+    }
+
+    /** On a busy machine, no master may answer a single question in time. */
+    static Roles awaitLeader(BedCluster cluster) {
+        return polling("a master leads")
+                .until(cluster.health()::roles, roles -> roles.leader().isPresent());
+    }
+
+    static ConditionFactory polling(String what) {
+        return await(what)
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(100))
                 .atMost(TIMEOUT)
-                .ignoreExceptionsInstanceOf(JangadaException.class)
-                .until(condition);
+                .ignoreExceptionsInstanceOf(JangadaException.class);
     }
 
     /** Measures the times between finished tasks. */

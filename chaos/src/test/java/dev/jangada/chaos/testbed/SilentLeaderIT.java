@@ -80,23 +80,23 @@ class SilentLeaderIT {
                 .output(cluster.data().resolve("pause-" + number)));
         PageRankTrial.poll(
                 "tasks finish", () -> job.status().stages().stream().anyMatch(stage -> stage.committed() > 8));
-        String leader = cluster.health().roles().leader().orElseThrow();
+        String leader = PageRankTrial.awaitLeader(cluster).leader().orElseThrow();
         BedFaults faults = new BedFaults(cluster);
         Instant failed = Instant.now();
         Injection fault = number % 2 == 0 ? faults.stop(leader) : faults.unplug(leader);
-        PageRankTrial.poll(
-                "a new leader assigns a task",
-                () -> nextAssignment(client, leader).isPresent());
-        Instant assigned = nextAssignment(client, leader).orElseThrow();
+        Instant assigned = PageRankTrial.polling("a new leader assigns a task")
+                .until(() -> nextAssignment(client, leader, failed), Optional::isPresent)
+                .orElseThrow();
         fault.heal();
         var unused = job.cancel("measured");
         return Duration.between(failed, assigned);
     }
 
     /** By the new leader's clock, which all hosts of a bed share with this process. */
-    private static Optional<Instant> nextAssignment(Jangada client, String oldLeader) {
-        Optional<Failover> failover =
-                client.masters().lastFailover().filter(last -> !last.leader().equals(oldLeader));
+    private static Optional<Instant> nextAssignment(Jangada client, String oldLeader, Instant failed) {
+        Optional<Failover> failover = client.masters()
+                .lastFailover()
+                .filter(last -> !last.leader().equals(oldLeader) && last.at().isAfter(failed));
         return failover.flatMap(last -> last.firstAssignment().map(last.at()::plus));
     }
 }
