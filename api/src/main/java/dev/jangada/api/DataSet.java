@@ -66,7 +66,7 @@ public interface DataSet<T> {
     /**
      * Merges all records into one for the functions that are defined after this.
      *
-     * @param none what there is if there are no records
+     * @param none the result if there are no records; it is not merged with the records
      * @param merge merges two; the result must not depend on which two are merged first
      */
     Shared<T> fold(T none, Merge<T> merge);

@@ -4,6 +4,7 @@ import dev.jangada.api.PrintableText;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.Stage;
 import dev.jangada.client.StageProgress;
+import dev.jangada.protocol.Removal;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -114,7 +115,10 @@ final class JobReport {
                 .append(PrintableText.ofLine(job.name()))
                 .append(") failed: ")
                 .append(sentence(job.reason()));
+        // A removal publishes nothing, and a job that was ended while it published may have an output.
         job.output()
+                .filter(output -> !job.definition().equals(Removal.DEFINITION))
+                .filter(output -> !job.reason().contains("may have been published"))
                 .ifPresent(output ->
                         text.append(" Nothing was published at ").append(output).append('.'));
         explain.ifPresent(command -> text.append(" What happened in detail: ").append(command));

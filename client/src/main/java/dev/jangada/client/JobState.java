@@ -18,7 +18,7 @@ public enum JobState {
     CANCELLED,
     /** It cannot succeed any more; attempts are being stopped. */
     FAILING,
-    /** Failed; no output. */
+    /** Failed. There is no output, unless the reason says that it may have been published. */
     FAILED;
 
     /** Whether the job has ended for good. */

@@ -209,7 +209,7 @@ final class Attempt implements TaskContext {
         checkUse();
         if (place == null) {
             throw new IllegalStateException(
-                    method + " is known in map functions only: a key's values come from many places");
+                    method + " is not known after a grouping or a join: a key's values come from many places");
         }
         return place;
     }

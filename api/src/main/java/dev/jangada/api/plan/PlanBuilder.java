@@ -277,7 +277,9 @@ final class PlanBuilder implements JobBuilder {
         }
         if (isInLoop() && isAlone) {
             throw new JobDefinitionException(
-                    "each round would write the same output: give it a name with writeText(name)");
+                    end.format() == OutputFormat.DISCARD
+                            ? "discard() cannot be called in the body of a loop: call it on the result of rounds(...)"
+                            : "each round would write the same output: give it a name with writeText(name)");
         }
         // What was made before the round is written by each round, too.
         ends.add(isInLoop() && nodes.number(end.data()) <= loop ? end.of(nodes.copy(end.data())) : end);

@@ -42,6 +42,6 @@ public final class NoPlaceContext implements TaskContext {
 
     static IllegalStateException noPlace(String method) {
         return new IllegalStateException(
-                method + " is known in map functions only: a key's values come from many places");
+                method + " is not known after a grouping or a join: a key's values come from many places");
     }
 }

@@ -43,7 +43,7 @@ final class Conditions {
             "The certificate of %s is not reported as ending any more."));
 
     static {
-        ENDS.put(EventKind.LINK_DOWN, "No link of worker %s is reported as down any more.");
+        ENDS.put(EventKind.LINK_DOWN, "No link of %s is reported as down any more.");
         ENDS.put(EventKind.JOB_STALLED, "%s is not reported as stalled any more.");
     }
 

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reports links that are down, and jobs that fail attempts without making progress. */
 final class ConnectivityProblems {
@@ -52,23 +53,50 @@ final class ConnectivityProblems {
         return findings;
     }
 
-    /** Returns one problem for each worker. A link between workers belongs to the end that gets no tasks. */
+    /**
+     * Returns one problem for each master that several workers miss, and one for each worker with other links down. A link
+     * between workers belongs to the end that gets no tasks.
+     */
     private static List<Problem> links(ClusterState state, Availability availability, List<MasterInfo> masters) {
         Map<WorkerId, List<Cut>> byWorker = new TreeMap<>();
+        Map<String, List<Cut>> byMaster = availability.cuts().stream()
+                .filter(cut -> cut.to().worker().isEmpty() && isAlive(cut.to().id(), masters))
+                .collect(Collectors.groupingBy(cut -> cut.to().id(), TreeMap::new, Collectors.toList()));
+        byMaster.values().removeIf(cuts -> cuts.size() < 2);
         for (Cut cut : availability.cuts()) {
             Optional<WorkerId> to = cut.to().worker();
             // A master that the leader does not reach either is reported as a problem of that master.
-            if (to.isPresent() || isAlive(cut.to().id(), masters)) {
+            if (to.isPresent()
+                    || (isAlive(cut.to().id(), masters)
+                            && !byMaster.containsKey(cut.to().id()))) {
                 boolean readerGetsTasks =
                         state.worker(cut.from()).filter(availability::getsTasks).isPresent();
                 WorkerId subject = readerGetsTasks ? to.orElse(cut.from()) : cut.from();
                 byWorker.computeIfAbsent(subject, first -> new ArrayList<>()).add(cut);
             }
         }
-        return byWorker.entrySet().stream()
+        return Stream.concat(
+                        byMaster.values().stream().map(ConnectivityProblems::unreachableMaster),
+                        byWorker.entrySet().stream()
+                                .map(entry -> unreachable(entry.getKey(), entry.getValue(), availability)))
                 .limit(MAX_SUBJECTS)
-                .map(entry -> unreachable(entry.getKey(), entry.getValue(), availability))
                 .toList();
+    }
+
+    private static Problem unreachableMaster(List<Cut> cuts) {
+        Cut first = cuts.get(0);
+        String workers = cuts.stream()
+                .limit(MAX_LINKS_NAMED)
+                .map(cut -> cut.from().toString())
+                .collect(Collectors.joining(", "));
+        int more = cuts.size() - MAX_LINKS_NAMED;
+        return Problems.of(
+                EventKind.LINK_DOWN,
+                "master/" + first.to().id(),
+                "Workers " + workers + (more > 0 ? " and " + more + " more" : "") + " cannot reach master "
+                        + first.to().id() + " at " + first.to().address() + " (" + first.error() + ").",
+                "Check the firewall and the routes of that master's host. The cluster notices by itself when a link works again.",
+                Problems.DOCTOR);
     }
 
     private static boolean isAlive(String master, List<MasterInfo> masters) {

@@ -9,6 +9,7 @@ import dev.jangada.core.state.Job;
 import dev.jangada.core.state.JobState;
 import dev.jangada.master.FakeReplicatedCore;
 import dev.jangada.master.FakeWorker;
+import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.view.Diagnosis;
 import dev.jangada.master.view.Explanation;
 import dev.jangada.protocol.v1.Assignment;
@@ -19,8 +20,10 @@ import dev.jangada.protocol.v1.FetchErrorKind;
 import dev.jangada.protocol.v1.Hello;
 import dev.jangada.protocol.v1.LeaderMessage;
 import dev.jangada.protocol.v1.LostOutput;
+import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.ProbeResults;
+import dev.jangada.protocol.v1.Problem;
 import dev.jangada.protocol.v1.Report;
 import dev.jangada.protocol.v1.Resources;
 import dev.jangada.protocol.v1.TaskStage;
@@ -79,6 +82,7 @@ class WorkerHealthTest {
     private Set<String> full = Set.of();
     private Set<String> frozen = Set.of();
     private boolean holdsReduces;
+    private boolean missesMasters;
     private int jobs;
 
     private void attach(String... ids) {
@@ -136,7 +140,7 @@ class WorkerHealthTest {
     }
 
     private boolean reaches(String from, String to) {
-        return from.equals(to) || to.isEmpty() || !(isCut.test(from, to) || frozen.contains(to));
+        return to.isEmpty() ? !missesMasters : from.equals(to) || !(isCut.test(from, to) || frozen.contains(to));
     }
 
     private Report run(String id, FakeWorker worker, Assignment work) {
@@ -185,6 +189,22 @@ class WorkerHealthTest {
     private List<String> findings(Job job) {
         return core.read(state -> Explanation.of(job, state, leader.soft(), ZoneOffset.UTC, now))
                 .getFindingsList();
+    }
+
+    @Test
+    void masterThatSeveralWorkersMissIsOneProblem() {
+        attach("w1", "w2", "w3", "w4");
+        core.join(new MasterAddress("m2", "m2.example:7101", "m2.example:7102", ""));
+        missesMasters = true;
+        pass(30);
+        List<MasterInfo> masters =
+                List.of(MasterInfo.newBuilder().setId("m2").setAlive(true).build());
+        List<Problem> problems = core.read(state -> Diagnosis.problems(state, leader.soft(), masters, now));
+        assertThat(problems)
+                .filteredOn(problem -> problem.getKind().equals("LINK_DOWN"))
+                .extracting(Problem::getSentence)
+                .containsExactly(
+                        "Workers w1, w2, w3 and 1 more cannot reach master m2 at m2.example:7102 (timed out).");
     }
 
     @Test

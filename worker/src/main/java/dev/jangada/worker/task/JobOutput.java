@@ -9,6 +9,7 @@ import dev.jangada.data.Transaction;
 import dev.jangada.engine.InputPattern;
 import dev.jangada.protocol.Removal;
 import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.storage.Ancestor;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;
@@ -105,9 +106,15 @@ record JobOutput(JobRequest request, JobIdentity job) {
             transaction().prepareRemoval();
             return;
         }
-        if (Storages.byPath().ancestors(request.getOutput()).get(0).publisher().isEmpty()) {
-            throw StorageException.permanent("There is no output of a job at " + request.getOutput()
-                    + ": name the directory that holds " + OutputArea.MANIFEST + ".");
+        List<Ancestor> ancestors = Storages.byPath().ancestors(request.getOutput());
+        if (ancestors.get(0).publisher().isEmpty()) {
+            throw StorageException.permanent(ancestors.stream()
+                    .filter(above -> above.publisher().isPresent())
+                    .findFirst()
+                    .map(whole -> request.getOutput() + " is part of the output " + whole.path()
+                            + ", which can only be removed as a whole.")
+                    .orElse("There is no output of a job at " + request.getOutput() + ": name the directory that holds "
+                            + OutputArea.MANIFEST + "."));
         }
         area().prepare(true);
     }
