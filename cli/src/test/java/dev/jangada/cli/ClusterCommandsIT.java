@@ -39,7 +39,7 @@ class ClusterCommandsIT {
 
     @Test
     void runWaitsAndSummarises() {
-        CompletableFuture<Integer> code = start("run wordcount a --output b");
+        CompletableFuture<Integer> code = start("run wordcount a --output b --remote-paths");
         await().until(() -> masters.watchers() == 1);
         masters.change("job-1", JobPhase.RUNNING, 0.5);
         masters.change("job-1", JobPhase.SUCCEEDED, 1);
@@ -50,11 +50,20 @@ class ClusterCommandsIT {
 
     @Test
     void runAsJsonPrintsOneObject() {
-        CompletableFuture<Integer> code = start("run wordcount a --output b -o json");
+        CompletableFuture<Integer> code = start("run wordcount a --output b --remote-paths -o json");
         await().until(() -> masters.watchers() == 1);
         masters.change("job-1", JobPhase.SUCCEEDED, 1);
         assertThat(code.join()).isZero();
         assertThat(console.out()).startsWith("{").contains("\"state\" : \"SUCCEEDED\"", "\"submittedAtMillis\" : 1000");
+    }
+
+    @Test
+    void runFailsIfTheOutputOfASuccessfulJobIsNotOnThisHost() {
+        CompletableFuture<Integer> code = start("run wordcount a --output b");
+        await().until(() -> masters.watchers() == 1);
+        masters.change("job-1", JobPhase.SUCCEEDED, 1);
+        assertThat(code.join()).isEqualTo(ExitCode.FAILED);
+        assertThat(console.err()).contains("not on this host");
     }
 
     @Test

@@ -51,7 +51,8 @@ class JobHandleIT {
     }
 
     private static Job wordCount() {
-        return Job.builtIn("wordcount").input("in.txt").output("out");
+        // Fake masters write no output, so the client must not look for one.
+        return Job.builtIn("wordcount").input("in.txt").output("out").remotePaths();
     }
 
     @Test

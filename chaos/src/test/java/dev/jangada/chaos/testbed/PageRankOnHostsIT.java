@@ -78,7 +78,6 @@ class PageRankOnHostsIT {
                 named(
                         "follower cut from all workers",
                         (on, now) -> on.cut(now.followers().get(0), now.workers())),
-                named("worker cut from the leader", (on, now) -> on.cut("w1", List.of(leader(now)))),
                 named("worker cannot send to the masters", (on, now) -> on.mute("w1", MASTERS)),
                 named("worker cannot hear the masters", (on, now) -> on.deafen("w1", MASTERS)),
                 named("worker cut from the other worker", (on, now) -> on.cut("w1", List.of("w2"))),
@@ -92,6 +91,24 @@ class PageRankOnHostsIT {
     @MethodSource("faults")
     void faultChangesNoOutputAndCostsOnlyWhatItTouches(Fault fault, TestInfo test) throws Exception {
         check(test.getDisplayName(), trial.run(fault));
+    }
+
+    @Test
+    void workerCutFromTheLeaderKeepsItsWork() throws Exception {
+        Outcome outcome = trial.run((on, now) -> on.cut("w1", List.of(leader(now))));
+        check("worker cut from the leader", outcome);
+        assertThat(outcome.cost().losses()).isEmpty();
+    }
+
+    @Test
+    void workersKeepTheirWorkWhileAllMastersAreCutFromThem() throws Exception {
+        Outcome outcome = trial.run((on, now) -> {
+            for (String master : MASTERS) {
+                cluster.bed().cut(master, now.workers());
+            }
+            return new ActiveFault("no master reaches a worker", Impact.on(MASTERS), cluster.bed()::heal);
+        });
+        check("all masters cut from all workers for 20 s", outcome);
     }
 
     /** Shows that the costs are really measured: this fault must cost something. */
