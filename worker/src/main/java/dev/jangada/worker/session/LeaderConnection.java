@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import dev.jangada.protocol.v1.ErrorDetail;
 import dev.jangada.protocol.v1.LeaderMessage;
 import dev.jangada.protocol.v1.MasterAddress;
+import dev.jangada.protocol.v1.Report;
 import dev.jangada.protocol.v1.Welcome;
 import dev.jangada.protocol.v1.WorkerMessage;
 import java.util.List;
@@ -41,14 +42,21 @@ public final class LeaderConnection {
     /** How often a worker whose session is relayed tries to reach the leader directly. */
     private static final long PROBE_INTERVAL = MILLISECONDS.toNanos(5_000);
 
+    /** How long the stream that was left stays open. A worker that is heard but hears nothing is fenced after that. */
+    private static final long MAX_LEFT_OPEN = MILLISECONDS.toNanos(30_000);
+
+    private static final WorkerMessage EMPTY_REPORT =
+            WorkerMessage.newBuilder().setReport(Report.getDefaultInstance()).build();
+
     private final WorkerCore core;
     private final MasterStream.Network network;
     private final UnaryOperator<WorkerMessage> beforeSending;
     private final LeaderSearch search;
     private @Nullable MasterStream current;
-    /** The stream that the worker has left. It stays open during the search: a leader fences sooner once it closes. */
+    /** The stream that the worker has left. Heartbeats go on during the search, in case its leader is alive. */
     private @Nullable MasterStream left;
 
+    private long leftAt;
     private @Nullable MasterStream probe;
     private Welcome welcome = Welcome.getDefaultInstance();
     private long lastSent = -SMALL_NEWS;
@@ -202,6 +210,7 @@ public final class LeaderConnection {
         core.streamLost();
         current = null;
         left = stream;
+        leftAt = now;
         pongDue = NEVER;
         closeProbe();
         search.begin(stream.address(), why, now);
@@ -223,10 +232,20 @@ public final class LeaderConnection {
             probeLeader(stream, now);
         }
         if (current == null) {
+            keepLease(now);
             search.act(now);
             return false;
         }
         return report(current, now);
+    }
+
+    private void keepLease(long now) {
+        if (now - leftAt >= MAX_LEFT_OPEN) {
+            closeLeft();
+        } else if (left != null && now >= nextHeartbeat()) {
+            lastSent = now;
+            left.send(EMPTY_REPORT);
+        }
     }
 
     private boolean isSilent(long now) {
@@ -287,16 +306,18 @@ public final class LeaderConnection {
 
     /** A full stream still gets one heartbeat with a ping: a silent leader is the usual reason why it is full. */
     private long heartbeatDue(MasterStream stream) {
-        return stream.isReady() || mayPing()
-                ? lastSent + MILLISECONDS.toNanos(Math.max(10, welcome.getHeartbeatMillis()))
-                : NEVER;
+        return stream.isReady() || mayPing() ? nextHeartbeat() : NEVER;
+    }
+
+    private long nextHeartbeat() {
+        return lastSent + MILLISECONDS.toNanos(Math.max(10, welcome.getHeartbeatMillis()));
     }
 
     /** Returns when {@link #act} must be called if no event comes first. */
     public long dueAt() {
         MasterStream stream = current;
         if (stream == null) {
-            return search.dueAt();
+            return Math.min(search.dueAt(), left == null ? NEVER : nextHeartbeat());
         }
         long reportDue = Math.min(heartbeatDue(stream), stream.isReady() ? newsDue() : NEVER);
         return Math.min(reportDue, Math.min(pongDue, probeDue));

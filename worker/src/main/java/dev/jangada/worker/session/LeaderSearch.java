@@ -30,8 +30,8 @@ final class LeaderSearch {
     /** Shorter than the lease, so that a stranded connection to the leader is replaced before the worker is fenced. */
     private static final long HELLO_TIMEOUT = MILLISECONDS.toNanos(4_000);
 
-    /** Before its first Welcome a worker has nothing to lose, and its first TLS handshake is slow. */
-    private static final int FIRST_SEARCH_FACTOR = 3;
+    /** Gives more time to the first search, whose TLS handshakes are slow, and to a master whose last Hello has failed. */
+    private static final int SLOW_FACTOR = 3;
 
     /** An election takes about a second, so the rounds follow each other quickly for this long after a loss. */
     private static final long EAGER = MILLISECONDS.toNanos(4_000);
@@ -50,12 +50,12 @@ final class LeaderSearch {
     private @Nullable String hint;
     private @Nullable MasterStream latest;
     private int position;
-    private int slowness = FIRST_SEARCH_FACTOR;
+    private int slowness = SLOW_FACTOR;
     private long beganAt;
     private long askAt;
     private String trouble = "none was asked yet";
 
-    private record Hello(MasterStream stream, long sentAt) {}
+    private record Hello(MasterStream stream, long sentAt, long timeout) {}
 
     LeaderSearch(
             List<String> configured,
@@ -115,7 +115,7 @@ final class LeaderSearch {
         }
         MasterStream stream = network.open(address);
         askedThisRound.add(address);
-        open.put(address, new Hello(stream, now));
+        open.put(address, new Hello(stream, now, HELLO_TIMEOUT * (failed.contains(address) ? SLOW_FACTOR : slowness)));
         latest = stream;
         askAt = now + waitNanos;
         stream.send(hello.build());
@@ -183,10 +183,9 @@ final class LeaderSearch {
 
     /** Gives up the Hellos that have timed out, and sends the next one if it is due. */
     void act(long now) {
-        long timeout = HELLO_TIMEOUT * slowness;
         for (Hello hello : List.copyOf(open.values())) {
-            if (now - hello.sentAt() >= timeout) {
-                failed(hello.stream(), "no answer within " + timeout / 1_000_000 + " ms", now);
+            if (now - hello.sentAt() >= hello.timeout()) {
+                failed(hello.stream(), "no answer within " + hello.timeout() / 1_000_000 + " ms", now);
             }
         }
         if (now < askAt) {
@@ -232,7 +231,7 @@ final class LeaderSearch {
     long dueAt() {
         long due = askAt;
         for (Hello hello : open.values()) {
-            due = Math.min(due, hello.sentAt() + HELLO_TIMEOUT * slowness);
+            due = Math.min(due, hello.sentAt() + hello.timeout());
         }
         return due;
     }

@@ -147,6 +147,32 @@ class LeaderConnectionTest {
         assertThat(streams).filteredOn(stream -> !stream.isClosed).containsExactly(to("m2"));
     }
 
+    /** After a false alarm, a starved worker may need longer than its lease for a new TLS handshake. */
+    @Test
+    void workerKeepsItsLeaseOnTheOldStreamForAWhile() {
+        FakeStream old = attach();
+        pass(2_000);
+        for (int second = 0; second < 20; second++) {
+            int sent = old.sent.size();
+            pass(1_000);
+            assertThat(old.sent).hasSize(sent + 1);
+        }
+        pass(20_000);
+        assertThat(old.isClosed).isTrue();
+    }
+
+    @Test
+    void secondHelloToASlowMasterGetsMoreTime() {
+        attach();
+        pass(2_000);
+        FakeStream first = to("m1");
+        pass(6_000);
+        FakeStream second = to("m1");
+        assertThat(first.isClosed).isTrue();
+        pass(6_000);
+        assertThat(second.isClosed).isFalse();
+    }
+
     @Test
     void silentLeaderIsLeftWhenItsStreamIsFull() {
         attach().isReady = false;
