@@ -80,6 +80,19 @@ public abstract class OwnershipContract {
     }
 
     @Test
+    void cleanupKnowsThatItsJobHasPublishedWhateverTheRoleOfItsUser() throws IOException {
+        for (Principal user : List.of(Principal.NONE, ANA, OLGA)) {
+            String output = freshPlace() + "/out";
+            Manifest manifest = written(output, user);
+            STORAGE.output(output, manifest.owner()).publish(manifest);
+
+            assertThat(STORAGE.output(output, manifest.owner()).abort())
+                    .as("%s", user)
+                    .isTrue();
+        }
+    }
+
+    @Test
     void outputWithoutAnOwnerIsReplacedOnlyByAnOperator() throws IOException {
         String output = freshPlace() + "/out";
         publish(output, Principal.NONE);

@@ -1,5 +1,8 @@
 package dev.jangada.storage;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Identifies a job among those of all clusters, in all their lives: what a job writes carries it, so that nothing of
  * one job is ever taken for another's.
@@ -17,9 +20,15 @@ public record JobIdentity(String cluster, String incarnation, String job, Princi
         this(cluster, incarnation, job, Principal.NONE);
     }
 
-    /** Whether both name the same job. Files do not keep all of the principal, so {@code equals} does not tell. */
-    boolean isSameJob(JobIdentity other) {
-        return isOfTheSameLife(other) && job.equals(other.job);
+    /** Returns whether both name the same job. The principal is ignored, because files do not keep all of it. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof JobIdentity that && isOfTheSameLife(that) && job.equals(that.job);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(cluster, incarnation, job);
     }
 
     /** What tells this job from all others, as a part of a file's name; throws if it could not be one. */

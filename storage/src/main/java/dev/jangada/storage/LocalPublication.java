@@ -91,9 +91,7 @@ final class LocalPublication {
     }
 
     private boolean isOurs(Path directory) throws IOException {
-        return ManifestJson.ownerOf(directory)
-                .filter(committed.owner()::isSameJob)
-                .isPresent();
+        return ManifestJson.ownerOf(directory).filter(committed.owner()::equals).isPresent();
     }
 
     /** Whether a step failed because another publisher of this job was faster. */
