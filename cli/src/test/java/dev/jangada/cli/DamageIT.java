@@ -138,7 +138,11 @@ class DamageIT {
         for (Path output : outputs) {
             String worker =
                     cluster().resolve("nodes").relativize(output).getName(0).toString();
-            assertThat(told).contains("worker " + worker, output.getFileName().toString());
+            // A reader that got a damaged block through the data port knows the map task, but not the file.
+            String file = output.getFileName().toString();
+            assertThat(told)
+                    .contains("worker " + worker)
+                    .containsAnyOf(file, "corrupt run of map task " + file.split("-")[1] + ":");
         }
         assertThat(committed(end, Stage.MAP)).isEqualTo(4);
         assertThat(end.attempts().started()).isGreaterThanOrEqualTo(1 + 4 + 3 + 3 + 1);

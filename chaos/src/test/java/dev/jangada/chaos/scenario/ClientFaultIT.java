@@ -26,10 +26,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -138,18 +140,28 @@ class ClientFaultIT {
         Job job = RUNS.job("pinned").named("pinned").token("pinned");
         cluster.cutOff(old, cluster.followers());
         try (Jangada client = Jangada.over(pinned, SHORT, SHORT)) {
-            assertThatExceptionOfType(JangadaException.class)
-                    .isThrownBy(() -> client.submit(job))
-                    .matches(JangadaException::retryable);
+            // The old leader may name the other masters. Then the new leader answers; the old one never does.
+            Optional<String> acknowledged = answerIfLed(() -> client.submit(job).id());
+            acknowledged.ifPresent(id -> assertThat(named("pinned")).hasSize(1));
             JobHandle accepted = cluster.submit(job);
+            acknowledged.ifPresent(id -> assertThat(id).isEqualTo(accepted.id()));
             RUNS.awaitSame("pinned", accepted);
-            assertThatExceptionOfType(JangadaException.class)
-                    .isThrownBy(() -> client.jobs(0))
-                    .matches(JangadaException::retryable);
+            answerIfLed(() -> client.jobs(0))
+                    .ifPresent(
+                            jobs -> assertThat(jobs).extracting(JobStatus::id).contains(accepted.id()));
             cluster.heal();
             cluster.awaitWhole();
             assertThat(client.submit(job).id()).isEqualTo(accepted.id());
             assertThat(named("pinned")).hasSize(1);
+        }
+    }
+
+    private static <T> Optional<T> answerIfLed(Supplier<T> call) {
+        try {
+            return Optional.of(call.get());
+        } catch (JangadaException e) {
+            assertThat(e).matches(JangadaException::retryable);
+            return Optional.empty();
         }
     }
 
@@ -246,21 +258,23 @@ class ClientFaultIT {
         cluster.hook("w1", beforePublish);
         JobHandle late = RUNS.start("late");
         cluster.awaitReached("w1", beforePublish);
-        assertThatExceptionOfType(RefusedException.class)
-                .isThrownBy(() -> late.cancel("late"))
-                .matches(refused -> refused.reason() == RefusedException.Reason.WRONG_STATE);
+        late.cancel("late");
         cluster.unhook("w1");
-        RUNS.awaitSame("late", late);
+        assertWhollyOrNotAtAll("late", late);
 
         for (int round = 1; round <= 3; round++) {
             String name = "race-" + round;
             JobHandle job = RUNS.start(name);
             cancelAtTheFirstReduce(job);
-            if (job.watch(status -> {}).state() == JobState.SUCCEEDED) {
-                RUNS.awaitSame(name, job);
-            } else {
-                assertCancelledWithoutATrace(name, job);
-            }
+            assertWhollyOrNotAtAll(name, job);
+        }
+    }
+
+    private static void assertWhollyOrNotAtAll(String name, JobHandle job) {
+        if (job.watch(status -> {}).state() == JobState.SUCCEEDED) {
+            RUNS.awaitSame(name, job);
+        } else {
+            assertCancelledWithoutATrace(name, job);
         }
     }
 

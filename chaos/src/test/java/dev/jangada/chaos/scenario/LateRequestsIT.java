@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -147,13 +148,15 @@ class LateRequestsIT {
         JobHandle job = RUNS.startGated("outcome");
         String victim = RUNS.worker("w1").liveAttempts() > 0 ? "w1" : "w2";
         String other = victim.equals("w1") ? "w2" : "w1";
-        String leader = cluster.leader();
         long epoch = RUNS.worker(victim).epoch();
         Hook keeps = Hook.pause("dev.jangada.worker.local.JobDirectory#keep", Place.ENTRY);
         Hook ended = Hook.note("dev.jangada.worker.session.WorkerCore#finished", Place.EXIT);
         cluster.hook(other, keeps);
         cluster.hook(victim, ended);
-        cluster.links().set(Map.of(new Link(victim, leader), LinkRule.HOLD));
+        // To all masters, since a follower would relay its session.
+        cluster.links()
+                .set(cluster.masters().stream()
+                        .collect(Collectors.toMap(master -> new Link(victim, master), master -> LinkRule.HOLD)));
         RUNS.openGate("outcome");
         cluster.awaitReached(victim, ended);
         cluster.awaitThat("it is fenced", () -> RUNS.worker(victim).state().equals("FENCED"));

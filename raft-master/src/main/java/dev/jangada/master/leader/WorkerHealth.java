@@ -128,7 +128,8 @@ final class WorkerHealth {
             }
             long interval = last.targets().isEmpty() ? links.intervalMillis(worker) : ROUND_TIMEOUT_MILLIS;
             if (nowMillis - last.startMillis() >= interval) {
-                // Workers of one machine read each other's files, so their links matter only after a fetch has failed.
+                // Workers of one machine have no network between them, so their links matter only after a fetch has
+                // failed.
                 String machine = session.profile().machine();
                 List<Endpoint> targets = links.nextRound(worker, endpoints, to -> !machine.equals(machines.get(to)));
                 Round round = new Round(++lastRoundId, nowMillis, targets);
