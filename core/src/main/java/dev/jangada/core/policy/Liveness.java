@@ -55,7 +55,7 @@ public record Liveness(long leaseMillis, long reconnectMillis) {
     /**
      * Returns whether the leader's own network has more likely failed than its workers: several workers are silent on open
      * connections, and no worker is heard. A fence would then discard their work, and no other worker could take it over.
-     * The caller extends the grace while this holds, which is for 12 leases at most.
+     * The caller then extends the grace until it hears a worker, or until {@link #maxCutOffMillis} have passed.
      */
     public boolean isLeaderCutOff(ClusterState state, Map<WorkerId, Sighting> seen, long nowMillis) {
         int silent = 0;
@@ -67,7 +67,12 @@ public record Liveness(long leaseMillis, long reconnectMillis) {
                 shortestSilence = Math.min(shortestSilence, nowMillis - sighting.lastHeardMillis());
             }
         }
-        return silent > 1 && shortestSilence > leaseMillis / 2 && shortestSilence <= MAX_CUT_OFF_LEASES * leaseMillis;
+        return silent > 1 && shortestSilence > leaseMillis / 2 && shortestSilence <= maxCutOffMillis();
+    }
+
+    /** Returns how long a leader that is cut off waits for its workers: 12 leases. */
+    public long maxCutOffMillis() {
+        return MAX_CUT_OFF_LEASES * leaseMillis;
     }
 
     private boolean isOverdue(Sighting sighting, long nowMillis) {

@@ -239,6 +239,7 @@ public final class LeaderTerm {
 
         @Override
         public void greeted(LeaderEvent.Greeted event) {
+            planning.heardWorker();
             try {
                 register(WorkerSession.greeted(event.channel(), event.hello()));
                 event.channel().receiveNext();
@@ -249,6 +250,7 @@ public final class LeaderTerm {
 
         @Override
         public void reported(LeaderEvent.Reported event) {
+            planning.heardWorker();
             WorkerSession session = sessions.on(event.channel()).orElse(null);
             if (session == null) {
                 return; // the stream ends

@@ -67,6 +67,7 @@ final class Planning implements WorkerReports.Listener {
     private Availability availability = Availability.ALL;
 
     private long nobodyIsFencedBefore;
+    private long cutOffUntil = Long.MIN_VALUE;
     private long lastTickMillis;
     private int ticks;
 
@@ -92,6 +93,11 @@ final class Planning implements WorkerReports.Listener {
         this.lastTickMillis = soft.readyAtMillis();
     }
 
+    /** Notes that a worker was heard, so this leader is not cut off from all of them. */
+    void heardWorker() {
+        cutOffUntil = Long.MIN_VALUE;
+    }
+
     /** What the passing of time asks for: fences, backups, timeouts, and dropping what is old. */
     List<Command> atTick(ClusterState state, long nowMillis) {
         if (nowMillis - lastTickMillis > Math.max(2 * tickMillis, leaseMillis / 4)) {
@@ -107,7 +113,11 @@ final class Planning implements WorkerReports.Listener {
                             worker.id(),
                             new Liveness.Sighting(contact.heardMillis(), connected.contains(worker.id()))));
         }
-        if (liveness.isLeaderCutOff(state, seen, nowMillis)) {
+        // Once begun, the wait outlasts the silent streams, which gRPC's keep-alive ends after 15 s.
+        if (nowMillis >= cutOffUntil && liveness.isLeaderCutOff(state, seen, nowMillis)) {
+            cutOffUntil = nowMillis + liveness.maxCutOffMillis();
+        }
+        if (nowMillis < cutOffUntil) {
             nobodyIsFencedBefore = nowMillis + leaseMillis;
         }
         List<Command> wanted = new ArrayList<>();

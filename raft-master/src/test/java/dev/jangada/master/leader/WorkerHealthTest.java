@@ -118,6 +118,8 @@ class WorkerHealthTest {
                     worker.drain().stream()
                             .filter(work -> !(holdsReduces && FakeWorker.isOf(TaskStage.REDUCE, work)))
                             .forEach(work -> take(new LeaderEvent.Reported(worker, run(id, worker, work))));
+                } else {
+                    take(new LeaderEvent.Writable(worker)); // lets the leader tick when no worker speaks
                 }
             });
         }
@@ -189,6 +191,24 @@ class WorkerHealthTest {
     private List<String> findings(Job job) {
         return core.read(state -> Explanation.of(job, state, leader.soft(), ZoneOffset.UTC, now))
                 .getFindingsList();
+    }
+
+    @Test
+    void leaderThatIsCutFromAllWorkersWaitsForThemAlsoAfterItsKeepAliveEndsTheirStreams() {
+        attach("w1", "w2");
+        pass(2);
+        frozen = Set.of("w1", "w2");
+        pass(15);
+        workers.values().forEach(worker -> take(new LeaderEvent.HungUp(worker)));
+        pass(30);
+        assertThat(trustedWorkers()).isEqualTo(2);
+        pass(30);
+        assertThat(trustedWorkers()).isZero();
+    }
+
+    private long trustedWorkers() {
+        return core.read(state ->
+                state.workers().stream().filter(worker -> worker.isTrusted()).count());
     }
 
     @Test
