@@ -17,27 +17,29 @@
 
   <modules>
     <module>api</module>
-    <module>testing</module>
-    <module>security</module>
-    <module>protocol</module>
-    <module>core</module>
-    <module>storage</module>
-    <module>storage-s3</module>
-    <module>storage-hadoop</module>
-    <module>data</module>
-    <module>engine</module>
+    <module>lib/formats</module>
+    <module>lib/planner</module>
+    <module>lib/testing</module>
+    <module>lib/security</module>
+    <module>lib/protocol</module>
+    <module>lib/core</module>
+    <module>lib/storage</module>
+    <module>lib/data</module>
+    <module>lib/engine</module>
+    <module>plugins/storage-s3</module>
+    <module>plugins/storage-hadoop</module>
     <module>raft-master</module>
     <module>worker</module>
     <module>client</module>
-    <module>embedded</module>
     <module>examples</module>
+    <module>plugins/embedded</module>
     <module>cli</module>
-    <module>s3-server</module>
-    <module>storage-tests</module>
     <module>simulator</module>
     <module>chaos</module>
-    <module>benchmarks</module>
-    <module>house-rules</module>
+    <module>tests/s3-server</module>
+    <module>tests/integration</module>
+    <module>tests/benchmarks</module>
+    <module>tests/architecture</module>
   </modules>
 
   <properties>
@@ -108,7 +110,7 @@
 
     <!-- A test that hangs fails with a thread dump; a JVM of tests that hangs beyond an interrupt is killed. Long runs ask for more. -->
     <test.timeout>10 m</test.timeout>
-    <test.jvm.timeout.seconds>2400</test.jvm.timeout.seconds>
+    <test.jvm.timeout.seconds>5400</test.jvm.timeout.seconds>
     <!-- Options of the JVMs of tests, and of what they start: these live for seconds, and the second compiler costs more
          than it gives, and so does the first one for code that runs some hundred times; alone, it gets room for less code than
          the planted bugs need. What javac has just written
@@ -195,6 +197,16 @@
       </dependency>
       <dependency>
         <groupId>dev.jangada</groupId>
+        <artifactId>jangada-formats</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.jangada</groupId>
+        <artifactId>jangada-planner</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.jangada</groupId>
         <artifactId>jangada-testing</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -274,6 +286,12 @@
         <groupId>dev.jangada</groupId>
         <artifactId>jangada-cli</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.jangada</groupId>
+        <artifactId>jangada-cli</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>dev.jangada</groupId>
@@ -684,7 +702,7 @@
   </build>
 
   <profiles>
-    <!-- What is shipped, in release/target/files: docs/deployment.md. -->
+    <!-- What is shipped, in release/target/files: docs/operations/deployment.md. -->
     <profile>
       <id>release</id>
       <modules>

@@ -2,7 +2,7 @@ import dev.jangada.api.*;
 import dev.jangada.client.Jangada;
 import java.util.*;
 
-/** Finds the highest temperature of each year in the data set {@code ncdc}, as courses write it: see {@code docs/course.md}. */
+/** Finds the highest temperature of each year in the data set {@code ncdc}, as courses write it: see {@code docs/guides/course.md}. */
 class HottestYears implements JobDefinition {
     @Override
     public void define(JobBuilder job) {

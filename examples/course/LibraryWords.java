@@ -1,7 +1,7 @@
 import dev.jangada.api.*;
 import dev.jangada.client.Jangada;
 
-/** Counts the words of the data set {@code dlib}, as courses write it: see {@code docs/course.md}. */
+/** Counts the words of the data set {@code dlib}, as courses write it: see {@code docs/guides/course.md}. */
 class LibraryWords implements JobDefinition {
     @Override
     public void define(JobBuilder job) {

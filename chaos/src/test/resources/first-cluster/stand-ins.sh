@@ -1,5 +1,5 @@
 # Shell functions that stand in for what the hosts of the test bed lack. FirstClusterIT puts them before each block of
-# docs/first-cluster.md. SHARED is the bed's shared directory; its subdirectory "debian" is a copy of release/debian.
+# docs/tutorials/first-cluster.md. SHARED is the bed's shared directory; its subdirectory "debian" is a copy of release/debian.
 
 apt-get() {
     case $* in

@@ -1,5 +1,6 @@
 package dev.jangada.api;
 
+import dev.jangada.api.error.JobDefinitionException;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
@@ -57,9 +58,9 @@ public final class Arguments {
     }
 
     /** A text with a default. */
-    public String string(String name, String otherwise) {
+    public String string(String name, String defaultValue) {
         String value = find(name);
-        return value == null ? otherwise : value;
+        return value == null ? defaultValue : value;
     }
 
     /** A required whole number. */
@@ -68,13 +69,13 @@ public final class Arguments {
     }
 
     /** A whole number with a default. */
-    public int intValue(String name, int otherwise) {
-        return contains(name) ? intValue(name) : otherwise;
+    public int intValue(String name, int defaultValue) {
+        return contains(name) ? intValue(name) : defaultValue;
     }
 
     /** A whole number with a default, within bounds. */
-    public int intValue(String name, int otherwise, int least, int greatest) {
-        return contains(name) ? (int) parse(name, required(name, "NUMBER"), least, greatest) : otherwise;
+    public int intValue(String name, int defaultValue, int min, int max) {
+        return contains(name) ? (int) parse(name, required(name, "NUMBER"), min, max) : defaultValue;
     }
 
     /** A required whole number of 64 bits. */
@@ -83,8 +84,8 @@ public final class Arguments {
     }
 
     /** A whole number of 64 bits with a default. */
-    public long longValue(String name, long otherwise) {
-        return contains(name) ? longValue(name) : otherwise;
+    public long longValue(String name, long defaultValue) {
+        return contains(name) ? longValue(name) : defaultValue;
     }
 
     /** A required number. */
@@ -98,15 +99,15 @@ public final class Arguments {
     }
 
     /** A number with a default. */
-    public double doubleValue(String name, double otherwise) {
-        return contains(name) ? doubleValue(name) : otherwise;
+    public double doubleValue(String name, double defaultValue) {
+        return contains(name) ? doubleValue(name) : defaultValue;
     }
 
     /** A finite number with a default, and not below some other. */
-    public double doubleValue(String name, double otherwise, double least) {
-        double value = doubleValue(name, otherwise);
-        if (!(value >= least && value < Double.POSITIVE_INFINITY)) {
-            throw wrong(name, required(name, "NUMBER"), "a number from " + least + " on", null);
+    public double doubleValue(String name, double defaultValue, double min) {
+        double value = doubleValue(name, defaultValue);
+        if (!(value >= min && value < Double.POSITIVE_INFINITY)) {
+            throw wrong(name, required(name, "NUMBER"), "a number from " + min + " on", null);
         }
         return value;
     }
@@ -137,21 +138,21 @@ public final class Arguments {
         return values.get(name);
     }
 
-    private static long parse(String name, String value, long least, long greatest) {
+    private static long parse(String name, String value, long min, long max) {
         long number;
         try {
             number = Long.parseLong(value);
         } catch (NumberFormatException e) {
             throw wrong(name, value, "a whole number", e);
         }
-        if (number < least || number > greatest) {
-            throw wrong(name, value, "a whole number from " + least + " to " + greatest, null);
+        if (number < min || number > max) {
+            throw wrong(name, value, "a whole number from " + min + " to " + max, null);
         }
         return number;
     }
 
-    private static JobDefinitionException wrong(String name, String value, String wanted, @Nullable Throwable cause) {
-        String message = "argument '" + name + "' is '" + value + "', but must be " + wanted;
+    private static JobDefinitionException wrong(String name, String value, String expected, @Nullable Throwable cause) {
+        String message = "argument '" + name + "' is '" + value + "', but must be " + expected;
         return cause == null ? new JobDefinitionException(message) : new JobDefinitionException(message, cause);
     }
 }

@@ -1,5 +1,7 @@
 package dev.jangada.api;
 
+import dev.jangada.api.text.Utf8;
+
 /**
  * A whole input file.
  *

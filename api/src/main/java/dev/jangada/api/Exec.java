@@ -1,5 +1,10 @@
 package dev.jangada.api;
 
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.function.BiMapFunction;
+import dev.jangada.api.function.Emitter;
+import dev.jangada.api.function.Values;
+import dev.jangada.api.type.Type;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -11,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Describes a job by the parameters that courses give it, {@code exec({keys, map, reduce, compact, out, memory, rounds})}, over the objects
- * of a named data set. It adds nothing to {@link Keyed}. Used by one thread.
+ * of a named data set. It adds nothing to {@link KeyedDataSet}. Used by one thread.
  *
  * <pre>{@code
  * Exec.on("dlib")
@@ -33,17 +38,17 @@ import org.jspecify.annotations.Nullable;
 public final class Exec<K, V, K2, V2> {
     private final Input<K, V> input;
     private final Class<K2> keyClass;
-    private final Function<Keyed<K, V>, Keyed<K2, V2>> mapping;
-    private UnaryOperator<Keyed<K2, V2>> compacting = pairs -> pairs;
-    private Function<Keyed<K2, V2>, Keyed<K2, ?>> reducing = pairs -> pairs;
+    private final Function<KeyedDataSet<K, V>, KeyedDataSet<K2, V2>> mapping;
+    private UnaryOperator<KeyedDataSet<K2, V2>> compacting = pairs -> pairs;
+    private Function<KeyedDataSet<K2, V2>, KeyedDataSet<K2, ?>> reducing = pairs -> pairs;
     private Class<?> resultClass;
-    private Consumer<Keyed<?, ?>> ending = Keyed::writeText;
+    private Consumer<KeyedDataSet<?, ?>> ending = KeyedDataSet::writeText;
     private boolean memory;
     private int rounds = 1;
 
     /** Maps one object to any number of pairs. */
     @FunctionalInterface
-    public interface ObjectFunction<K, V, K2, V2> {
+    public interface EntryFunction<K, V, K2, V2> {
         /** Called once for each object. */
         void map(K key, V value, Emitter<K2, V2> out) throws Exception;
     }
@@ -69,17 +74,17 @@ public final class Exec<K, V, K2, V2> {
 
         /** The map function, and the classes of the keys and values that it emits. */
         public <K2, V2> Exec<K, V, K2, V2> map(
-                Class<K2> emittedKey, Class<V2> emittedValue, ObjectFunction<K, V, K2, V2> function) {
+                Class<K2> emittedKey, Class<V2> emittedValue, EntryFunction<K, V, K2, V2> function) {
             return new Exec<>(this, emittedKey, emittedValue, function);
         }
 
-        private Keyed<K, V> load(JobBuilder job) {
+        private KeyedDataSet<K, V> load(JobBuilder job) {
             return keys == null ? job.load(name, keyClass, valueClass) : job.load(name, keyClass, valueClass, keys);
         }
     }
 
     @SuppressWarnings("unchecked") // entries are neither grouped nor written, so they need no type
-    private Exec(Input<K, V> input, Class<K2> keyClass, Class<V2> valueClass, ObjectFunction<K, V, K2, V2> function) {
+    private Exec(Input<K, V> input, Class<K2> keyClass, Class<V2> valueClass, EntryFunction<K, V, K2, V2> function) {
         this.input = input;
         this.keyClass = keyClass;
         this.resultClass = valueClass;
@@ -101,7 +106,7 @@ public final class Exec<K, V, K2, V2> {
     }
 
     /** Makes one value of some that a key has, before they travel. It may run never, once or often, as any combiner. */
-    public Exec<K, V, K2, V2> compact(PairMapper<? super K2, List<V2>, ? extends V2> function) {
+    public Exec<K, V, K2, V2> compact(BiMapFunction<? super K2, List<V2>, ? extends V2> function) {
         compacting = pairs -> pairs.combine((key, values, out) -> out.emit(function.map(key, list(values))));
         return this;
     }
@@ -112,7 +117,7 @@ public final class Exec<K, V, K2, V2> {
      * @param type left out, as in {@link DataSet}
      */
     @SuppressWarnings("unchecked") // an array of R..., which only tells its class
-    public <R> Exec<K, V, K2, V2> reduce(PairMapper<? super K2, List<V2>, ? extends R> function, R... type) {
+    public <R> Exec<K, V, K2, V2> reduce(BiMapFunction<? super K2, List<V2>, ? extends R> function, R... type) {
         resultClass = type.getClass().getComponentType();
         reducing = pairs -> pairs.<R>mapGroups((key, values) -> function.map(key, list(values)), type);
         return this;
@@ -152,12 +157,13 @@ public final class Exec<K, V, K2, V2> {
                     + input.keyClass.getSimpleName() + " and " + input.valueClass.getSimpleName()
                     + ": let both be the same");
         }
-        Function<Keyed<K, V>, Keyed<K2, ?>> round = now -> reducing.apply(compacting.apply(mapping.apply(now)));
-        Keyed<K, V> objects = input.load(job);
+        Function<KeyedDataSet<K, V>, KeyedDataSet<K2, ?>> round =
+                now -> reducing.apply(compacting.apply(mapping.apply(now)));
+        KeyedDataSet<K, V> objects = input.load(job);
         ending.accept(
                 rounds == 1
                         ? round.apply(objects)
-                        : objects.rounds(rounds, (now, loop) -> (Keyed<K, V>) round.apply(now)));
+                        : objects.iterate(rounds, (now, loop) -> (KeyedDataSet<K, V>) round.apply(now)));
     }
 
     private static <T> List<T> list(Values<T> values) {

@@ -1,5 +1,9 @@
 package dev.jangada.api;
 
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.function.TaskContext;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.RecordType;
 import java.util.Collection;
 import java.util.List;
 
@@ -22,8 +26,7 @@ public interface JobBuilder {
     DataSet<Utf8> readNumberedText(String... inputs);
 
     /**
-     * Reads lines whose columns have tabs between them, as {@code writeText} writes records of the class; see {@link
-     * RecordType} for what may be in it. A CR at the end of a line is left out. A line that does not fit fails the job, or is
+     * Reads lines whose columns have tabs between them, as {@code writeText} writes records of the class; see {@link RecordType} for what may be in it. A CR at the end of a line is left out. A line that does not fit fails the job, or is
      * one of its skippable records. The records may be kept.
      *
      * <p>To leave out lines by what they look like, such as one with the names of the columns, read text and parse the others:
@@ -53,10 +56,10 @@ public interface JobBuilder {
      * @param keyClass of the keys, as they were saved; {@code String} for what {@code jangada data put} has stored
      * @param valueClass of the values, likewise. With other classes the job fails and says which ones are right
      */
-    <K, V> Keyed<K, V> load(String name, Class<K> keyClass, Class<V> valueClass);
+    <K, V> KeyedDataSet<K, V> load(String name, Class<K> keyClass, Class<V> valueClass);
 
     /** Reads some objects of a named data set. If it lacks any of these keys, the job fails and names them. */
-    <K, V> Keyed<K, V> load(String name, Class<K> keyClass, Class<V> valueClass, Collection<? extends K> keys);
+    <K, V> KeyedDataSet<K, V> load(String name, Class<K> keyClass, Class<V> valueClass, Collection<? extends K> keys);
 
     /** Records that stand in the program itself, in their order. */
     @SuppressWarnings("unchecked") // an array of R..., which only tells its class
@@ -69,7 +72,7 @@ public interface JobBuilder {
      * Notes that all tasks of the job see until it ends, whatever attempts and workers fail: for what must not be done twice, such
      * as a request to somebody's server. They lie with the output, so a job without one has none.
      */
-    Shared<Notes> notes();
+    Broadcast<WriteOnceStore> writeOnceStore();
 
     /**
      * A counter that functions can add to, and by which a loop can end. One with the same name is the same.

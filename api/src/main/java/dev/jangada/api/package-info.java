@@ -6,7 +6,7 @@
  * plan and every worker to get the functions. Nothing here opens a file, a socket or a thread, and the module depends on
  * nothing but nullness annotations.
  *
- * <p>Invariants: record views ({@link dev.jangada.api.Utf8}) are valid until the next record; encoded keys compare as
+ * <p>Invariants: record views ({@link dev.jangada.api.text.Utf8}) are valid until the next record; encoded keys compare as
  * unsigned bytes. What the engine reads of a definition is in {@link dev.jangada.api.plan}.
  */
 @NullMarked

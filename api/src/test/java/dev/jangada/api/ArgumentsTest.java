@@ -3,6 +3,8 @@ package dev.jangada.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.JobId;
 import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -45,7 +47,7 @@ class ArgumentsTest {
     }
 
     @Test
-    void whatWasNeverAskedForIsUnknown() {
+    void argumentsThatWereNeverReadAreUnknown() {
         Arguments given = Arguments.of(Map.of("a", "1", "typo", "2"));
         given.string("a");
         given.string("other", "");

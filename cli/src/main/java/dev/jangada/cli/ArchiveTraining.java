@@ -1,6 +1,7 @@
 package dev.jangada.cli;
 
 import dev.jangada.cli.logging.LogProfile;
+import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.master.FreePorts;
 import dev.jangada.security.CertificateAuthority;
 import java.io.IOException;

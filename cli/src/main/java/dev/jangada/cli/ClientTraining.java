@@ -1,6 +1,8 @@
 package dev.jangada.cli;
 
 import dev.jangada.cli.logging.LogProfile;
+import dev.jangada.cli.terminal.ExitCode;
+import dev.jangada.cli.terminal.Terminal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -9,33 +11,32 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A training run that loads the classes of the usual commands, and no server's: it runs them against the cluster of an {@link
- * ArchiveTraining}. Decision 12.
+ * A training run that loads the classes of the usual commands, and no server's: it runs them against the cluster of an {@link ArchiveTraining}. Decision 12.
  */
 final class ClientTraining {
     /** Then the archive has what was loaded so far. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private final Console console;
+    private final Terminal terminal;
 
     ClientTraining() {
-        Console own = Console.ofProcess();
+        Terminal own = Terminal.ofProcess();
         // Without the user's variables, which may name a real cluster.
-        this.console = new Console(own.out(), own.err(), Map.of(), false, own.width(), true);
+        this.terminal = new Terminal(own.out(), own.err(), Map.of(), false, own.width(), true);
     }
 
     /** Takes a text file, a place for an output, and the option that names the masters. */
     public static void main(String[] arguments) throws Exception {
         LogProfile.chooseFor();
         haltAfter(() -> {
-            FirstCall.begin(new String[] {"run", arguments[2]});
+            ConnectionWarmUp.begin(new String[] {"run", arguments[2]});
             return new ClientTraining().ask(arguments[0], Path.of(arguments[1]), arguments[2]);
         });
     }
 
     /** Runs a training and ends the process, with 0 if all commands have succeeded. */
     static void haltAfter(Callable<Boolean> training) throws Exception {
-        CompletableFuture.delayedExecutor(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+        CompletableFuture.delayedExecutor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .execute(() -> Runtime.getRuntime().halt(ExitCode.FAILED));
         int code = ExitCode.FAILED;
         try {
@@ -53,6 +54,6 @@ final class ClientTraining {
     }
 
     boolean succeeds(String... words) {
-        return JangadaCommand.execute(console, words) == ExitCode.SUCCEEDED;
+        return JangadaCommand.execute(terminal, words) == ExitCode.SUCCEEDED;
     }
 }

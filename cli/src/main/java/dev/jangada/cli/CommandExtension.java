@@ -1,5 +1,6 @@
 package dev.jangada.cli;
 
+import dev.jangada.cli.terminal.Terminal;
 import picocli.CommandLine;
 
 /**
@@ -11,5 +12,5 @@ public interface CommandExtension {
     String name();
 
     /** The command with its own subcommands. */
-    CommandLine command(Console console);
+    CommandLine command(Terminal terminal);
 }

@@ -1,5 +1,7 @@
 package dev.jangada.cli;
 
+import dev.jangada.cli.terminal.ExitCode;
+import dev.jangada.cli.terminal.Terminal;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
@@ -19,16 +21,16 @@ final class CompletionCommand implements Callable<Integer> {
     @Parameters(paramLabel = "bash|zsh")
     private Shell shell = Shell.BASH;
 
-    private final Console console;
+    private final Terminal terminal;
 
-    CompletionCommand(Console console) {
-        this.console = console;
+    CompletionCommand(Terminal terminal) {
+        this.terminal = terminal;
     }
 
     @Override
     public Integer call() throws Exception {
-        console.out().print(AutoComplete.bash("jangada", JangadaCommand.root(console, "", "")));
-        console.out().flush();
+        terminal.out().print(AutoComplete.bash("jangada", JangadaCommand.root(terminal, "", "")));
+        terminal.out().flush();
         return ExitCode.SUCCEEDED;
     }
 }

@@ -1,6 +1,29 @@
 package dev.jangada.cli;
 
+import dev.jangada.cli.admin.ClusterCommand;
+import dev.jangada.cli.admin.DoctorCommand;
+import dev.jangada.cli.admin.EventsCommand;
+import dev.jangada.cli.admin.MastersCommand;
+import dev.jangada.cli.admin.SecurityCommand;
+import dev.jangada.cli.admin.StatusCommand;
+import dev.jangada.cli.admin.SupportCommand;
+import dev.jangada.cli.admin.TopCommand;
+import dev.jangada.cli.admin.WorkersCommand;
+import dev.jangada.cli.job.DataCommand;
+import dev.jangada.cli.job.JobsCommand;
+import dev.jangada.cli.job.LogsCommand;
+import dev.jangada.cli.job.OutputCommand;
+import dev.jangada.cli.job.PlanCommand;
+import dev.jangada.cli.job.RunCommand;
+import dev.jangada.cli.job.WhyCommand;
 import dev.jangada.cli.logging.LogProfile;
+import dev.jangada.cli.render.Format;
+import dev.jangada.cli.server.ConsoleCommand;
+import dev.jangada.cli.server.MasterCommand;
+import dev.jangada.cli.server.WorkerCommand;
+import dev.jangada.cli.terminal.ExitCode;
+import dev.jangada.cli.terminal.ResultStream;
+import dev.jangada.cli.terminal.Terminal;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.time.Duration;
@@ -37,7 +60,7 @@ import picocli.CommandLine.ScopeType;
         })
 @SuppressWarnings("UnusedVariable") // picocli reads the fields of its options
 public final class JangadaCommand {
-    private static final Map<String, Function<Console, Object>> COMMANDS = commands();
+    private static final Map<String, Function<Terminal, Object>> COMMANDS = commands();
     private static final Set<String> GROUPS = Set.of("jobs", "workers", "masters");
 
     @Option(
@@ -50,8 +73,8 @@ public final class JangadaCommand {
     @Option(names = "--version", versionHelp = true, description = "show the version")
     private boolean version;
 
-    private static Map<String, Function<Console, Object>> commands() {
-        Map<String, Function<Console, Object>> commands = new LinkedHashMap<>();
+    private static Map<String, Function<Terminal, Object>> commands() {
+        Map<String, Function<Terminal, Object>> commands = new LinkedHashMap<>();
         commands.put("run", RunCommand::new);
         commands.put("plan", PlanCommand::new);
         commands.put("jobs", JobsCommand::new);
@@ -67,9 +90,9 @@ public final class JangadaCommand {
         commands.put("masters", MastersCommand::new);
         commands.put("security", SecurityCommand::new);
         commands.put("cluster", ClusterCommand::new);
-        commands.put("master", console -> new MasterCommand(console).commandLine());
-        commands.put("worker", console -> new WorkerCommand(console).commandLine());
-        commands.put("console", console -> new ConsoleCommand(console).commandLine());
+        commands.put("master", terminal -> new MasterCommand(terminal).commandLine());
+        commands.put("worker", terminal -> new WorkerCommand(terminal).commandLine());
+        commands.put("console", terminal -> new ConsoleCommand(terminal).commandLine());
         commands.put("support", SupportCommand::new);
         commands.put("completion", CompletionCommand::new);
         return commands;
@@ -78,50 +101,50 @@ public final class JangadaCommand {
     /** The process's entry. */
     public static void main(String[] arguments) {
         LogProfile.chooseFor(arguments);
-        FirstCall.begin(arguments);
+        ConnectionWarmUp.begin(arguments);
         ResultStream results = new ResultStream(new FileOutputStream(FileDescriptor.out));
-        Console console = Console.ofProcess(results);
+        Terminal terminal = Terminal.ofProcess(results);
         if (!LogProfile.isServer()) {
             System.setOut(System.err); // what the code of an embedded job prints is not a result of this command
         }
         int code;
         try {
-            code = execute(console, arguments);
+            code = execute(terminal, arguments);
         } catch (Error e) { // such as no memory or no thread: what already runs must not hold the process
-            console.say(ErrorReport.sentence(e));
+            terminal.printMessage(ErrorHandler.describe(e));
             Runtime.getRuntime().halt(ExitCode.FAILED);
             throw e;
         }
-        int ended = results.endWith(code, console);
-        console.err().flush();
+        int ended = results.endWith(code, terminal);
+        terminal.err().flush();
         System.exit(ended);
     }
 
     /** Runs one command line and returns the exit code. */
-    static int execute(Console console, String... arguments) {
+    static int execute(Terminal terminal, String... arguments) {
         List<String> words = withDefaultVerb(arguments);
-        CommandLine root = root(console, words.get(0), words.size() > 1 ? words.get(1) : "");
+        CommandLine root = root(terminal, words.get(0), words.size() > 1 ? words.get(1) : "");
         return root.execute(words.toArray(String[]::new));
     }
 
     /** The command line with the one command and verb that are called; with all where there is none of that name. */
-    static CommandLine root(Console console, String first, String verb) {
+    static CommandLine root(Terminal terminal, String first, String verb) {
         CommandLine root = new CommandLine(new JangadaCommand());
         COMMANDS.forEach((name, command) -> {
             if (name.equals(first) || !COMMANDS.containsKey(first)) {
-                root.addSubcommand(name, Verbs.complete(command.apply(console), verb));
+                root.addSubcommand(name, LazySubcommands.complete(command.apply(terminal), verb));
             }
         });
         if (!COMMANDS.containsKey(first)) {
             ServiceLoader.load(CommandExtension.class)
-                    .forEach(extension -> root.addSubcommand(extension.name(), extension.command(console)));
+                    .forEach(extension -> root.addSubcommand(extension.name(), extension.command(terminal)));
         }
-        ErrorReport errors = new ErrorReport(console);
+        ErrorHandler errors = new ErrorHandler(terminal);
         return root.registerConverter(Duration.class, Format::parseDuration)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExpandAtFiles(false) // Keys and names of files may begin with @.
-                .setOut(Console.writer(console.out()))
-                .setErr(Console.writer(console.err()))
+                .setOut(Terminal.writer(terminal.out()))
+                .setErr(Terminal.writer(terminal.err()))
                 .setExecutionExceptionHandler(errors)
                 .setParameterExceptionHandler(errors);
     }
@@ -146,7 +169,7 @@ public final class JangadaCommand {
     }
 
     /** The version in the jar's manifest. */
-    static final class Version implements IVersionProvider {
+    public static final class Version implements IVersionProvider {
         @Override
         public String[] getVersion() {
             String version = JangadaCommand.class.getPackage().getImplementationVersion();

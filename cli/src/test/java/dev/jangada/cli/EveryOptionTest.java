@@ -2,6 +2,7 @@ package dev.jangada.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.cli.terminal.ExitCode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,7 +22,7 @@ class EveryOptionTest {
 
     static Stream<CommandLine> commands() {
         List<CommandLine> all = new ArrayList<>();
-        collect(JangadaCommand.root(new TestConsole().console(), "", ""), all);
+        collect(JangadaCommand.root(new TestTerminal().console(), "", ""), all);
         return all.stream();
     }
 
@@ -48,7 +49,7 @@ class EveryOptionTest {
     void wrongValueIsNamedInWords(CommandLine command) {
         for (OptionSpec option : command.getCommandSpec().options()) {
             if (hasForm(option)) {
-                TestConsole console = new TestConsole();
+                TestTerminal console = new TestTerminal();
                 assertThat(console.run(words(command, option.longestName() + "=?!")))
                         .isEqualTo(ExitCode.USAGE);
                 assertThat(console.err()).contains("?!").doesNotContainPattern(ADDRESS);
@@ -59,7 +60,7 @@ class EveryOptionTest {
     @ParameterizedTest
     @MethodSource("commands")
     void helpIsInWords(CommandLine command) {
-        TestConsole console = new TestConsole();
+        TestTerminal console = new TestTerminal();
         assertThat(console.run(words(command, "--help"))).isZero();
         assertThat(console.out()).doesNotContainPattern(ADDRESS);
     }

@@ -2,13 +2,14 @@ package dev.jangada.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.cli.terminal.ExitCode;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class JangadaCommandTest {
-    private final TestConsole console = new TestConsole();
+    private final TestTerminal console = new TestTerminal();
 
     @ParameterizedTest
     @CsvSource(
@@ -59,7 +60,7 @@ class JangadaCommandTest {
 
     @Test
     void mastersOfTheEnvironmentAreChecked() {
-        TestConsole withVariable = new TestConsole(Map.of("JANGADA_MASTERS", "m1:x"), false);
+        TestTerminal withVariable = new TestTerminal(Map.of("JANGADA_MASTERS", "m1:x"), false);
         assertThat(withVariable.run("jobs")).isEqualTo(ExitCode.USAGE);
         assertThat(withVariable.err()).contains("JANGADA_MASTERS: 'm1:x'");
     }

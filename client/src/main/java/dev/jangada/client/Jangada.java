@@ -1,18 +1,18 @@
 package dev.jangada.client;
 
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.plan.DataSetNames;
-import dev.jangada.client.rpc.MasterAddresses;
-import dev.jangada.client.rpc.MasterClient;
-import dev.jangada.client.rpc.StatusDecoder;
-import dev.jangada.client.shipping.JobSubmission;
-import dev.jangada.client.shipping.SharedPaths;
+import dev.jangada.api.internal.DataSetNames;
+import dev.jangada.client.address.MasterAddresses;
+import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.client.internal.rpc.StatusDecoder;
+import dev.jangada.client.internal.shipping.JobSubmission;
+import dev.jangada.client.internal.shipping.SharedPathCheck;
 import dev.jangada.client.spi.EmbeddedClusterProvider;
 import dev.jangada.client.spi.EmbeddedClusterProvider.RunningCluster;
 import dev.jangada.data.DataSetAddress;
-import dev.jangada.data.Home;
 import dev.jangada.data.NamedDataSet;
-import dev.jangada.protocol.Removal;
+import dev.jangada.data.Warehouse;
+import dev.jangada.protocol.RemovalJob;
 import dev.jangada.storage.AbsolutePaths;
 import dev.jangada.storage.StorageException;
 import java.time.Duration;
@@ -34,17 +34,17 @@ import org.slf4j.LoggerFactory;
  * }</pre>
  *
  * <p>Nothing is sent before the first call. A call looks for the leader for ten seconds; waiting for a job looks for
- * {@link #WAIT_PATIENCE} each time the leader is lost. Thread-safe.
+ * {@link #WAIT_TIMEOUT} each time the leader is lost. Thread-safe.
  */
 public final class Jangada implements AutoCloseable {
     /** The environment variable that names the masters. */
     public static final String MASTERS_VARIABLE = "JANGADA_MASTERS";
 
     /** How long a call looks for a leader. */
-    public static final Duration CALL_PATIENCE = Duration.ofSeconds(10);
+    public static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
 
     /** How long a wait for a job looks for a leader, each time there is none. */
-    public static final Duration WAIT_PATIENCE = Duration.ofSeconds(90);
+    public static final Duration WAIT_TIMEOUT = Duration.ofSeconds(90);
 
     private final MasterClient masters;
     private final Duration waitPatience;
@@ -72,7 +72,7 @@ public final class Jangada implements AutoCloseable {
      * @throws IllegalArgumentException when it is not such a list
      */
     public static Jangada connect(String masters) {
-        return over(MasterAddresses.parse(masters), CALL_PATIENCE, WAIT_PATIENCE);
+        return over(MasterAddresses.parse(masters), CALL_TIMEOUT, WAIT_TIMEOUT);
     }
 
     /**
@@ -82,7 +82,7 @@ public final class Jangada implements AutoCloseable {
      */
     public static Jangada embedded() {
         RunningCluster cluster = EmbeddedClusterProvider.find().start();
-        return new Jangada(new MasterClient(cluster.masters(), CALL_PATIENCE), WAIT_PATIENCE, cluster);
+        return new Jangada(new MasterClient(cluster.masters(), CALL_TIMEOUT), WAIT_TIMEOUT, cluster);
     }
 
     /** Goes to a cluster with patience of one's own choice. */
@@ -107,7 +107,7 @@ public final class Jangada implements AutoCloseable {
     @SuppressWarnings("SystemExitOutsideMain") // it stands for the main method
     public static void launch(Class<? extends JobDefinition> program, String... words) {
         try {
-            JobStatus end = Launcher.launch(program, List.of(words));
+            JobStatus end = MainLauncher.launch(program, List.of(words));
             System.err.println(end.id() + " has succeeded"
                     + end.output().map(output -> ": " + output).orElse(""));
         } catch (IllegalArgumentException e) {
@@ -130,13 +130,13 @@ public final class Jangada implements AutoCloseable {
      *     the same {@link Job#token} is safe
      */
     public JobHandle submit(Job job) {
-        JobSubmission shipment = JobSubmission.of(job, embedded != null, this::home);
+        JobSubmission submission = JobSubmission.of(job, embedded != null, this::warehouse);
         if (embedded != null) {
             job.type().ifPresent(embeddedClasses::add);
         }
-        SharedPaths paths = new SharedPaths(
+        SharedPathCheck paths = new SharedPathCheck(
                 masters, job, notice -> LoggerFactory.getLogger(Jangada.class).info("{}", notice));
-        JobSubmission checked = embedded == null ? paths.prepare(shipment) : shipment;
+        JobSubmission checked = embedded == null ? paths.prepare(submission) : submission;
         String token = job.token().orElseGet(() -> UUID.randomUUID().toString());
         try {
             String id = masters.submit(token, checked.request(), checked.artifacts());
@@ -163,36 +163,37 @@ public final class Jangada implements AutoCloseable {
     }
 
     /**
-     * Where named data sets lie: what {@value Home#VARIABLE} names, or else the cluster's home, which for an embedded one is {@link Home#ofUser the user's}.
+     * Where named data sets lie: what {@value Warehouse#VARIABLE} names, or else the cluster's home, which for an embedded one is {@link Warehouse#forUser the user's}.
      *
      * @throws InvalidJobException when the cluster has none
      */
-    public Home home() {
+    public Warehouse warehouse() {
         return embedded != null
-                ? Home.ofUser(System.getenv())
-                : Home.named(System.getenv()).orElseGet(masters::home);
+                ? Warehouse.forUser(System.getenv())
+                : Warehouse.fromEnvironment(System.getenv()).orElseGet(masters::warehouse);
     }
 
-    /** A named data set in the {@link #home}, to read or add objects without a job. This program has to reach that storage itself. */
+    /** A named data set in the {@link #warehouse}, to read or add objects without a job. This program has to reach that storage itself. */
     public <K, V> NamedDataSet<K, V> data(String name, Class<K> keyClass, Class<V> valueClass) throws StorageException {
-        return home().data(name, keyClass, valueClass);
+        return warehouse().data(name, keyClass, valueClass);
     }
 
     /**
      * Deletes the output of a job or a named data set, and waits until that is done. Workers do it, so this program needs no access to
      * the storage. On a cluster with certificates, only the owner or an operator may.
      *
-     * @param output a directory as it was given to {@link Job#output(String)}, or {@code data:NAME} for a data set in the {@link #home}
+     * @param output a directory as it was given to {@link Job#output(String)}, or {@code data:NAME} for a data set in the {@link #warehouse}
      * @throws JobFailedException when there is no such output, it belongs to another user, or it holds files that no job wrote
      * @throws PathMismatchException when the path does not mean the same on this host and on all workers
      * @throws RefusedException when a job is writing there, or the caller may not submit jobs
      */
     public void remove(String output) {
         String place = output.startsWith(DataSetNames.PREFIX)
-                ? new DataSetAddress(home().place(), output.substring(DataSetNames.PREFIX.length()), false).toString()
+                ? new DataSetAddress(warehouse().location(), output.substring(DataSetNames.PREFIX.length()), false)
+                        .toString()
                 : AbsolutePaths.of(output);
-        SharedPaths.checkRemoval(masters, place);
-        job(masters.submit(UUID.randomUUID().toString(), Removal.of(place), Map.of()))
+        SharedPathCheck.checkRemoval(masters, place);
+        job(masters.submit(UUID.randomUUID().toString(), RemovalJob.of(place), Map.of()))
                 .await();
     }
 

@@ -1,9 +1,9 @@
 package dev.jangada.client;
 
 import dev.jangada.api.JobDefinition;
-import dev.jangada.client.shipping.ClassPathLibraries;
-import dev.jangada.client.shipping.SourceFile;
-import dev.jangada.data.Home;
+import dev.jangada.client.internal.classpath.ClassPathLibraries;
+import dev.jangada.client.internal.classpath.SourceFileCompiler;
+import dev.jangada.data.Warehouse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,9 +41,9 @@ public final class Job {
     private boolean append;
     private boolean uploadsInputs;
     private boolean hasRemotePaths;
-    private @Nullable Home home;
+    private @Nullable Warehouse warehouse;
     private int attempts;
-    private boolean backups = true;
+    private boolean speculates = true;
     private @Nullable Duration attemptTimeout;
     private @Nullable Duration checkpointEvery;
     private Duration deadline = Duration.ZERO;
@@ -71,9 +71,9 @@ public final class Job {
         append = from.append;
         uploadsInputs = from.uploadsInputs;
         hasRemotePaths = from.hasRemotePaths;
-        home = from.home;
+        warehouse = from.warehouse;
         attempts = from.attempts;
-        backups = from.backups;
+        speculates = from.speculates;
         attemptTimeout = from.attemptTimeout;
         checkpointEvery = from.checkpointEvery;
         deadline = from.deadline;
@@ -86,9 +86,9 @@ public final class Job {
      * {@code java} has started. A source file also brings the libraries on its class path.
      */
     public static Job of(Class<? extends JobDefinition> type) {
-        Optional<Path> source = SourceFile.of(type);
+        Optional<Path> source = SourceFileCompiler.of(type);
         if (source.isPresent()) {
-            Job compiled = jar(SourceFile.compile(source.get()), type.getName());
+            Job compiled = jar(SourceFileCompiler.compile(source.get()), type.getName());
             compiled.libraries = ClassPathLibraries.ofThisProgram();
             return compiled;
         }
@@ -202,9 +202,9 @@ public final class Job {
         return with(job -> job.append = true);
     }
 
-    /** Says where the named data sets of this job lie; without it, {@link Jangada#home} does. */
-    public Job home(Home place) {
-        return with(job -> job.home = place);
+    /** Says where the named data sets of this job lie; without it, {@link Jangada#warehouse} does. */
+    public Job warehouse(Warehouse place) {
+        return with(job -> job.warehouse = place);
     }
 
     /** Sets the number of reduce tasks, and so of parts; without it, the plan chooses. */
@@ -254,7 +254,7 @@ public final class Job {
 
     /** Never runs a second attempt beside a slow one, such as for user code that must not run twice at a time. */
     public Job withoutSpeculation() {
-        return with(job -> job.backups = false);
+        return with(job -> job.speculates = false);
     }
 
     /** Fails an attempt that makes no progress for so long, at least a second; zero: never. Without it, 10 minutes. */
@@ -382,8 +382,8 @@ public final class Job {
     }
 
     /** The home, if one was set. */
-    public Optional<Home> home() {
-        return Optional.ofNullable(home);
+    public Optional<Warehouse> warehouse() {
+        return Optional.ofNullable(warehouse);
     }
 
     /** Tries for each task; 0 if left to the masters. */
@@ -392,8 +392,8 @@ public final class Job {
     }
 
     /** Whether a slow attempt may get a second one beside it. */
-    public boolean backups() {
-        return backups;
+    public boolean speculates() {
+        return speculates;
     }
 
     /** How long an attempt may make no progress, zero for ever; empty if left to the masters. */

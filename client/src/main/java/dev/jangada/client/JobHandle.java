@@ -1,8 +1,8 @@
 package dev.jangada.client;
 
-import dev.jangada.client.rpc.JobWatch;
-import dev.jangada.client.rpc.MasterClient;
-import dev.jangada.client.rpc.StatusDecoder;
+import dev.jangada.client.internal.rpc.JobWatch;
+import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.client.internal.rpc.StatusDecoder;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -63,7 +63,7 @@ public final class JobHandle {
      * @throws JobFailedException when it has failed
      * @throws JobCancelledException when it has been cancelled
      * @throws PathMismatchException when this handle has submitted it, and its output is on a worker but not on this host
-     * @throws NoLeaderException when no leader was found for {@link Jangada#WAIT_PATIENCE}
+     * @throws NoLeaderException when no leader was found for {@link Jangada#WAIT_TIMEOUT}
      */
     public JobStatus await() {
         return successful(watch(status -> {}));
@@ -96,7 +96,7 @@ public final class JobHandle {
     private JobStatus watch(JobListener listener, Optional<Duration> atMost) {
         JobStatus end = StatusDecoder.job(masters.watch(
                 id,
-                new JobWatch.Terms(
+                new JobWatch.Options(
                         atMost, waitPatience, info -> listener.onStatus(StatusDecoder.job(info)), listener::onNotice)));
         if (end.state() == JobState.SUCCEEDED) {
             outputCheck.run();

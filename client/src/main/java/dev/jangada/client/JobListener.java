@@ -8,5 +8,5 @@ public interface JobListener {
     void onStatus(JobStatus status);
 
     /** Something about the wait that a person may want to know, such as that no leader is found at the moment. */
-    default void onNotice(String sentence) {}
+    default void onNotice(String message) {}
 }

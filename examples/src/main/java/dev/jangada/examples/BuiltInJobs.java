@@ -25,10 +25,10 @@ public final class BuiltInJobs {
      *
      * @param name what to call it
      * @param className the class that implements {@link dev.jangada.api.JobDefinition}
-     * @param about what it does, in one line
+     * @param description what it does, in one line
      * @param arguments its arguments as a usage line shows them; empty if it takes none
      */
-    public record BuiltInJob(String name, String className, String about, String arguments) {}
+    public record BuiltInJob(String name, String className, String description, String arguments) {}
 
     /** All of them by name, sorted. */
     public static SortedMap<String, BuiltInJob> all() {

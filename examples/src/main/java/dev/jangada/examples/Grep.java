@@ -2,8 +2,8 @@ package dev.jangada.examples;
 
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.JobDefinitionException;
-import dev.jangada.api.TextSearch;
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.function.TextSearch;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 

@@ -1,13 +1,13 @@
 package dev.jangada.examples;
 
-import dev.jangada.api.ByteSink;
-import dev.jangada.api.Emitter;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.MapFunction;
-import dev.jangada.api.Type;
-import dev.jangada.api.Utf8;
-import dev.jangada.api.Values;
+import dev.jangada.api.function.Emitter;
+import dev.jangada.api.function.PairFlatMapFunction;
+import dev.jangada.api.function.Values;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Type;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
@@ -29,7 +29,7 @@ public final class InvertedIndex implements JobDefinition {
     }
 
     /** Keeps the encoded name of the file at hand, which is the same for line after line. Used by one attempt. */
-    private static final class PlaceWords implements MapFunction<Utf8, Utf8, Posting> {
+    private static final class PlaceWords implements PairFlatMapFunction<Utf8, Utf8, Posting> {
 
         private String name = "";
         private Utf8 file = Utf8.of(name);

@@ -1,12 +1,12 @@
 package dev.jangada.examples;
 
+import dev.jangada.api.Broadcast;
 import dev.jangada.api.Counter;
 import dev.jangada.api.DataSet;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.JobDefinitionException;
-import dev.jangada.api.Keyed;
-import dev.jangada.api.Shared;
+import dev.jangada.api.KeyedDataSet;
+import dev.jangada.api.error.JobDefinitionException;
 import java.util.List;
 
 /**
@@ -54,12 +54,12 @@ public final class KMeans implements JobDefinition {
         int most = job.arguments().intValue("rounds", ROUNDS, 1, Integer.MAX_VALUE);
         Counter moved = job.counter("moved");
         DataSet<Point> points = job.readTsv(Point.class, "points");
-        Keyed<String, Centre> begin =
+        KeyedDataSet<String, Centre> begin =
                 job.readTsv(Centre.class, "centres").keyBy(Centre::id).reduce(KMeans::refuse);
-        begin.rounds(most, (centres, round) -> {
+        begin.iterate(most, (centres, round) -> {
                     round.until(moved, n -> n == 0);
-                    Shared<List<Centre>> all = centres.values().toList();
-                    Keyed<String, Total> totals = points.keyBy(point -> nearest(all.get(), point))
+                    Broadcast<List<Centre>> all = centres.values().toList();
+                    KeyedDataSet<String, Total> totals = points.keyBy(point -> nearest(all.get(), point))
                             .mapValues(Total::new)
                             .sum();
                     return centres.leftJoin(totals, (old, total) -> {

@@ -1,10 +1,10 @@
 package dev.jangada.examples;
 
-import dev.jangada.api.Emitter;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.Type;
-import dev.jangada.api.Utf8;
+import dev.jangada.api.function.Emitter;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Type;
 
 /**
  * Finds the highest temperature of each year: lines of year, tab, temperature. A reading is a line of key, tab and value,

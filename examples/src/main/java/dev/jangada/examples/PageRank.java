@@ -3,14 +3,13 @@ package dev.jangada.examples;
 import dev.jangada.api.Counter;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.Keyed;
+import dev.jangada.api.KeyedDataSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Ranks pages by the links to them (Brin and Page, 1998): lines of page and rank, for each page named anywhere. Reads lines of {@link
- * Link}; a link that stands there twice counts twice.
+ * Ranks pages by the links to them (Brin and Page, 1998): lines of page and rank, for each page named anywhere. Reads lines of {@link Link}; a link that stands there twice counts twice.
  *
  * <p>Arguments: {@code rounds}, how many there are at most, 50 if it is not given; {@code tolerance}, by how much ranks may still move
  * when they are good enough, 0.001 if it is not given.
@@ -45,7 +44,7 @@ public final class PageRank implements JobDefinition {
     public void define(JobBuilder job) {
         double tolerance = job.arguments().doubleValue("tolerance", TOLERANCE, 0);
         Counter moved = job.counter("moved");
-        Keyed<String, Page> pages = job.readTsv(Link.class)
+        KeyedDataSet<String, Page> pages = job.readTsv(Link.class)
                 .flatMap(Link::andItsTarget)
                 .keyBy(Link::from)
                 .mapGroups((name, links) -> {
@@ -54,9 +53,9 @@ public final class PageRank implements JobDefinition {
                     return new Page(all);
                 });
         pages.mapValues(page -> 1.0)
-                .rounds(job.arguments().intValue("rounds", ROUNDS, 1, Integer.MAX_VALUE), (ranks, round) -> {
+                .iterate(job.arguments().intValue("rounds", ROUNDS, 1, Integer.MAX_VALUE), (ranks, round) -> {
                     round.until(moved, n -> n == 0);
-                    Keyed<String, Double> given = pages.flatJoin(ranks, Page::shares)
+                    KeyedDataSet<String, Double> given = pages.flatJoin(ranks, Page::shares)
                             .values()
                             .keyBy(Share::page)
                             .mapValues(Share::rank)

@@ -3,8 +3,8 @@ package dev.jangada.examples;
 import dev.jangada.api.Arguments;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.JobDefinitionException;
-import dev.jangada.api.Type;
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.type.Type;
 
 /**
  * Runs {@code tasks} map tasks that take {@code millis} each and reduces them to one line per task: its number, tab, the

@@ -1,8 +1,8 @@
 package dev.jangada.examples;
 
-import dev.jangada.api.ByteSink;
-import dev.jangada.api.Type;
-import dev.jangada.api.Utf8;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Type;
 import java.nio.ByteBuffer;
 
 /**

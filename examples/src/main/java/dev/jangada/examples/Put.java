@@ -1,14 +1,14 @@
 package dev.jangada.examples;
 
-import dev.jangada.api.ByteSink;
 import dev.jangada.api.Document;
-import dev.jangada.api.Emitter;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.JobDefinitionException;
-import dev.jangada.api.PrintableText;
-import dev.jangada.api.Type;
-import dev.jangada.api.Utf8;
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.function.Emitter;
+import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Type;
 
 /**
  * Makes objects of files or of their lines, for {@code jangada data put}. Argument: {@code key}, which column of a line is its key, from 1; the

@@ -2,7 +2,7 @@ package dev.jangada.examples;
 
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.JobDefinitionException;
+import dev.jangada.api.error.JobDefinitionException;
 import java.util.ArrayList;
 import java.util.List;
 

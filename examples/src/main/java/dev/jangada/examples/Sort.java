@@ -3,9 +3,9 @@ package dev.jangada.examples;
 import dev.jangada.api.Arguments;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.JobDefinitionException;
-import dev.jangada.api.Type;
-import dev.jangada.api.Utf8;
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Type;
 
 /**
  * Sorts by unsigned bytes, over all parts in turn: lines, or with {@code record=BYTES} records of that length by their

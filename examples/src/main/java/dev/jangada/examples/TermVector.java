@@ -2,10 +2,10 @@ package dev.jangada.examples;
 
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.JobDefinitionException;
-import dev.jangada.api.PrintableText;
-import dev.jangada.api.Type;
-import dev.jangada.api.Utf8;
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Type;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,13 +1,13 @@
 package dev.jangada.examples;
 
+import dev.jangada.api.Broadcast;
 import dev.jangada.api.DataSet;
 import dev.jangada.api.Document;
-import dev.jangada.api.Emitter;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.Shared;
-import dev.jangada.api.Type;
-import dev.jangada.api.Utf8;
+import dev.jangada.api.function.Emitter;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Type;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ public final class TfIdf implements JobDefinition {
     @Override
     public void define(JobBuilder job) {
         DataSet<Document> documents = job.readDocuments();
-        Shared<Long> all = documents.map(document -> 1L).fold(0L, Long::sum);
+        Broadcast<Long> all = documents.map(document -> 1L).fold(0L, Long::sum);
         documents
                 .map(Type.TEXT, Type.record(Times.class), TfIdf::count)
                 .flatMapGroups((word, times) -> weights(times, all.get()))

@@ -1,14 +1,14 @@
 package dev.jangada.examples;
 
-import static dev.jangada.api.Type.LONG;
-import static dev.jangada.api.Type.TEXT;
+import static dev.jangada.api.type.Type.LONG;
+import static dev.jangada.api.type.Type.TEXT;
 
-import dev.jangada.api.Emitter;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.JobDefinitionException;
-import dev.jangada.api.PrintableText;
-import dev.jangada.api.Utf8;
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.function.Emitter;
+import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.api.text.Utf8;
 
 /**
  * Counts how often each URL was requested: lines of URL and count. Reads logs of web servers in the combined format, and takes the URL as

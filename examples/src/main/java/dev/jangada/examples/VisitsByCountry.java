@@ -2,7 +2,7 @@ package dev.jangada.examples;
 
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.Keyed;
+import dev.jangada.api.KeyedDataSet;
 
 /**
  * Counts the visits of each URL from each country: lines of country, URL and count. Reads lines of {@link Visit} from the input {@code
@@ -14,7 +14,7 @@ public final class VisitsByCountry implements JobDefinition {
 
     @Override
     public void define(JobBuilder job) {
-        Keyed<String, User> users = job.readTsv(User.class, "users").keyBy(User::name);
+        KeyedDataSet<String, User> users = job.readTsv(User.class, "users").keyBy(User::name);
         job.readTsv(Visit.class, "visits")
                 .keyBy(Visit::user)
                 .join(users, (visit, user) -> new Place(user.country(), visit.url()))

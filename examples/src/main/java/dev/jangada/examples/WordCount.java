@@ -2,8 +2,8 @@ package dev.jangada.examples;
 
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.Type;
-import dev.jangada.api.Utf8;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Type;
 
 /**
  * Counts words: lines of word, tab, count, sorted by the word's bytes within a part. Words are maximal runs of bytes that

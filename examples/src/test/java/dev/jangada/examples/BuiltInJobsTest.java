@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.api.Arguments;
-import dev.jangada.api.ByteSink;
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.JobDefinitionException;
-import dev.jangada.api.Utf8;
-import dev.jangada.api.plan.JobPlan;
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.examples.web.Crawl;
+import dev.jangada.planner.PhysicalStep;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -47,9 +48,9 @@ class BuiltInJobsTest {
             Arguments arguments = job.arguments().startsWith("--arg pattern")
                     ? Arguments.of(Map.of("pattern", "x"))
                     : Arguments.none();
-            JobPlan plan = JobPlan.of(Class.forName(job.className()), arguments);
+            PhysicalStep plan = PhysicalStep.of(Class.forName(job.className()), arguments);
 
-            assertThat(job.about()).isNotEmpty();
+            assertThat(job.description()).isNotEmpty();
             for (String known : arguments.known()) {
                 assertThat(job.arguments()).as(job.name()).contains("--arg " + known + "=");
             }
@@ -100,7 +101,7 @@ class BuiltInJobsTest {
     }
 
     private static void assertRefused(JobDefinition job, Map<String, String> arguments, String message) {
-        assertThatThrownBy(() -> JobPlan.of(job, Arguments.of(arguments)))
+        assertThatThrownBy(() -> PhysicalStep.of(job, Arguments.of(arguments)))
                 .isInstanceOf(JobDefinitionException.class)
                 .hasMessageContaining(message);
     }

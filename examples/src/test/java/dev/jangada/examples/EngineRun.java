@@ -2,21 +2,21 @@ package dev.jangada.examples;
 
 import dev.jangada.api.Arguments;
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.plan.InputNames;
-import dev.jangada.api.plan.JobGraph;
-import dev.jangada.engine.InputPattern;
-import dev.jangada.engine.PlanRequest;
 import dev.jangada.engine.SequentialJob;
+import dev.jangada.engine.source.InputPattern;
+import dev.jangada.engine.source.SplitRequest;
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.Counters;
 import dev.jangada.engine.task.ProgressSink;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.graph.InputNames;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.Storage;
-import dev.jangada.storage.Storages;
+import dev.jangada.storage.routing.Storages;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Runs a job through the engine, one task after the other, in the calling thread. */
-final class EngineRun {
+public final class EngineRun {
     private static final JobIdentity JOB = new JobIdentity("test", "test", "test");
 
     private static final long MEMORY_BYTES = 256 << 10;
@@ -46,14 +46,14 @@ final class EngineRun {
      * @param reducers how many reduce tasks
      * @param splitBytes how large the splits are; small ones cut the input everywhere
      */
-    EngineRun(Path directory, int reducers, long splitBytes) {
+    public EngineRun(Path directory, int reducers, long splitBytes) {
         this.directory = directory;
         this.reducers = reducers;
         this.splitBytes = splitBytes;
     }
 
     /** Runs a job over inputs that are named to it as they are relative to the given base. */
-    EngineRun run(JobDefinition definition, Map<String, String> arguments, Path base, String... inputs)
+    public EngineRun run(JobDefinition definition, Map<String, String> arguments, Path base, String... inputs)
             throws IOException, TaskException {
         JobGraph graph = JobGraph.of(definition, Arguments.of(arguments));
         Storage storage = Storages.forPath(directory.toString());
@@ -61,11 +61,11 @@ final class EngineRun {
         area.prepare(false);
         List<InputPattern> patterns = new ArrayList<>();
         for (String input : inputs) {
-            InputNames.Input given = graph.inputNames().input(input);
+            InputNames.Input given = graph.inputNames().parse(input);
             patterns.add(
-                    new InputPattern(given.name(), base.resolve(given.place()).toString(), given.place()));
+                    new InputPattern(given.name(), base.resolve(given.path()).toString(), given.path()));
         }
-        PlanRequest request = new PlanRequest(patterns, reducers, splitBytes, 2);
+        SplitRequest request = new SplitRequest(patterns, reducers, splitBytes, 2);
         TaskEnvironment environment = new TaskEnvironment(
                 directory.resolve("work"), MEMORY_BYTES, storage, area, ProgressSink.NONE, CancellationCheck.NEVER);
         SequentialJob job = new SequentialJob(environment, request, segments -> segments);
@@ -95,7 +95,7 @@ final class EngineRun {
     }
 
     /** The published parts, by name. */
-    List<Path> partFiles() throws IOException {
+    public List<Path> partFiles() throws IOException {
         try (Stream<Path> files = Files.walk(directory.resolve("out"))) {
             return files.filter(file -> Files.isRegularFile(file)
                             && file.getFileName().toString().startsWith("part-"))

@@ -2,9 +2,9 @@ package dev.jangada.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.api.Emitter;
-import dev.jangada.api.TaskContext;
-import dev.jangada.api.Utf8;
+import dev.jangada.api.function.Emitter;
+import dev.jangada.api.function.TaskContext;
+import dev.jangada.api.text.Utf8;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,32 +1,32 @@
 package dev.jangada.master;
 
-import dev.jangada.core.ClusterEvent;
-import dev.jangada.core.EventKind;
+import dev.jangada.core.command.ClusterEvent;
+import dev.jangada.core.command.EventKind;
 import dev.jangada.master.artifact.ArtifactCollector;
 import dev.jangada.master.artifact.ArtifactLimits;
 import dev.jangada.master.artifact.ArtifactStore;
 import dev.jangada.master.grpc.ApiServer;
-import dev.jangada.master.grpc.ArtifactTransfers;
 import dev.jangada.master.grpc.Authorization;
-import dev.jangada.master.grpc.ClientService;
-import dev.jangada.master.grpc.GroupChanges;
-import dev.jangada.master.grpc.JobWatches;
-import dev.jangada.master.grpc.PeerCalls;
-import dev.jangada.master.grpc.PeerIntroducer;
-import dev.jangada.master.grpc.PeerService;
 import dev.jangada.master.grpc.RequestGuard;
-import dev.jangada.master.grpc.WorkerService;
-import dev.jangada.master.http.Admission;
+import dev.jangada.master.grpc.peer.GrpcHandshakeClient;
+import dev.jangada.master.grpc.peer.PeerCalls;
+import dev.jangada.master.grpc.service.ClientService;
+import dev.jangada.master.grpc.service.JobWatches;
+import dev.jangada.master.grpc.service.MembershipChanges;
+import dev.jangada.master.grpc.service.PeerService;
+import dev.jangada.master.grpc.service.WorkerService;
+import dev.jangada.master.grpc.transfer.ArtifactTransfers;
 import dev.jangada.master.http.ApiClient;
 import dev.jangada.master.http.ConsoleServer;
+import dev.jangada.master.http.HttpAuthenticator;
 import dev.jangada.master.leader.CurrentLeadership;
 import dev.jangada.master.leader.JobObserver;
 import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.monitor.ClusterMonitor;
 import dev.jangada.master.monitor.JobTelemetry;
 import dev.jangada.master.monitor.MasterMetrics;
-import dev.jangada.master.ratis.RatisConfiguration;
 import dev.jangada.master.ratis.RatisNode;
+import dev.jangada.master.ratis.config.RatisConfiguration;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
@@ -58,13 +58,14 @@ public final class Master implements AutoCloseable {
     private static final int HAND_OVER_SECONDS = 2;
 
     private final RatisNode replica;
-    private final CurrentLeadership seat;
+    private final CurrentLeadership currentLeadership;
     private final MasterAddress self;
     private final Deque<AutoCloseable> parts;
 
-    private Master(RatisNode replica, CurrentLeadership seat, MasterAddress self, Deque<AutoCloseable> parts) {
+    private Master(
+            RatisNode replica, CurrentLeadership currentLeadership, MasterAddress self, Deque<AutoCloseable> parts) {
         this.replica = replica;
-        this.seat = seat;
+        this.currentLeadership = currentLeadership;
         this.self = self;
         this.parts = parts;
     }
@@ -95,19 +96,19 @@ public final class Master implements AutoCloseable {
     private static Master startAt(MasterConfiguration configuration) throws MasterStartException {
         Deque<AutoCloseable> parts = new ArrayDeque<>();
         try {
-            PeerIntroducer introducer = new PeerIntroducer(configuration.security());
+            GrpcHandshakeClient introducer = new GrpcHandshakeClient(configuration.security());
             RefusalCounter refusals = new RefusalCounter();
             parts.push(introducer);
             RatisNode replica = RatisNode.start(raftOf(configuration, refusals), introducer);
             parts.push(replica);
-            CurrentLeadership seat = serve(configuration, replica, refusals, parts);
-            replica.encounters().begin(introducer);
+            CurrentLeadership currentLeadership = serve(configuration, replica, refusals, parts);
+            replica.identityCheck().begin(introducer);
             LOG.info(
                     "master={} cluster={} api={}",
                     configuration.self().id(),
                     replica.clusterId(),
                     configuration.self().apiAddress());
-            return new Master(replica, seat, configuration.self(), parts);
+            return new Master(replica, currentLeadership, configuration.self(), parts);
         } catch (MasterStartException | RuntimeException e) {
             closeAll(parts);
             throw e;
@@ -143,21 +144,21 @@ public final class Master implements AutoCloseable {
         parts.push(telemetry);
         JobWatches watches = new JobWatches(replica, cluster);
         parts.push(watches);
-        CurrentLeadership seat =
+        CurrentLeadership currentLeadership =
                 new CurrentLeadership(replica, context(configuration, replica, watches.andThen(telemetry)));
-        RequestGuard gate = new RequestGuard(cluster, replica, seat, refusals);
+        RequestGuard guard = new RequestGuard(cluster, replica, currentLeadership, refusals);
         Authorization callers = new Authorization(
                 configuration.security(),
                 who -> who.issuedMillis() < replica.read(state -> state.revokedBefore(who.toString())));
-        MasterSelf describe = new MasterSelf(replica, configuration, refusals);
+        MasterInfoSource describe = new MasterInfoSource(replica, configuration, refusals);
         PeerCalls peers = new PeerCalls(cluster, replica, describe, configuration.security());
         parts.push(peers);
         ArtifactStore store = openArtifacts(configuration);
-        ArtifactTransfers artifacts = new ArtifactTransfers(gate, store, peers);
+        ArtifactTransfers artifacts = new ArtifactTransfers(guard, store, peers);
         parts.push(artifacts);
-        WorkerService workers = new WorkerService(gate, artifacts, peers);
-        GroupChanges changes = new GroupChanges(replica, replica, peers, workers::tellMasters);
-        ClientService clients = new ClientService(gate, peers, artifacts, watches, changes, workers.logs());
+        WorkerService workers = new WorkerService(guard, artifacts, peers);
+        MembershipChanges changes = new MembershipChanges(replica, replica, peers, workers::tellMasters);
+        ClientService clients = new ClientService(guard, peers, artifacts, watches, changes, workers.logs());
         parts.push(ApiServer.start(
                 self.id(),
                 configuration.listenAt(self.apiAddress()),
@@ -166,9 +167,9 @@ public final class Master implements AutoCloseable {
                 List.of(
                         clients,
                         workers,
-                        new PeerService(gate, peers::describeSelf, artifacts, replica.encounters()::meet))));
+                        new PeerService(guard, peers::describeSelf, artifacts, replica.identityCheck()::accept))));
         parts.push(workers);
-        ClusterMonitor monitor = new ClusterMonitor(replica, seat, peers);
+        ClusterMonitor monitor = new ClusterMonitor(replica, currentLeadership, peers);
         parts.push(monitor);
         if (!self.httpAddress().isEmpty()) {
             DescribeRequest brief = DescribeRequest.newBuilder().setBrief(true).build();
@@ -176,15 +177,16 @@ public final class Master implements AutoCloseable {
                     configuration,
                     replica,
                     peers,
-                    new Admission(configuration.security(), callers::require, refusals),
-                    new MasterMetrics(replica, seat, () -> describe.apply(brief), monitor, telemetry, refusals)));
+                    new HttpAuthenticator(configuration.security(), callers::require, refusals),
+                    new MasterMetrics(
+                            replica, currentLeadership, () -> describe.apply(brief), monitor, telemetry, refusals)));
         }
         ArtifactCollector collector = new ArtifactCollector(replica, store, ArtifactCollector.GRACE);
         parts.push(collector);
         collector.start();
-        replica.listen(seat);
-        parts.push(() -> seat.end("this master stops"));
-        return seat;
+        replica.listen(currentLeadership);
+        parts.push(() -> currentLeadership.end("this master stops"));
+        return currentLeadership;
     }
 
     private static LeaderContext context(MasterConfiguration configuration, RatisNode replica, JobObserver jobs) {
@@ -215,7 +217,7 @@ public final class Master implements AutoCloseable {
             MasterConfiguration configuration,
             RatisNode replica,
             PeerCalls peers,
-            Admission admission,
+            HttpAuthenticator authenticator,
             MasterMetrics metrics)
             throws MasterStartException {
         InetSocketAddress address = configuration.listenAt(configuration.self().httpAddress());
@@ -227,7 +229,7 @@ public final class Master implements AutoCloseable {
                             List.of(own),
                             configuration.security(),
                             master -> master.equals(own) || peers.isResponsiveLeader(master)),
-                    admission,
+                    authenticator,
                     () -> replica.leadership().masters().stream()
                             .map(MasterAddress::httpAddress)
                             .filter(http -> !http.isEmpty())
@@ -258,8 +260,8 @@ public final class Master implements AutoCloseable {
     }
 
     /** Waits until it leads and answers. Returns whether it did in time. */
-    public boolean awaitLeading(Duration patience) throws InterruptedException {
-        return seat.await(patience);
+    public boolean awaitLeading(Duration timeout) throws InterruptedException {
+        return currentLeadership.await(timeout);
     }
 
     /** Hands leadership over if it leads, ends all sessions and stops. */
@@ -279,7 +281,8 @@ public final class Master implements AutoCloseable {
                     "master/" + self.id(),
                     "Master " + self.id() + " was told to end, and hands leadership over.",
                     false);
-            String leader = seat.session()
+            String leader = currentLeadership
+                    .session()
                     .map(session -> session.record(stop))
                     .orElse(CompletableFuture.completedFuture(false))
                     .thenComposeAsync(recorded -> replica.transferLeadership(""))

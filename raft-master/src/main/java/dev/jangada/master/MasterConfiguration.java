@@ -2,11 +2,11 @@ package dev.jangada.master;
 
 import dev.jangada.core.LogFormat;
 import dev.jangada.master.leader.LeaderSettings;
-import dev.jangada.master.ratis.RaftTuning;
-import dev.jangada.master.ratis.RatisConfiguration;
-import dev.jangada.master.ratis.SnapshotInterval;
-import dev.jangada.master.ratis.StartMode;
-import dev.jangada.master.replication.Fatal;
+import dev.jangada.master.ratis.config.RaftTuning;
+import dev.jangada.master.ratis.config.RatisConfiguration;
+import dev.jangada.master.ratis.config.SnapshotInterval;
+import dev.jangada.master.ratis.config.StartMode;
+import dev.jangada.master.replication.FatalErrorHandler;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
@@ -52,7 +52,7 @@ public record MasterConfiguration(
         LeaderSettings leader,
         @Nullable SnapshotInterval snapshots,
         int logFormat,
-        Fatal fatal,
+        FatalErrorHandler fatal,
         String home,
         String otlpEndpoint,
         String restartCommand) {
@@ -66,7 +66,7 @@ public record MasterConfiguration(
      *
      * @param fatal must not end the process if that one is to outlive its master
      */
-    public static MasterConfiguration embedded(Path directory, Security security, Fatal fatal) {
+    public static MasterConfiguration embedded(Path directory, Security security, FatalErrorHandler fatal) {
         MasterAddress self = new MasterAddress("m1", "127.0.0.1:0", "127.0.0.1:0", "");
         return new MasterConfiguration(
                 RatisConfiguration.clusterId("embedded", List.of(self)),

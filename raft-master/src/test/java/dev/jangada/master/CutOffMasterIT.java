@@ -43,7 +43,7 @@ class CutOffMasterIT {
 
     @Test
     @SuppressWarnings("try") // the sockets only have to be open
-    void masterAnswersFromItsOwnStateAndSaysWhomItDoesNotReach(@TempDir Path directory) throws Exception {
+    void isolatedMasterServesLocalStateAndNamesUnreachablePeers(@TempDir Path directory) throws Exception {
         try (TestGroup group = TestGroup.startWithConsoles(3, directory)) {
             Master leader = group.leader();
             List<Master> others = group.followers();

@@ -1,13 +1,13 @@
 package dev.jangada.master;
 
-import dev.jangada.core.Command;
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.LogFormat;
+import dev.jangada.core.command.Command;
 import dev.jangada.core.decide.Coordinator;
 import dev.jangada.core.decide.Decision;
 import dev.jangada.core.policy.FormatUpgrade;
 import dev.jangada.core.state.ClusterState;
-import dev.jangada.master.replication.Applied;
+import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.AppliedCore;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
@@ -29,7 +29,7 @@ public final class FakeReplicatedCore implements ReplicatedCore {
     private final Coordinator coordinator = new Coordinator(new ClusterState());
     private final List<List<Command>> batches = new ArrayList<>();
     private final ArrayDeque<Runnable> held = new ArrayDeque<>();
-    private final ArrayDeque<CompletableFuture<Applied>> heldFutures = new ArrayDeque<>();
+    private final ArrayDeque<CompletableFuture<AppliedBatch>> heldFutures = new ArrayDeque<>();
     private List<MasterAddress> masters = List.of(SELF);
     private Optional<MasterAddress> leader = Optional.of(SELF);
     private Optional<LeadershipListener> listener = Optional.empty();
@@ -40,8 +40,8 @@ public final class FakeReplicatedCore implements ReplicatedCore {
     private long index;
 
     @Override
-    public CompletableFuture<Applied> propose(long proposedTerm, List<Command> batch) {
-        CompletableFuture<Applied> future = new CompletableFuture<>();
+    public CompletableFuture<AppliedBatch> propose(long proposedTerm, List<Command> batch) {
+        CompletableFuture<AppliedBatch> future = new CompletableFuture<>();
         synchronized (this) {
             if (proposedTerm != term || !isReady) {
                 return CompletableFuture.failedFuture(new NotLeadingException("m1 does not lead " + proposedTerm));
@@ -57,14 +57,14 @@ public final class FakeReplicatedCore implements ReplicatedCore {
         return future;
     }
 
-    private synchronized Applied apply(long proposedTerm, List<Command> batch) {
+    private synchronized AppliedBatch apply(long proposedTerm, List<Command> batch) {
         index++;
         List<Decision> decisions = new ArrayList<>();
         for (Command command : batch) {
             decisions.add(
                     coordinator.apply(new EntryPosition(proposedTerm, index, System.currentTimeMillis()), command));
         }
-        return new Applied(proposedTerm, index, decisions);
+        return new AppliedBatch(proposedTerm, index, decisions);
     }
 
     /** From now on batches wait for {@link #releaseOne} or {@link #release}. */
@@ -121,7 +121,7 @@ public final class FakeReplicatedCore implements ReplicatedCore {
 
     /** Another master leads from now on; what waits is lost. */
     public void lose(MasterAddress other) {
-        List<CompletableFuture<Applied>> lost;
+        List<CompletableFuture<AppliedBatch>> lost;
         synchronized (this) {
             term++;
             isReady = false;
@@ -143,8 +143,8 @@ public final class FakeReplicatedCore implements ReplicatedCore {
     }
 
     @Override
-    public synchronized AppliedCore.Place applied() {
-        return new AppliedCore.Place(term, index);
+    public synchronized AppliedCore.LogPosition applied() {
+        return new AppliedCore.LogPosition(term, index);
     }
 
     @Override
@@ -186,8 +186,8 @@ public final class FakeReplicatedCore implements ReplicatedCore {
     }
 
     @Override
-    public FormatUpgrade.Known knownFormats() {
-        return new FormatUpgrade.Known(LogFormat.LATEST, List.of());
+    public FormatUpgrade.SupportedFormats knownFormats() {
+        return new FormatUpgrade.SupportedFormats(LogFormat.LATEST, List.of());
     }
 
     @Override

@@ -60,7 +60,7 @@ public final class FakeWorker implements WorkerChannel {
 
     /** Attaches to {@code leader}. */
     public FakeWorker attach(LeaderSession leader) {
-        leader.greeted(this, hello().build());
+        leader.helloReceived(this, hello().build());
         return this;
     }
 
@@ -119,7 +119,7 @@ public final class FakeWorker implements WorkerChannel {
     /** The next assignment, reported as done. */
     public Assignment succeed(LeaderSession leader, int maps, int reduces) throws InterruptedException {
         Assignment assignment = next();
-        leader.reported(this, success(assignment, maps, reduces, version));
+        leader.reportReceived(this, success(assignment, maps, reduces, version));
         return assignment;
     }
 

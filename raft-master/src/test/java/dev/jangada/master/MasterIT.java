@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.jangada.core.LogFormat;
 import dev.jangada.master.leader.LeaderSettings;
-import dev.jangada.master.ratis.StartMode;
-import dev.jangada.master.replication.Fatal;
+import dev.jangada.master.ratis.config.StartMode;
+import dev.jangada.master.replication.FatalErrorHandler;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.protocol.v1.ClientGrpc;
@@ -44,11 +44,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class MasterIT {
-    private static final Fatal FATAL = (code, message, cause) -> {
+    private static final FatalErrorHandler FATAL = (code, message, cause) -> {
         throw new AssertionError(message, cause);
     };
 
-    private static final Path MANUAL = Path.of("..", "docs", "console.md");
+    private static final Path MANUAL = Path.of("..", "docs", "operations", "console.md");
 
     @TempDir
     private Path directory;
@@ -105,7 +105,7 @@ class MasterIT {
     }
 
     @Test
-    void measuresWhatTheManualTellsOperatorsToWatch() throws Exception {
+    void exportsDocumentedMetrics() throws Exception {
         MasterAddress anywhere = new MasterAddress("m1", "127.0.0.1:0", "127.0.0.1:0", "127.0.0.1:0");
         Master master = Master.start(
                 MasterConfiguration.embedded(directory, Security.NONE, FATAL).at(anywhere));
@@ -159,7 +159,7 @@ class MasterIT {
     }
 
     @Test
-    void portInUseIsSaidInASentence() throws Exception {
+    void portInUseIsReported() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             MasterConfiguration free = MasterConfiguration.embedded(directory, Security.NONE, FATAL);
             String address = "127.0.0.1:" + taken.getLocalPort();
@@ -171,7 +171,7 @@ class MasterIT {
     }
 
     @Test
-    void everyProblemOfAConfigurationIsToldAtOnce() {
+    void allConfigurationErrorsAreReportedTogether() {
         MasterAddress self = new MasterAddress("m1", "0.0.0.0:7101", "nonsense", "");
         MasterConfiguration wrong = new MasterConfiguration(
                 null,

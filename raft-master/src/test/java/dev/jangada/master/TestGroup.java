@@ -2,8 +2,8 @@ package dev.jangada.master;
 
 import dev.jangada.core.LogFormat;
 import dev.jangada.master.leader.LeaderSettings;
-import dev.jangada.master.ratis.StartMode;
-import dev.jangada.master.replication.Fatal;
+import dev.jangada.master.ratis.config.StartMode;
+import dev.jangada.master.replication.FatalErrorHandler;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.security.Security;
 import java.nio.file.Path;
@@ -15,7 +15,7 @@ import org.awaitility.Awaitility;
 
 /** Masters in this JVM that form one group. */
 public final class TestGroup implements AutoCloseable {
-    private static final Fatal FATAL = (code, message, cause) -> {
+    private static final FatalErrorHandler FATAL = (code, message, cause) -> {
         throw new AssertionError(message, cause);
     };
 

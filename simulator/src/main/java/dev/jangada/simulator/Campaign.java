@@ -1,5 +1,11 @@
 package dev.jangada.simulator;
 
+import dev.jangada.simulator.check.Coverage;
+import dev.jangada.simulator.check.SimCheck;
+import dev.jangada.simulator.check.Violation;
+import dev.jangada.simulator.event.EventQueue;
+import dev.jangada.simulator.schedule.Schedule;
+import dev.jangada.simulator.schedule.ScheduleGenerator;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Optional;
@@ -9,7 +15,7 @@ import java.util.function.Consumer;
 public final class Campaign {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
-    private final Coverage.Counts reached = new Coverage.Counts();
+    private final Coverage.Counts coverage = new Coverage.Counts();
     private final int repeatEvery;
     private long runs;
     private long events;
@@ -36,7 +42,7 @@ public final class Campaign {
     /** Runs the schedules of {@code count} seeds from {@code first} on; returns the first failure. */
     public Optional<Failure> run(long first, long count, Schedule.Mode mode) {
         for (long seed = first; seed < first + count; seed++) {
-            Optional<Failure> failure = run(ScheduleMaker.draw(seed, mode));
+            Optional<Failure> failure = run(ScheduleGenerator.generate(seed, mode));
             if (failure.isPresent()) {
                 return failure;
             }
@@ -53,11 +59,11 @@ public final class Campaign {
         events += result.events();
         entries += result.entries();
         jobsEnded += result.jobsEnded();
-        reached.add(result.reached());
-        traces = Agenda.mix(traces ^ result.trace());
+        coverage.add(result.coverage());
+        traces = EventQueue.mix(traces ^ result.trace());
         Optional<Violation> violation = result.violation();
         if (violation.isEmpty() && repeatEvery > 0 && runs % repeatEvery == 0) {
-            Simulation.Result again = Simulation.run(schedule, Simulation.Look.THOROUGH);
+            Simulation.Result again = Simulation.run(schedule, Simulation.Inspection.THOROUGH);
             violation = again.violation();
             if (violation.isEmpty() && again.trace() != result.trace()) {
                 violation = Optional.of(new Violation(
@@ -70,8 +76,8 @@ public final class Campaign {
     }
 
     /** What was reached in all runs together. */
-    public Coverage.Counts reached() {
-        return reached;
+    public Coverage.Counts coverage() {
+        return coverage;
     }
 
     /** How many schedules were run. */
@@ -93,8 +99,8 @@ public final class Campaign {
                 entries,
                 jobsEnded));
         line.accept("  trace of all together: " + Long.toHexString(traces));
-        for (Coverage reach : Coverage.values()) {
-            line.accept(String.format("  %-36s %,d", reach, reached.of(reach)));
+        for (Coverage branch : Coverage.values()) {
+            line.accept(String.format("  %-36s %,d", branch, coverage.of(branch)));
         }
     }
 }

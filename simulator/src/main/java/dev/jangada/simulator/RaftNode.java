@@ -1,6 +1,11 @@
 package dev.jangada.simulator;
 
 import com.google.protobuf.ByteString;
+import dev.jangada.simulator.check.Coverage;
+import dev.jangada.simulator.event.EventQueue;
+import dev.jangada.simulator.model.RaftDisk;
+import dev.jangada.simulator.model.RaftEntry;
+import dev.jangada.simulator.model.SimNetwork;
 import java.util.Arrays;
 import java.util.List;
 
@@ -10,19 +15,19 @@ import java.util.List;
  * Messages are datagrams of the {@link SimNetwork}.
  */
 final class RaftNode {
-    private static final long TICK = 100 * Agenda.MILLI;
-    private static final long SHORTEST_PATIENCE = 400;
-    private static final long LONGEST_PATIENCE = 900;
-    private static final long LEADER_PATIENCE = 1_000 * Agenda.MILLI;
+    private static final long TICK = 100 * EventQueue.MILLI;
+    private static final long MIN_ELECTION_TIMEOUT_MILLIS = 400;
+    private static final long MAX_ELECTION_TIMEOUT_MILLIS = 900;
+    private static final long LEADER_TIMEOUT = 1_000 * EventQueue.MILLI;
     private static final long SYNC = 400;
-    private static final int ENTRIES_A_MESSAGE = 20;
+    private static final int MAX_ENTRIES_PER_MESSAGE = 20;
 
     private final SimMaster self;
     private final Simulation sim;
     private final RaftDisk disk;
-    private final Agenda agenda;
-    private final long[] next;
-    private final long[] match;
+    private final EventQueue events;
+    private final long[] nextIndex;
+    private final long[] matchIndex;
     /** When the last message was sent that each other has answered. */
     private final long[] heardFrom;
 
@@ -30,7 +35,7 @@ final class RaftNode {
     private int leader = -1;
     private long commit;
     private long heard;
-    private long patience;
+    private long electionTimeout;
     private long voters;
     private long elections;
     private long beganTermAt;
@@ -45,14 +50,14 @@ final class RaftNode {
         this.self = self;
         this.sim = sim;
         this.disk = disk;
-        this.agenda = sim.agenda();
+        this.events = sim.events();
         int masters = sim.masters().size();
-        this.next = new long[masters];
-        this.match = new long[masters];
+        this.nextIndex = new long[masters];
+        this.matchIndex = new long[masters];
         this.heardFrom = new long[masters];
         this.commit = disk.base();
-        hearAgain(agenda.now());
-        agenda.in(TICK, self, "raft tick", this::tick);
+        resetElectionTimer(events.now());
+        events.schedule(TICK, self, "raft tick", this::tick);
     }
 
     boolean leads() {
@@ -93,29 +98,34 @@ final class RaftNode {
         return sim.masters().size() / 2 + 1;
     }
 
-    private void hearAgain(long from) {
+    private void resetElectionTimer(long from) {
         heard = from;
-        patience = Agenda.MILLI
-                * sim.choices().between(SHORTEST_PATIENCE, LONGEST_PATIENCE, self.node(), 7_000 + elections++);
+        electionTimeout = EventQueue.MILLI
+                * sim.random()
+                        .between(
+                                MIN_ELECTION_TIMEOUT_MILLIS,
+                                MAX_ELECTION_TIMEOUT_MILLIS,
+                                self.node(),
+                                7_000 + elections++);
     }
 
     private void tick() {
-        agenda.in(TICK, self, "raft tick", this::tick);
+        events.schedule(TICK, self, "raft tick", this::tick);
         if (role == Role.LEADER) {
             if (sim.masters().size() > 1
-                    && !isConfirmedSince(agenda.now() - LEADER_PATIENCE)
-                    && agenda.now() - beganTermAt > LEADER_PATIENCE) {
+                    && !isConfirmedSince(events.now() - LEADER_TIMEOUT)
+                    && events.now() - beganTermAt > LEADER_TIMEOUT) {
                 stepDown("no majority answers");
                 return;
             }
             broadcast();
-        } else if (agenda.now() - heard > patience) {
-            stand();
+        } else if (events.now() - heard > electionTimeout) {
+            startElection();
         }
     }
 
     /** Stands for election in the next term. */
-    void stand() {
+    void startElection() {
         if (role == Role.LEADER) {
             stepDown("it stands again");
         }
@@ -124,9 +134,9 @@ final class RaftNode {
         disk.votedFor = self.node();
         leader = -1;
         voters = 1L << self.node();
-        hearAgain(agenda.now());
+        resetElectionTimer(events.now());
         if (Long.bitCount(voters) >= majority()) {
-            lead();
+            becomeLeader();
             return;
         }
         long term = disk.term;
@@ -136,13 +146,16 @@ final class RaftNode {
             if (other != self) {
                 sim.network()
                         .datagram(
-                                self.node(), other, "vote?", () -> other.raft().asked(self, term, lastIndex, lastTerm));
+                                self.node(),
+                                other,
+                                "vote?",
+                                () -> other.raft().onRequestVote(self, term, lastIndex, lastTerm));
             }
         }
     }
 
-    private void asked(SimMaster candidate, long term, long lastIndex, long lastTerm) {
-        adopt(term);
+    private void onRequestVote(SimMaster candidate, long term, long lastIndex, long lastTerm) {
+        updateTerm(term);
         boolean isUpToDate =
                 lastTerm > disk.lastTerm() || (lastTerm == disk.lastTerm() && lastIndex >= disk.lastIndex());
         boolean isGiven = term == disk.term
@@ -151,24 +164,24 @@ final class RaftNode {
                 && role == Role.FOLLOWER;
         if (isGiven) {
             disk.votedFor = candidate.node();
-            hearAgain(agenda.now());
+            resetElectionTimer(events.now());
         }
         long answer = disk.term;
         sim.network()
-                .datagram(self.node(), candidate, "vote", () -> candidate.raft().voted(self, answer, isGiven));
+                .datagram(self.node(), candidate, "vote", () -> candidate.raft().onVote(self, answer, isGiven));
     }
 
-    private void voted(SimMaster voter, long term, boolean isGiven) {
-        adopt(term);
+    private void onVote(SimMaster voter, long term, boolean isGiven) {
+        updateTerm(term);
         if (role == Role.CANDIDATE && term == disk.term && isGiven) {
             voters |= 1L << voter.node(); // the same vote may come twice
             if (Long.bitCount(voters) >= majority()) {
-                lead();
+                becomeLeader();
             }
         }
     }
 
-    private void adopt(long term) {
+    private void updateTerm(long term) {
         if (term > disk.term) {
             disk.term = term;
             disk.votedFor = -1;
@@ -182,19 +195,19 @@ final class RaftNode {
     private void stepDown(String why) {
         role = Role.FOLLOWER;
         leader = -1;
-        hearAgain(agenda.now());
-        agenda.note("steps down", self.node());
+        resetElectionTimer(events.now());
+        events.addToTrace("steps down", self.node());
         self.lostLeadership(why);
     }
 
-    private void lead() {
+    private void becomeLeader() {
         role = Role.LEADER;
         leader = self.node();
-        beganTermAt = agenda.now();
-        agenda.note("leads term", disk.term);
-        Arrays.fill(next, disk.lastIndex() + 1);
-        Arrays.fill(match, 0);
-        sim.checks().elected(disk.term, self.node());
+        beganTermAt = events.now();
+        events.addToTrace("leads term", disk.term);
+        Arrays.fill(nextIndex, disk.lastIndex() + 1);
+        Arrays.fill(matchIndex, 0);
+        sim.checker().elected(disk.term, self.node());
         append(RaftEntry.LIBRARY);
     }
 
@@ -209,11 +222,11 @@ final class RaftNode {
     private void syncSoon() {
         long index = disk.lastIndex();
         long term = disk.term;
-        agenda.in(SYNC, self, "sync", () -> {
+        events.schedule(SYNC, self, "sync", () -> {
             if (role == Role.LEADER && disk.term == term) {
                 disk.sync(index);
-                match[self.node()] = Math.max(match[self.node()], disk.synced());
-                advance();
+                matchIndex[self.node()] = Math.max(matchIndex[self.node()], disk.synced());
+                advanceCommitIndex();
             }
         });
     }
@@ -230,32 +243,33 @@ final class RaftNode {
         int to = other.node();
         long term = disk.term;
         long committed = commit;
-        if (next[to] <= disk.base()) {
+        if (nextIndex[to] <= disk.base()) {
             long index = disk.base();
             long entryTerm = disk.baseTerm();
             ByteString state = disk.snapshot();
-            next[to] = index + 1;
-            long sentAt = agenda.now();
+            nextIndex[to] = index + 1;
+            long sentAt = events.now();
             sim.network()
                     .datagram(
                             self.node(),
                             other,
                             "snapshot",
-                            () -> other.raft().installed(self, new Install(term, sentAt, index, entryTerm, state)));
+                            () -> other.raft()
+                                    .onInstallSnapshot(self, new Install(term, sentAt, index, entryTerm, state)));
             return;
         }
-        long previous = next[to] - 1;
+        long previous = nextIndex[to] - 1;
         long previousTerm = disk.termAt(previous);
-        List<RaftEntry> entries = disk.from(next[to], ENTRIES_A_MESSAGE);
-        next[to] += entries.size(); // goes on at once; an answer puts it right
-        Append message = new Append(term, agenda.now(), previous, previousTerm, entries, committed);
-        sim.network().datagram(self.node(), other, "append", () -> other.raft().appended(self, message));
+        List<RaftEntry> entries = disk.from(nextIndex[to], MAX_ENTRIES_PER_MESSAGE);
+        nextIndex[to] += entries.size(); // goes on at once; an answer puts it right
+        Append message = new Append(term, events.now(), previous, previousTerm, entries, committed);
+        sim.network().datagram(self.node(), other, "append", () -> other.raft().onAppendEntries(self, message));
     }
 
     private record Append(
             long term, long sentAt, long previous, long previousTerm, List<RaftEntry> entries, long commit) {}
 
-    private void appended(SimMaster from, Append message) {
+    private void onAppendEntries(SimMaster from, Append message) {
         if (!accepts(from, message.term)) {
             answer(from, message.sentAt, false, 0);
             return;
@@ -271,7 +285,7 @@ final class RaftNode {
         for (RaftEntry entry : message.entries) {
             if (disk.termAt(entry.index()) != entry.term()) {
                 if (entry.index() <= disk.lastIndex()) {
-                    sim.checks().truncated(self.node(), entry.index() - 1, commit);
+                    sim.checker().truncated(self.node(), entry.index() - 1, commit);
                     disk.truncate(entry.index() - 1);
                 }
                 disk.append(entry);
@@ -283,7 +297,7 @@ final class RaftNode {
             answer(from, message.sentAt, true, known);
         } else {
             long term = message.term;
-            agenda.in(SYNC, self, "sync", () -> {
+            events.schedule(SYNC, self, "sync", () -> {
                 if (disk.term == term && role == Role.FOLLOWER) {
                     disk.sync(known);
                     answer(from, message.sentAt, true, known);
@@ -294,19 +308,19 @@ final class RaftNode {
     }
 
     private boolean accepts(SimMaster from, long term) {
-        adopt(term);
+        updateTerm(term);
         if (term < disk.term) {
             return false;
         }
         role = Role.FOLLOWER;
         leader = from.node();
-        hearAgain(agenda.now());
+        resetElectionTimer(events.now());
         return true;
     }
 
     private record Install(long term, long sentAt, long index, long entryTerm, ByteString state) {}
 
-    private void installed(SimMaster from, Install message) {
+    private void onInstallSnapshot(SimMaster from, Install message) {
         long index = message.index;
         if (!accepts(from, message.term)) {
             answer(from, message.sentAt, false, 0);
@@ -319,7 +333,7 @@ final class RaftNode {
                 disk.install(index, message.entryTerm, message.state);
                 commit = index;
                 self.restore();
-                sim.reach(Coverage.SNAPSHOT_INSTALLED);
+                sim.cover(Coverage.SNAPSHOT_INSTALLED);
             }
         }
         answer(from, message.sentAt, true, Math.max(index, commit));
@@ -332,36 +346,36 @@ final class RaftNode {
                         self.node(),
                         to,
                         "appended",
-                        () -> to.raft().answered(self, new Answer(term, sentAt, isMatch, index)));
+                        () -> to.raft().onAppendReply(self, new Answer(term, sentAt, isMatch, index)));
     }
 
     private record Answer(long term, long sentAt, boolean isMatch, long index) {}
 
-    private void answered(SimMaster from, Answer answer) {
-        adopt(answer.term);
+    private void onAppendReply(SimMaster from, Answer answer) {
+        updateTerm(answer.term);
         if (role != Role.LEADER || answer.term != disk.term) {
             return;
         }
         int peer = from.node();
         heardFrom[peer] = Math.max(heardFrom[peer], answer.sentAt);
         if (answer.isMatch) {
-            match[peer] = Math.max(match[peer], answer.index);
-            if (next[peer] <= match[peer]) {
-                next[peer] = match[peer] + 1;
+            matchIndex[peer] = Math.max(matchIndex[peer], answer.index);
+            if (nextIndex[peer] <= matchIndex[peer]) {
+                nextIndex[peer] = matchIndex[peer] + 1;
             }
-            advance();
-            if (next[peer] <= disk.lastIndex()) {
+            advanceCommitIndex();
+            if (nextIndex[peer] <= disk.lastIndex()) {
                 send(from);
             }
         } else {
-            next[peer] = Math.max(match[peer] + 1, Math.min(next[peer] - 1, answer.index + 1));
+            nextIndex[peer] = Math.max(matchIndex[peer] + 1, Math.min(nextIndex[peer] - 1, answer.index + 1));
             send(from);
         }
     }
 
     /** What a majority has synced, and is of this term, is committed. */
-    private void advance() {
-        long[] sorted = match.clone();
+    private void advanceCommitIndex() {
+        long[] sorted = matchIndex.clone();
         Arrays.sort(sorted);
         long agreed = sorted[sorted.length - majority()];
         if (agreed > commit && disk.termAt(agreed) == disk.term) {
@@ -371,8 +385,8 @@ final class RaftNode {
     }
 
     private void commitUpTo(long index) {
-        long life = self.life();
-        while (commit < index && self.isAlive() && self.life() == life) {
+        long life = self.generation();
+        while (commit < index && self.isAlive() && self.generation() == life) {
             commit++;
             RaftEntry entry = disk.entry(commit);
             self.apply(entry);

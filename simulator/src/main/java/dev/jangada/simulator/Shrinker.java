@@ -1,5 +1,9 @@
 package dev.jangada.simulator;
 
+import dev.jangada.simulator.check.SimCheck;
+import dev.jangada.simulator.schedule.RandomFault;
+import dev.jangada.simulator.schedule.Schedule;
+import dev.jangada.simulator.schedule.ScheduleFormat;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,16 +35,17 @@ public final class Shrinker {
 
     private Schedule shrink(Schedule schedule) {
         Schedule smallest = explicit(schedule);
-        for (String before = ""; !before.equals(ScheduleText.write(smallest)) && runs < budget; ) {
-            before = ScheduleText.write(smallest);
+        for (String before = ""; !before.equals(ScheduleFormat.write(smallest)) && runs < budget; ) {
+            before = ScheduleFormat.write(smallest);
             Schedule base = smallest;
-            smallest = base.withFaults(cut(base.faults(), base::withFaults));
+            smallest = base.withFaults(minimize(base.faults(), base::withFaults));
             Schedule faulted = smallest;
-            smallest = faulted.withJobs(cut(faulted.jobs(), faulted::withJobs));
+            smallest = faulted.withJobs(minimize(faulted.jobs(), faulted::withJobs));
             Schedule fewer = smallest;
-            List<Map.Entry<Long, Choice>> made = new ArrayList<>(fewer.choices().entrySet());
+            List<Map.Entry<Long, RandomFault>> made =
+                    new ArrayList<>(fewer.choices().entrySet());
             if (fewer.isExplicit()) {
-                smallest = fewer.withChoices(map(cut(made, some -> fewer.withChoices(map(some)))));
+                smallest = fewer.withChoices(map(minimize(made, some -> fewer.withChoices(map(some)))));
             }
             smallest = withFewerNodes(smallest);
         }
@@ -76,13 +81,13 @@ public final class Shrinker {
         return fails(written) ? written : schedule;
     }
 
-    private static Map<Long, Choice> map(List<Map.Entry<Long, Choice>> entries) {
-        Map<Long, Choice> map = new LinkedHashMap<>();
+    private static Map<Long, RandomFault> map(List<Map.Entry<Long, RandomFault>> entries) {
+        Map<Long, RandomFault> map = new LinkedHashMap<>();
         entries.forEach(entry -> map.put(entry.getKey(), entry.getValue()));
         return map;
     }
 
-    private <T> List<T> cut(List<T> all, Function<List<T>, Schedule> with) {
+    private <T> List<T> minimize(List<T> all, Function<List<T>, Schedule> with) {
         List<T> kept = new ArrayList<>(all);
         int pieces = 2;
         while (!kept.isEmpty() && pieces <= kept.size() * 2 && runs < budget) {

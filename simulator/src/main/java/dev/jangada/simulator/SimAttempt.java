@@ -21,8 +21,12 @@ import dev.jangada.protocol.v1.ReduceOutcome;
 import dev.jangada.protocol.v1.StepDescription;
 import dev.jangada.protocol.v1.StepPlan;
 import dev.jangada.protocol.v1.TaskStage;
-import dev.jangada.simulator.DataPlane.Pair;
-import dev.jangada.simulator.DataPlane.RunFile;
+import dev.jangada.simulator.event.EventQueue;
+import dev.jangada.simulator.model.DataPlane;
+import dev.jangada.simulator.model.DataPlane.Pair;
+import dev.jangada.simulator.model.DataPlane.RunFile;
+import dev.jangada.simulator.schedule.RandomFault;
+import dev.jangada.simulator.schedule.SimJobPlan;
 import dev.jangada.worker.attempt.CheckpointPart;
 import dev.jangada.worker.attempt.Outcomes;
 import dev.jangada.worker.shuffle.MapOutputTable;
@@ -32,13 +36,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/** One try of a task: takes virtual time, may go wrong in the ways of {@link Choice}, and works on real records. */
+/** One try of a task: takes virtual time, may go wrong in the ways of {@link RandomFault}, and works on real records. */
 final class SimAttempt {
-    private static final long SHORTEST = 2 * Agenda.MILLI;
-    private static final long LONGEST = 120 * Agenda.MILLI;
+    private static final long MIN_DURATION = 2 * EventQueue.MILLI;
+    private static final long MAX_DURATION = 120 * EventQueue.MILLI;
     private static final int SLOW_FACTOR = 20;
     private static final long STEPS = 3;
-    private static final long HANGS = 60 * Agenda.SECOND;
+    private static final long HANGS = 60 * EventQueue.SECOND;
     private static final int CHUNK = 2;
 
     private final SimExecutor executor;
@@ -83,23 +87,22 @@ final class SimAttempt {
 
     /** More is known of where map outputs are. */
     void learned() {
-        fetch.ifPresent(SimFetch::goOn);
+        fetch.ifPresent(SimFetch::fetchRemaining);
     }
 
-    private boolean goesWrong(Choice choice) {
-        return sim.choices()
-                .goesWrong(
-                        choice, key, executor.worker().node(), executor.token().getEpoch());
+    private boolean occurs(RandomFault choice) {
+        return sim.random()
+                .occurs(choice, key, executor.worker().node(), executor.token().getEpoch());
     }
 
     void begin() {
-        begunAt = sim.agenda().now();
-        long length =
-                sim.choices().between(SHORTEST, LONGEST, key, executor.worker().node());
-        if (goesWrong(Choice.HANG_ATTEMPT)) {
+        begunAt = sim.events().now();
+        long length = sim.random()
+                .between(MIN_DURATION, MAX_DURATION, key, executor.worker().node());
+        if (occurs(RandomFault.HANG_ATTEMPT)) {
             long healAt = sim.schedule().healAt();
             length = healAt == Long.MAX_VALUE ? HANGS : Math.max(length, healAt - begunAt + length);
-        } else if (goesWrong(Choice.SLOW_ATTEMPT)) {
+        } else if (occurs(RandomFault.SLOW_ATTEMPT)) {
             length *= SLOW_FACTOR;
         }
         for (long step = 1; step < STEPS; step++) {
@@ -110,7 +113,7 @@ final class SimAttempt {
     }
 
     private void later(long delay, String what, Runnable then) {
-        sim.agenda().in(delay, executor.worker(), what, () -> {
+        sim.events().schedule(delay, executor.worker(), what, () -> {
             if (!isOver) {
                 then.run();
             }
@@ -123,7 +126,7 @@ final class SimAttempt {
             executor.end(this, failure.get());
             return;
         }
-        if (goesWrong(Choice.CRASH_EXECUTOR)) {
+        if (occurs(RandomFault.CRASH_EXECUTOR)) {
             executor.crash(this);
             return;
         }
@@ -172,13 +175,13 @@ final class SimAttempt {
 
     private boolean readStored(CheckpointPart part) {
         Optional<RunFile> file = sim.storage().checkpoints().read(job.step().owner(), part);
-        FetchErrorKind trouble;
-        if (goesWrong(Choice.FAIL_CHECKPOINT)) {
-            trouble = FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE;
+        FetchErrorKind errorKind;
+        if (occurs(RandomFault.FAIL_CHECKPOINT)) {
+            errorKind = FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE;
         } else if (file.isEmpty()) {
-            trouble = FetchErrorKind.FETCH_ERROR_KIND_MISSING;
-        } else if (!file.get().isWhole(0)) {
-            trouble = FetchErrorKind.FETCH_ERROR_KIND_CORRUPT;
+            errorKind = FetchErrorKind.FETCH_ERROR_KIND_MISSING;
+        } else if (!file.get().isIntact(0)) {
+            errorKind = FetchErrorKind.FETCH_ERROR_KIND_CORRUPT;
         } else {
             List<List<Pair>> all = file.get().segments();
             (attempt.getStage() == TaskStage.MAP ? all : List.of(all.get(attempt.getIndex())))
@@ -189,7 +192,7 @@ final class SimAttempt {
                 .lost(LostOutput.newBuilder()
                         .setReader(attempt)
                         .setLost(part.reference())
-                        .setTrouble(trouble)
+                        .setTrouble(errorKind)
                         .build());
         executor.end(this, failed(FailureKind.FETCH, part.file() + " can't be read"));
         return false;
@@ -204,29 +207,31 @@ final class SimAttempt {
     }
 
     private void copy(List<Pair> records) {
-        if (goesWrong(Choice.FAIL_CHECKPOINT)) {
+        if (occurs(RandomFault.FAIL_CHECKPOINT)) {
             executor.end(this, failed(FailureKind.ENVIRONMENT, "the storage is full"));
             return;
         }
         RunFile whole = DataPlane.runFile(job.plan(), records);
-        Optional<RunFile> file = goesWrong(Choice.LOSE_CHECKPOINT)
+        Optional<RunFile> file = occurs(RandomFault.LOSE_CHECKPOINT)
                 ? Optional.empty()
-                : Optional.of(goesWrong(Choice.CORRUPT_CHECKPOINT) ? whole.corrupted() : whole);
+                : Optional.of(occurs(RandomFault.CORRUPT_CHECKPOINT) ? whole.corrupted() : whole);
         nowAndPerhapsLate(() -> sim.storage().checkpoints().write(job.step().owner(), copied(), file));
         commit(AttemptOutcome.newBuilder().setMapped(MapOutcome.getDefaultInstance()));
     }
 
     private void nowAndPerhapsLate(Runnable change) {
         change.run();
-        if (goesWrong(Choice.LATE_CHECKPOINT)) {
-            sim.agenda().in(sim.choices().between(0, 3 * Agenda.SECOND, key, 6), executor.worker(), "late", change);
+        if (occurs(RandomFault.LATE_CHECKPOINT)) {
+            sim.events()
+                    .schedule(
+                            sim.random().between(0, 3 * EventQueue.SECOND, key, 6), executor.worker(), "late", change);
         }
     }
 
-    private void fetch(List<MapOutputTable.Place> parts) {
+    private void fetch(List<MapOutputTable.Location> parts) {
         SimFetch fetching = new SimFetch(this, executor, assignment.getRequiredVersion(), parts);
         fetch = Optional.of(fetching);
-        fetching.goOn();
+        fetching.fetchRemaining();
     }
 
     /** Whether its step reads the input of the job. */
@@ -248,10 +253,10 @@ final class SimAttempt {
         if (isLastMap && plan.kind() == SimJobPlan.Kind.HOPELESS) {
             return Optional.of(failed(FailureKind.PERMANENT, "the input is no text"));
         }
-        if (isOfUser() && goesWrong(Choice.FAIL_USER)) {
+        if (isOfUser() && occurs(RandomFault.FAIL_USER)) {
             return Optional.of(failed(FailureKind.USER_CODE, "user code throws by chance"));
         }
-        return goesWrong(Choice.FAIL_ENVIRONMENT)
+        return occurs(RandomFault.FAIL_ENVIRONMENT)
                 ? Optional.of(failed(FailureKind.ENVIRONMENT, "the disk is full"))
                 : Optional.empty();
     }
@@ -302,7 +307,7 @@ final class SimAttempt {
                 .setPublishes(plan.publishes())
                 .setInputFiles(1)
                 .setInputBytes(100);
-        if (!job.goesOn()) {
+        if (!job.hasNextStep()) {
             commit(AttemptOutcome.newBuilder().setPlanned(planned));
             return;
         }
@@ -322,7 +327,7 @@ final class SimAttempt {
                 plan,
                 split,
                 isFirstSkipped(),
-                sim.choices().random(key, executor.worker().life()));
+                sim.random().forAttempt(key, executor.worker().generation()));
         AttemptOutcome.Builder outcome =
                 AttemptOutcome.newBuilder().putCounters("records", DataPlane.recordsOf(plan, split, isFirstSkipped()));
         mapped(outcome, mapped);
@@ -330,7 +335,7 @@ final class SimAttempt {
 
     private void mapped(AttemptOutcome.Builder outcome, List<Pair> mapped) {
         SimJobPlan plan = job.plan();
-        if (plan.reduces() == 0 && !job.goesOn()) {
+        if (plan.reduces() == 0 && !job.hasNextStep()) {
             MapOutcome.Builder result = MapOutcome.newBuilder();
             if (plan.publishes()) {
                 Optional<Part> part = write("part-m", mapped);
@@ -351,16 +356,20 @@ final class SimAttempt {
         SimWorker.Output name = SimWorker.Output.of(executor.token().getEpoch(), attempt);
         // A worker deletes what it has of a job that it is to forget once the job's last attempt there has ended.
         if (executor.job(attempt.getJob()) == job) {
-            boolean isCorrupt = goesWrong(Choice.CORRUPT_OUTPUT);
+            boolean isCorrupt = occurs(RandomFault.CORRUPT_OUTPUT);
             if (isCorrupt) {
                 sim.costs().touch(executor.worker());
             }
             executor.worker().keep(name, isCorrupt ? file.corrupted() : file);
         }
-        if (goesWrong(Choice.LOSE_OUTPUT)) {
+        if (occurs(RandomFault.LOSE_OUTPUT)) {
             SimWorker worker = executor.worker();
-            sim.agenda()
-                    .in(sim.choices().between(0, 400 * Agenda.MILLI, key, 5), worker, "lose", () -> worker.lose(name));
+            sim.events()
+                    .schedule(
+                            sim.random().between(0, 400 * EventQueue.MILLI, key, 5),
+                            worker,
+                            "lose",
+                            () -> worker.lose(name));
         }
     }
 
@@ -379,13 +388,13 @@ final class SimAttempt {
         }
         if (attempt.getStage() == TaskStage.MAP) {
             SplittableRandom random =
-                    sim.choices().random(key, executor.worker().life());
+                    sim.random().forAttempt(key, executor.worker().generation());
             mapped(outcome, DataPlane.mapAgain(plan, records, random));
             return;
         }
         List<Pair> reduced = DataPlane.reduce(plan, records);
         outcome.putCounters("reduced", reduced.size());
-        if (job.goesOn()) {
+        if (job.hasNextStep()) {
             keep(DataPlane.runFile(plan, reduced));
             commit(outcome.setKept(
                     KeptOutcome.newBuilder().setOutputBytes(1 + reduced.size()).setConsumedVersion(consumedVersion)));
@@ -423,7 +432,7 @@ final class SimAttempt {
                         winner.getStep().isEmpty() ? attempt.getJob() : winner.getStep()))
                 .toList();
         String output = job.description().getRequest().getOutput();
-        boolean isBroken = goesWrong(Choice.BREAK_PUBLISH);
+        boolean isBroken = occurs(RandomFault.BREAK_PUBLISH);
         Optional<String> wrong = sim.storage().publish(attempt.getJob(), output, winners, isBroken);
         if (wrong.isPresent()) {
             executor.end(this, failed(FailureKind.ENVIRONMENT, wrong.get()));
@@ -433,7 +442,7 @@ final class SimAttempt {
     }
 
     private void commit(AttemptOutcome.Builder outcome) {
-        long ranMillis = Math.max(1, (sim.agenda().now() - begunAt) / Agenda.MILLI);
+        long ranMillis = Math.max(1, (sim.events().now() - begunAt) / EventQueue.MILLI);
         executor.end(
                 this,
                 Outcomes.committed(attempt, outcome.build()).toBuilder()

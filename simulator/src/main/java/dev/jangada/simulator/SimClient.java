@@ -1,13 +1,18 @@
 package dev.jangada.simulator;
 
-import dev.jangada.api.JobId;
-import dev.jangada.core.Command;
-import dev.jangada.core.JobSpec;
-import dev.jangada.core.Refusal;
-import dev.jangada.core.Reply;
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.Refusal;
+import dev.jangada.core.command.Reply;
+import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.state.JobState;
 import dev.jangada.master.replication.NotLeadingException;
+import dev.jangada.simulator.check.Coverage;
+import dev.jangada.simulator.check.SimCheck;
+import dev.jangada.simulator.event.EventQueue;
+import dev.jangada.simulator.schedule.RandomFault;
+import dev.jangada.simulator.schedule.SimJobPlan;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -19,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * It asks the masters in turn and repeats what was not answered.
  */
 final class SimClient {
-    private static final long PATIENCE = 1_500 * Agenda.MILLI;
-    private static final long PAUSE = 150 * Agenda.MILLI;
-    private static final long LOOK = 700 * Agenda.MILLI;
+    private static final long CALL_TIMEOUT = 1_500 * EventQueue.MILLI;
+    private static final long PAUSE = 150 * EventQueue.MILLI;
+    private static final long POLL_INTERVAL = 700 * EventQueue.MILLI;
 
     private final Simulation sim;
     private final SimJobPlan plan;
@@ -46,9 +51,9 @@ final class SimClient {
     }
 
     void start() {
-        sim.agenda().in(plan.submitAt(), "submit", this::submit);
+        sim.events().schedule(plan.submitAt(), "submit", this::submit);
         if (plan.cancelAt() > 0) {
-            sim.agenda().in(plan.cancelAt(), "cancel", this::cancel);
+            sim.events().schedule(plan.cancelAt(), "cancel", this::cancel);
         }
     }
 
@@ -73,33 +78,33 @@ final class SimClient {
             } else if (decided != null) {
                 refused(decided.reply());
             } else {
-                again(this::submit);
+                retry(this::submit);
             }
         });
     }
 
     private void refused(Reply reply) {
         boolean isStale = reply instanceof Reply.Refused refused && refused.code() == Refusal.STALE_TERM;
-        Ledger.require(isStale, SimCheck.ONE_JOB_PER_TOKEN, plan.name() + " was answered with " + reply);
-        again(this::submit);
+        ShadowState.require(isStale, SimCheck.ONE_JOB_PER_TOKEN, plan.name() + " was answered with " + reply);
+        retry(this::submit);
     }
 
     private void accepted(JobId id, long index) {
         if (job == null) {
             job = id;
             seenIndex = Math.max(seenIndex, index);
-            sim.agenda().note("accepted", index);
+            sim.events().addToTrace("accepted", index);
             if (submits > 1) {
-                sim.reach(Coverage.SUBMIT_AFTER_FAILOVER);
+                sim.cover(Coverage.SUBMIT_AFTER_FAILOVER);
             }
-            sim.agenda().in(LOOK, "look", this::look);
-            steal();
+            sim.events().schedule(POLL_INTERVAL, "look", this::poll);
+            reuseToken();
         }
-        Ledger.require(id.equals(job), SimCheck.ONE_JOB_PER_TOKEN, plan.token() + " gave " + job + " and " + id);
+        ShadowState.require(id.equals(job), SimCheck.ONE_JOB_PER_TOKEN, plan.token() + " gave " + job + " and " + id);
     }
 
     /** Somebody else uses the same token for another job. */
-    private void steal() {
+    private void reuseToken() {
         if (plan.number() % 2 == 1) {
             JobSpec own = plan.spec();
             JobSpec other = new JobSpec(
@@ -112,7 +117,7 @@ final class SimClient {
                     own.options());
             call(at -> at.submit(new Command.SubmitJob(plan.token(), other)), (decided, error) -> {
                 if (decided != null) {
-                    Ledger.require(
+                    ShadowState.require(
                             decided.reply() instanceof Reply.Refused,
                             SimCheck.TOKEN_CONFLICT_REFUSED,
                             plan.token() + " was accepted for another job: " + decided.reply());
@@ -127,7 +132,7 @@ final class SimClient {
             return;
         }
         if (known == null) {
-            sim.agenda().in(PAUSE, "cancel", this::cancel);
+            sim.events().schedule(PAUSE, "cancel", this::cancel);
             return;
         }
         call(at -> at.submit(new Command.CancelJob(known, "the client wants it no more")), (decided, error) -> {
@@ -135,7 +140,7 @@ final class SimClient {
                     && decided.reply() instanceof Reply.Refused refused
                     && refused.code() == Refusal.STALE_TERM;
             if (decided == null || isStale) {
-                again(this::cancel);
+                retry(this::cancel);
             } else {
                 seenIndex = Math.max(seenIndex, decided.index());
                 isCancelOver = true;
@@ -144,7 +149,7 @@ final class SimClient {
     }
 
     /** Reads its job from a leader that a majority has confirmed. */
-    private void look() {
+    private void poll() {
         JobId known = job;
         if (known == null || isDone) {
             return;
@@ -152,12 +157,12 @@ final class SimClient {
         long seenBefore = seenIndex; // a cancellation that is answered meanwhile may come after the read
         call(at -> read(at, known), (view, error) -> {
             if (view == null) {
-                again(this::look);
+                retry(this::poll);
                 return;
             }
             see(known, view, seenBefore);
             if (!isDone) {
-                sim.agenda().in(LOOK, "look", this::look);
+                sim.events().schedule(POLL_INTERVAL, "look", this::poll);
             }
         });
     }
@@ -165,7 +170,7 @@ final class SimClient {
     private record View(long index, boolean isKnown, JobState state) {}
 
     private CompletableFuture<View> read(SimMaster at, JobId known) {
-        return new SimCore(at, sim)
+        return new SimReplicatedCore(at, sim)
                 .readPoint()
                 .thenApply(index -> at.core().read(state -> {
                     Optional<Job> found = state.job(known);
@@ -177,13 +182,13 @@ final class SimClient {
     }
 
     private void see(JobId known, View view, long seenBefore) {
-        Ledger.require(
+        ShadowState.require(
                 view.index >= seenBefore,
                 SimCheck.READS_GO_FORWARD,
                 plan.name() + " was seen at " + seenBefore + ", and a leader answers from " + view.index);
-        Ledger.require(view.isKnown, SimCheck.ACKNOWLEDGED_IS_KEPT, known + " was acknowledged, and is unknown");
+        ShadowState.require(view.isKnown, SimCheck.ACKNOWLEDGED_IS_KEPT, known + " was acknowledged, and is unknown");
         JobState before = seen;
-        Ledger.require(
+        ShadowState.require(
                 before == null || !before.isEnded() || before == view.state,
                 SimCheck.TERMINAL_IS_FINAL,
                 known + " was seen " + before + ", then " + view.state);
@@ -192,9 +197,9 @@ final class SimClient {
         isDone = view.state.isEnded();
     }
 
-    private void again(Runnable what) {
+    private void retry(Runnable what) {
         int next = (asked + 1) % sim.masters().size();
-        sim.agenda().in(PAUSE, "again", () -> {
+        sim.events().schedule(PAUSE, "again", () -> {
             master = next;
             what.run();
         });
@@ -208,30 +213,30 @@ final class SimClient {
             asked = to.node();
             then.accept(answer, error);
         });
-        sim.agenda().in(PATIENCE, "patience", () -> call.end(null, null));
+        sim.events().schedule(CALL_TIMEOUT, "patience", () -> call.end(null, null));
         long number = 1_000L * plan.number() + calls++;
         if (!sim.network().reaches(node, to.node())
-                || sim.choices().goesWrong(Choice.DROP_REQUEST, plan.number(), number, 0)) {
+                || sim.random().occurs(RandomFault.DROP_REQUEST, plan.number(), number, 0)) {
             return;
         }
         long delay = sim.network().delay(node, to.node(), sim.network().next(node, to.node()));
         if (!to.isAlive()) {
-            sim.agenda().in(delay, "refused", () -> call.end(null, new NotLeadingException("nobody listens")));
+            sim.events().schedule(delay, "refused", () -> call.end(null, new NotLeadingException("nobody listens")));
             return;
         }
-        sim.agenda().in(delay, to, "request", () -> send(to, number, request, call));
-        if (sim.choices().goesWrong(Choice.DUPLICATE_REQUEST, plan.number(), number, 0)) {
-            sim.agenda().in(delay * 3, to, "request", () -> send(to, number, request, call));
+        sim.events().schedule(delay, to, "request", () -> send(to, number, request, call));
+        if (sim.random().occurs(RandomFault.DUPLICATE_REQUEST, plan.number(), number, 0)) {
+            sim.events().schedule(delay * 3, to, "request", () -> send(to, number, request, call));
         }
     }
 
     private <T> void send(SimMaster to, long number, Function<SimMaster, CompletableFuture<T>> request, Call<T> call) {
         var unused = request.apply(to).whenComplete((answer, error) -> {
             boolean isLost = !sim.network().reaches(to.node(), node)
-                    || sim.choices().goesWrong(Choice.DROP_ANSWER, plan.number(), number, 0);
+                    || sim.random().occurs(RandomFault.DROP_ANSWER, plan.number(), number, 0);
             if (!isLost) {
                 long delay = sim.network().delay(to.node(), node, sim.network().next(to.node(), node));
-                sim.agenda().in(delay, "answer", () -> call.end(answer, error));
+                sim.events().schedule(delay, "answer", () -> call.end(answer, error));
             }
         });
     }

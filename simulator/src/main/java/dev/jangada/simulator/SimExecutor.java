@@ -8,6 +8,10 @@ import dev.jangada.protocol.v1.MapOutputs;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerToken;
+import dev.jangada.simulator.check.SimCheck;
+import dev.jangada.simulator.event.EventQueue;
+import dev.jangada.simulator.schedule.RandomFault;
+import dev.jangada.simulator.schedule.SimJobPlan;
 import dev.jangada.worker.attempt.Outcomes;
 import dev.jangada.worker.session.WorkerCore;
 import dev.jangada.worker.shuffle.MapOutputTable;
@@ -22,13 +26,13 @@ import org.jspecify.annotations.Nullable;
 /** Runs the attempts of one epoch of a worker, as many at once as it has slots, the others in order. */
 final class SimExecutor {
     /** A plan that is told to stop may go on for so long, and make the place for its job's output meanwhile. */
-    private static final long LONGEST_STOP = 300 * Agenda.MILLI;
+    private static final long LONGEST_STOP = 300 * EventQueue.MILLI;
 
     private final SimWorker self;
     private final WorkerToken token;
     private final WorkerCore core;
     private final Simulation sim;
-    private final Runnable turn;
+    private final Runnable wakeSession;
     private final Map<String, KnownJob> jobs = new LinkedHashMap<>();
     private final Map<AttemptRef, SimAttempt> running = new LinkedHashMap<>();
     private final ArrayDeque<SimAttempt> waiting = new ArrayDeque<>();
@@ -63,7 +67,7 @@ final class SimExecutor {
         }
 
         /** Whether the job goes on after this step. */
-        boolean goesOn() {
+        boolean hasNextStep() {
             return step.position() < plan.steps();
         }
 
@@ -72,12 +76,12 @@ final class SimExecutor {
         }
     }
 
-    SimExecutor(SimWorker self, WorkerToken token, WorkerCore core, Simulation sim, Runnable turn) {
+    SimExecutor(SimWorker self, WorkerToken token, WorkerCore core, Simulation sim, Runnable wakeSession) {
         this.self = self;
         this.token = token;
         this.core = core;
         this.sim = sim;
-        this.turn = turn;
+        this.wakeSession = wakeSession;
     }
 
     SimWorker worker() {
@@ -103,7 +107,7 @@ final class SimExecutor {
             described
                     .step()
                     .parts()
-                    .forEach(part -> sim.checks().ledger().steps().told(job.getJob(), part));
+                    .forEach(part -> sim.checker().shadow().steps().checkReadLocation(job.getJob(), part));
             jobs.put(job.getJob(), described);
         } else {
             known.description = job;
@@ -124,7 +128,7 @@ final class SimExecutor {
 
     void start(Assignment assignment) {
         AttemptRef attempt = assignment.getAttempt();
-        Ledger.require(
+        ShadowState.require(
                 begun.add(attempt),
                 SimCheck.ATTEMPT_STARTS_ONCE,
                 self.id() + " starts again in epoch " + token.getEpoch() + ": " + attempt);
@@ -135,7 +139,7 @@ final class SimExecutor {
             return;
         }
         waiting.add(new SimAttempt(this, job, assignment));
-        sim.agenda().in(0, self, "slot", this::fill);
+        sim.events().schedule(0, self, "slot", this::fill);
     }
 
     private void fill() {
@@ -143,13 +147,13 @@ final class SimExecutor {
             SimAttempt next = waiting.remove();
             running.put(next.attempt(), next);
             core.started(next.attempt());
-            turn.run();
+            wakeSession.run();
             next.begin();
         }
     }
 
     /** Whether it has the attempt, and nobody has told it to stop it. */
-    boolean goesOnWith(AttemptRef attempt) {
+    boolean isStillRunning(AttemptRef attempt) {
         return find(attempt) != null && !stopped.contains(attempt);
     }
 
@@ -171,9 +175,9 @@ final class SimExecutor {
         if (found != null) {
             stopped.add(attempt);
             long slack = attempt.getStage() == TaskStage.PLAN
-                    ? sim.choices().between(Agenda.MILLI, LONGEST_STOP, found.key(), self.node())
-                    : Agenda.MILLI;
-            sim.agenda().in(slack, self, "stop", () -> end(found, Outcomes.released(attempt, "stopped")));
+                    ? sim.random().between(EventQueue.MILLI, LONGEST_STOP, found.key(), self.node())
+                    : EventQueue.MILLI;
+            sim.events().schedule(slack, self, "stop", () -> end(found, Outcomes.released(attempt, "stopped")));
         }
     }
 
@@ -185,14 +189,14 @@ final class SimExecutor {
         }
         attempt.ended();
         boolean isKilled = outcome.hasCommitted()
-                && sim.choices().goesWrong(Choice.KILL_BEFORE_REPORT, self.node(), attempt.key(), 0);
+                && sim.random().occurs(RandomFault.KILL_BEFORE_REPORT, self.node(), attempt.key(), 0);
         if (isKilled) {
             self.crash(0, false);
             return;
         }
         core.finished(outcome).forEach(this::start);
         fill();
-        turn.run();
+        wakeSession.run();
     }
 
     /** The process of an attempt dies, and with it all attempts of the job that run there. */

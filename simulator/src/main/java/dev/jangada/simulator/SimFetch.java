@@ -5,8 +5,11 @@ import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.FetchErrorKind;
 import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.TaskStage;
-import dev.jangada.simulator.DataPlane.Pair;
-import dev.jangada.simulator.DataPlane.RunFile;
+import dev.jangada.simulator.check.Coverage;
+import dev.jangada.simulator.event.EventQueue;
+import dev.jangada.simulator.model.DataPlane.Pair;
+import dev.jangada.simulator.model.DataPlane.RunFile;
+import dev.jangada.simulator.schedule.RandomFault;
 import dev.jangada.worker.shuffle.MapOutputTable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,21 +24,21 @@ import org.jspecify.annotations.Nullable;
  * table of map outputs: files of the same machine are read where they lie, others come over the network.
  */
 final class SimFetch {
-    private static final long PATIENCE = 1_000 * Agenda.MILLI;
-    private static final long TIMEOUT = 2_000 * Agenda.MILLI;
+    private static final long LOCATION_TIMEOUT = 1_000 * EventQueue.MILLI;
+    private static final long TIMEOUT = 2_000 * EventQueue.MILLI;
 
     private final SimAttempt attempt;
     private final SimExecutor executor;
     private final Simulation sim;
     private final long requiredVersion;
     private final int maps;
-    private final List<MapOutputTable.Place> parts;
+    private final List<MapOutputTable.Location> parts;
     private final Map<Integer, AttemptRef> consumed = new LinkedHashMap<>();
     private final Map<Integer, List<Pair>> segments = new LinkedHashMap<>();
     private long waits;
 
     /** Of all maps of its step, or of {@code parts} of results of earlier ones: a step does not mix them. */
-    SimFetch(SimAttempt attempt, SimExecutor executor, long requiredVersion, List<MapOutputTable.Place> parts) {
+    SimFetch(SimAttempt attempt, SimExecutor executor, long requiredVersion, List<MapOutputTable.Location> parts) {
         this.attempt = attempt;
         this.executor = executor;
         this.sim = executor.sim();
@@ -49,7 +52,7 @@ final class SimFetch {
     }
 
     /** Asks for what it has not asked for yet, as far as it is known where that is. */
-    void goOn() {
+    void fetchRemaining() {
         if (attempt.isOver()) {
             return;
         }
@@ -57,8 +60,8 @@ final class SimFetch {
         boolean isKnown = outputs().version() >= requiredVersion;
         for (int map = 0; isKnown && map < maps && !attempt.isOver(); map++) {
             if (!consumed.containsKey(map)) {
-                Optional<MapOutputTable.Place> place =
-                        parts.isEmpty() ? outputs().place(map) : Optional.of(parts.get(map));
+                Optional<MapOutputTable.Location> place =
+                        parts.isEmpty() ? outputs().location(map) : Optional.of(parts.get(map));
                 if (place.isPresent()) {
                     consumed.put(map, place.get().attempt());
                     ask(map, place.get());
@@ -72,7 +75,7 @@ final class SimFetch {
             finish();
         } else if (consumed.size() < maps) {
             long wait = waits;
-            sim.agenda().in(PATIENCE, executor.worker(), "fetch patience", () -> {
+            sim.events().schedule(LOCATION_TIMEOUT, executor.worker(), "fetch patience", () -> {
                 if (wait == waits && !attempt.isOver()) {
                     executor.end(attempt, attempt.failed(FailureKind.FETCH, "a map output did not come"));
                 }
@@ -80,7 +83,7 @@ final class SimFetch {
         }
     }
 
-    private void ask(int map, MapOutputTable.Place place) {
+    private void ask(int map, MapOutputTable.Location place) {
         SimWorker holder = sim.workerAt(Integer.parseInt(place.holder().getAddress()));
         SimWorker self = executor.worker();
         SimWorker.Output name = SimWorker.Output.of(place.holder().getWorker().getEpoch(), place.attempt());
@@ -93,16 +96,16 @@ final class SimFetch {
         }
         int there = holder.node();
         long number = sim.network().next(self.node(), there);
-        boolean isDropped = sim.choices().goesWrong(Choice.DROP_FETCH, attempt.key(), map, self.node());
+        boolean isDropped = sim.random().occurs(RandomFault.DROP_FETCH, attempt.key(), map, self.node());
         if (isDropped) {
             sim.costs().touchLink(self.node(), there);
         }
-        if (!sim.network().isWhole(self.node(), there)) {
+        if (!sim.network().isConnected(self.node(), there)) {
             sim.costs().fetchMeetsCut(self, holder);
         }
-        if (isDropped || !sim.network().isWhole(self.node(), there)) {
-            sim.agenda()
-                    .in(
+        if (isDropped || !sim.network().isConnected(self.node(), there)) {
+            sim.events()
+                    .schedule(
                             TIMEOUT,
                             self,
                             "fetch timeout",
@@ -110,22 +113,22 @@ final class SimFetch {
             return;
         }
         long delay = sim.network().delay(self.node(), there, number);
-        long life = holder.life();
+        long life = holder.generation();
         boolean isUp = holder.isAlive();
-        sim.agenda().in(delay, self, "fetch", () -> {
-            boolean answers = isUp && holder.isAlive() && holder.life() == life;
+        sim.events().schedule(delay, self, "fetch", () -> {
+            boolean answers = isUp && holder.isAlive() && holder.generation() == life;
             if (!answers) {
                 fail(map, FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE, "nobody is there");
             } else if (holder.isPaused()) {
-                sim.agenda()
-                        .in(
+                sim.events()
+                        .schedule(
                                 TIMEOUT,
                                 self,
                                 "fetch timeout",
                                 () -> fail(map, FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE, "no answer"));
             } else {
                 @Nullable RunFile file = holder.serves(name.epoch()) ? holder.find(name) : null;
-                sim.agenda().in(delay, self, "fetched", () -> {
+                sim.events().schedule(delay, self, "fetched", () -> {
                     if (file == null) {
                         fail(map, FetchErrorKind.FETCH_ERROR_KIND_MISSING, "it is not there");
                     } else {
@@ -143,8 +146,8 @@ final class SimFetch {
         boolean isReduce = attempt.attempt().getStage() == TaskStage.REDUCE;
         int first = isReduce ? attempt.attempt().getIndex() : 0;
         int end = isReduce ? first + 1 : file.segments().size();
-        if (!IntStream.range(first, end).allMatch(file::isWhole)) {
-            sim.reach(Coverage.CORRUPTION_FOUND);
+        if (!IntStream.range(first, end).allMatch(file::isIntact)) {
+            sim.cover(Coverage.CORRUPTION_FOUND);
             fail(map, FetchErrorKind.FETCH_ERROR_KIND_CORRUPT, "its checksum is wrong");
             return;
         }
@@ -152,11 +155,11 @@ final class SimFetch {
         file.segments().subList(first, end).forEach(records::addAll);
         segments.put(map, records);
         if (segments.size() == maps) {
-            sim.agenda().in(1, executor.worker(), "merge", this::goOn);
+            sim.events().schedule(1, executor.worker(), "merge", this::fetchRemaining);
         }
     }
 
-    private void fail(int map, FetchErrorKind trouble, String why) {
+    private void fail(int map, FetchErrorKind errorKind, String why) {
         if (attempt.isOver()) {
             return;
         }
@@ -166,7 +169,7 @@ final class SimFetch {
                     .lost(LostOutput.newBuilder()
                             .setReader(attempt.attempt())
                             .setLost(lost)
-                            .setTrouble(trouble)
+                            .setTrouble(errorKind)
                             .setCause(why)
                             .build());
         }

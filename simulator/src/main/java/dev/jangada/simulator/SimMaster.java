@@ -2,24 +2,32 @@ package dev.jangada.simulator;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.jangada.core.Command;
 import dev.jangada.core.LogFormat;
+import dev.jangada.core.command.Command;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.codec.LogEntryCodec;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.codec.StateCodec;
-import dev.jangada.master.leader.Decided;
+import dev.jangada.master.leader.CommandResult;
 import dev.jangada.master.leader.JobObserver;
 import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.leader.LeaderEvent;
 import dev.jangada.master.leader.LeaderMeters;
 import dev.jangada.master.leader.LeaderSettings;
 import dev.jangada.master.leader.LeaderTerm;
-import dev.jangada.master.replication.Applied;
+import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.AppliedCore;
 import dev.jangada.master.replication.LogClock;
 import dev.jangada.master.replication.NotLeadingException;
 import dev.jangada.protocol.v1.SavedState;
+import dev.jangada.simulator.check.Coverage;
+import dev.jangada.simulator.check.SimCheck;
+import dev.jangada.simulator.check.Violation;
+import dev.jangada.simulator.event.EventQueue;
+import dev.jangada.simulator.event.SimProcess;
+import dev.jangada.simulator.model.RaftDisk;
+import dev.jangada.simulator.model.RaftEntry;
+import dev.jangada.simulator.schedule.RandomFault;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,14 +40,14 @@ import org.jspecify.annotations.Nullable;
  * A master's process: the real {@link LeaderTerm} while it leads, the real {@link AppliedCore} always, on a
  * {@link RaftNode} of the model.
  */
-final class SimMaster extends Actor {
-    private static final long START = 20 * Agenda.MILLI;
+final class SimMaster extends SimProcess {
+    private static final long START = 20 * EventQueue.MILLI;
     private static final long LONGEST_APPEND = 1_500;
     private static final long LONGEST_REPLY = 300;
     /** Long enough for an election that nobody disturbs. */
-    private static final long REGAIN = 5 * Agenda.MILLI;
+    private static final long REGAIN = 5 * EventQueue.MILLI;
 
-    private static final long LATE = 400 * Agenda.MILLI;
+    private static final long LATE = 400 * EventQueue.MILLI;
 
     private final Simulation sim;
     private final String id;
@@ -59,10 +67,10 @@ final class SimMaster extends Actor {
     private long skewMillis;
     private long lastAppendAt;
     private long lastReplyAt;
-    private boolean isTurnDue;
+    private boolean isRunScheduled;
     private long tickAt;
 
-    private record Pending(long term, CompletableFuture<Applied> future) {}
+    private record Pending(long term, CompletableFuture<AppliedBatch> future) {}
 
     SimMaster(int node, Simulation sim) {
         super(node);
@@ -75,7 +83,7 @@ final class SimMaster extends Actor {
 
     private LogClock newClock() {
         return new LogClock(
-                () -> Simulation.EPOCH_MILLIS + skewMillis + sim.agenda().millis(), sim.agenda()::millis);
+                () -> Simulation.EPOCH_MILLIS + skewMillis + sim.events().millis(), sim.events()::millis);
     }
 
     String id() {
@@ -111,12 +119,12 @@ final class SimMaster extends Actor {
 
     /** The process starts, from what the disk has. */
     void start() {
-        born();
+        markStarted();
         core = new AppliedCore(Simulation.CLUSTER, knownFormat);
         clock = newClock();
         if (disk.base() > 0) {
             restore();
-            sim.reach(Coverage.RESTORED_FROM_SNAPSHOT);
+            sim.cover(Coverage.RESTORED_FROM_SNAPSHOT);
         }
         raft = new RaftNode(this, sim, disk);
     }
@@ -126,24 +134,24 @@ final class SimMaster extends Actor {
         if (!isAlive()) {
             return;
         }
-        sim.agenda().note("crash", node());
-        died();
+        sim.events().addToTrace("crash", node());
+        markDead();
         raft = null;
         leading = null;
         readyTerm = 0;
         inbox.clear();
         pending.clear();
-        isTurnDue = false;
+        isRunScheduled = false;
         tickAt = 0;
-        if (!sim.choices().goesWrong(Choice.KEEP_UNSYNCED, node(), life(), 0) && disk.loseUnsynced() > 0) {
-            sim.reach(Coverage.UNSYNCED_TAIL_LOST);
+        if (!sim.random().occurs(RandomFault.KEEP_UNSYNCED, node(), generation(), 0) && disk.loseUnsynced() > 0) {
+            sim.cover(Coverage.UNSYNCED_TAIL_LOST);
         }
         List<SimStream> broken = List.copyOf(streams);
         streams.clear();
         broken.forEach(stream -> stream.masterDied(this));
-        long life = life();
-        sim.agenda().in(START + length, "start", () -> {
-            if (!isAlive() && life() == life) {
+        long life = generation();
+        sim.events().schedule(START + length, "start", () -> {
+            if (!isAlive() && generation() == life) {
                 start();
             }
         });
@@ -161,7 +169,7 @@ final class SimMaster extends Actor {
     }
 
     void jumpClock(long micros) {
-        skewMillis += micros / Agenda.MILLI;
+        skewMillis += micros / EventQueue.MILLI;
     }
 
     /** Its raft log and snapshot. */
@@ -173,11 +181,11 @@ final class SimMaster extends Actor {
     void restore() {
         try {
             ClusterState state = ClusterState.of(StateCodec.decode(SavedState.parseFrom(disk.snapshot())));
-            core.restore(state, new AppliedCore.Place(disk.baseTerm(), disk.base()));
+            core.restore(state, new AppliedCore.LogPosition(disk.baseTerm(), disk.base()));
         } catch (InvalidProtocolBufferException | MalformedMessageException e) {
             throw new Violation(SimCheck.SNAPSHOT_EQUALS_REPLAY, id + " can't read its snapshot", e);
         }
-        sim.checks().restored(this, disk.base());
+        sim.checker().restored(this, disk.base());
     }
 
     private void snapshot() {
@@ -188,33 +196,33 @@ final class SimMaster extends Actor {
     /** Applies one committed entry. */
     void apply(RaftEntry entry) {
         if (entry.isOfLibrary()) {
-            core.passed(new AppliedCore.Place(entry.term(), entry.index()));
-            sim.checks().passed(this, entry);
+            core.passed(new AppliedCore.LogPosition(entry.term(), entry.index()));
+            sim.checker().passed(this, entry);
             return;
         }
         AppliedCore.Outcome outcome;
         try {
             outcome = core.apply(
-                    new AppliedCore.Place(entry.term(), entry.index()),
+                    new AppliedCore.LogPosition(entry.term(), entry.index()),
                     entry.bytes().asReadOnlyByteBuffer());
         } catch (RuntimeException e) {
             throw new Violation(SimCheck.NO_CRASH, id + " can't apply entry " + entry.index() + ": " + e, e);
         }
-        sim.checks().applied(this, entry, outcome);
+        sim.checker().applied(this, entry, outcome);
         boolean isSnapshotDue = sim.schedule().snapshotEvery() > 0
                 && entry.index() - disk.base() >= sim.schedule().snapshotEvery();
-        if (isSnapshotDue || sim.choices().goesWrong(Choice.SNAPSHOT, node(), entry.index(), 0)) {
+        if (isSnapshotDue || sim.random().occurs(RandomFault.SNAPSHOT, node(), entry.index(), 0)) {
             snapshot();
         }
         if (outcome.proposer().equals(id)) {
-            if (readyTerm != 0 && sim.choices().goesWrong(Choice.KILL_AFTER_APPLY, node(), entry.index(), 0)) {
-                sim.agenda().in(0, this, "kill", () -> crash(0));
+            if (readyTerm != 0 && sim.random().occurs(RandomFault.KILL_AFTER_APPLY, node(), entry.index(), 0)) {
+                sim.events().schedule(0, this, "kill", () -> crash(0));
                 return;
             }
             Pending waiting = pending.get(outcome.batch());
             if (waiting != null && waiting.term() == outcome.leaderTerm()) {
                 pending.remove(outcome.batch());
-                Applied applied = new Applied(entry.term(), entry.index(), outcome.decisions());
+                AppliedBatch applied = new AppliedBatch(entry.term(), entry.index(), outcome.decisions());
                 reply("applied", () -> waiting.future().complete(applied));
             }
         }
@@ -222,13 +230,13 @@ final class SimMaster extends Actor {
 
     /** The product's futures complete on one thread of their own, in order. */
     private void reply(String what, Runnable then) {
-        long now = sim.agenda().now();
+        long now = sim.events().now();
         lastReplyAt = Math.max(
                 lastReplyAt,
                 now
-                        + sim.choices()
-                                .between(0, LONGEST_REPLY, node(), sim.agenda().done()));
-        sim.agenda().in(lastReplyAt - now, this, what, then);
+                        + sim.random()
+                                .between(0, LONGEST_REPLY, node(), sim.events().eventCount()));
+        sim.events().schedule(lastReplyAt - now, this, what, then);
     }
 
     /** The node of this master leads {@code term} and has applied all before it. */
@@ -236,25 +244,25 @@ final class SimMaster extends Actor {
         readyTerm = term;
         reply("ready", () -> {
             endTerm("a later term began");
-            LeaderContext surroundings = new LeaderContext(
+            LeaderContext context = new LeaderContext(
                     id,
                     Simulation.CLUSTER,
                     id,
                     LeaderSettings.DEFAULT,
-                    sim.agenda()::millis,
+                    sim.events()::millis,
                     this::logMillis,
                     JobObserver.NONE,
                     (code, message, cause) -> {
                         throw new Violation(SimCheck.NO_CRASH, id + ": " + message);
                     });
             leadingTerm = term;
-            leading = new LeaderTerm(term, 0, new SimCore(this, sim), surroundings, meters, event -> {
+            leading = new LeaderTerm(term, 0, new SimReplicatedCore(this, sim), context, meters, event -> {
                 if (leadingTerm == term) {
-                    tell(event); // what an earlier term hears late is no news to this one
+                    post(event); // what an earlier term hears late is no news to this one
                 }
             });
-            sim.checks().leading(this, term);
-            turnSoon();
+            sim.checker().leading(this, term);
+            scheduleRun();
         });
     }
 
@@ -267,8 +275,8 @@ final class SimMaster extends Actor {
         readyTerm = 0;
         List<Pending> unknown = List.copyOf(pending.values());
         pending.clear();
-        boolean isLate = sim.choices().goesWrong(Choice.LATE_OVER, node(), term, 0);
-        sim.agenda().in(isLate ? LATE : 0, this, "lost leadership", () -> {
+        boolean isLate = sim.random().occurs(RandomFault.LATE_OVER, node(), term, 0);
+        sim.events().schedule(isLate ? LATE : 0, this, "lost leadership", () -> {
             unknown.forEach(batch -> batch.future().completeExceptionally(new NotLeadingException(why)));
             if (leading != null && leadingTerm == term) {
                 endTerm(why);
@@ -278,8 +286,8 @@ final class SimMaster extends Actor {
 
     private void endTerm(String why) {
         if (leading != null) {
-            tell(new LeaderEvent.Over(why));
-            turn();
+            post(new LeaderEvent.TermEnded(why));
+            runOnce();
         }
     }
 
@@ -289,39 +297,39 @@ final class SimMaster extends Actor {
     }
 
     /** Puts an event into the leader's inbox; one that comes when nobody leads here is answered as the product does. */
-    void tell(LeaderEvent event) {
+    void post(LeaderEvent event) {
         if (leading == null) {
             refuse(event);
             return;
         }
         inbox.add(event);
-        turnSoon();
+        scheduleRun();
     }
 
     private void refuse(LeaderEvent event) {
-        if (event instanceof LeaderEvent.Asked asked) {
+        if (event instanceof LeaderEvent.CommandSubmitted asked) {
             asked.answer().completeExceptionally(new NotLeadingException(id + " does not lead"));
-        } else if (event instanceof LeaderEvent.Greeted greeted) {
+        } else if (event instanceof LeaderEvent.HelloReceived greeted) {
             greeted.channel().end();
         }
     }
 
     /** Has a command decided, if this master leads. */
-    CompletableFuture<Decided> submit(Command command) {
-        CompletableFuture<Decided> answer = new CompletableFuture<>();
-        tell(new LeaderEvent.Asked(command, answer));
+    CompletableFuture<CommandResult> submit(Command command) {
+        CompletableFuture<CommandResult> answer = new CompletableFuture<>();
+        post(new LeaderEvent.CommandSubmitted(command, answer));
         return answer;
     }
 
-    private void turnSoon() {
-        if (!isTurnDue) {
-            isTurnDue = true;
-            sim.agenda().in(0, this, "turn", this::turn);
+    private void scheduleRun() {
+        if (!isRunScheduled) {
+            isRunScheduled = true;
+            sim.events().schedule(0, this, "turn", this::runOnce);
         }
     }
 
-    private void turn() {
-        isTurnDue = false;
+    private void runOnce() {
+        isRunScheduled = false;
         LeaderTerm current = leading;
         if (current == null) {
             return;
@@ -337,39 +345,39 @@ final class SimMaster extends Actor {
             return;
         }
         current.act();
-        long due = sim.agenda().now() + Math.max(0, current.dueInMillis()) * Agenda.MILLI;
-        if (tickAt <= sim.agenda().now() || due < tickAt) {
+        long due = sim.events().now() + Math.max(0, current.dueInMillis()) * EventQueue.MILLI;
+        if (tickAt <= sim.events().now() || due < tickAt) {
             tickAt = due;
-            sim.agenda().in(due - sim.agenda().now(), this, "tick", () -> {
-                if (tickAt == sim.agenda().now() || tickAt < sim.agenda().now()) {
-                    turn();
+            sim.events().schedule(due - sim.events().now(), this, "tick", () -> {
+                if (tickAt == sim.events().now() || tickAt < sim.events().now()) {
+                    runOnce();
                 }
             });
         }
     }
 
     /** The product's {@code RatisNode.propose}: into the local log's queue, if this master leads the term. */
-    CompletableFuture<Applied> propose(long term, List<Command> batch) {
+    CompletableFuture<AppliedBatch> propose(long term, List<Command> batch) {
         if (!isAlive() || term != readyTerm) {
             return CompletableFuture.failedFuture(new NotLeadingException(id + " does not lead term " + term));
         }
-        long number = ++batches + (life() << 32);
+        long number = ++batches + (generation() << 32);
         ByteString bytes = LogEntryCodec.encode(
                         core.read(ClusterState::format),
                         new LogEntryCodec.Origin(Simulation.CLUSTER, term, logMillis(), id, number),
                         batch)
                 .toByteString();
-        CompletableFuture<Applied> future = new CompletableFuture<>();
+        CompletableFuture<AppliedBatch> future = new CompletableFuture<>();
         pending.put(number, new Pending(term, future));
-        long now = sim.agenda().now();
-        long delay = sim.choices().between(0, LONGEST_APPEND, node(), number);
-        if (sim.choices().goesWrong(Choice.REGAIN_LEADERSHIP, node(), number, 0)) {
+        long now = sim.events().now();
+        long delay = sim.random().between(0, LONGEST_APPEND, node(), number);
+        if (sim.random().occurs(RandomFault.REGAIN_LEADERSHIP, node(), number, 0)) {
             delay += REGAIN;
-            sim.agenda().in(0, this, "stand", () -> raft().stand());
+            sim.events().schedule(0, this, "stand", () -> raft().startElection());
         }
         lastAppendAt = Math.max(lastAppendAt, now + delay);
-        sim.agenda()
-                .in(
+        sim.events()
+                .schedule(
                         lastAppendAt - now,
                         this,
                         "propose",
@@ -380,8 +388,8 @@ final class SimMaster extends Actor {
     private void append(long number, RaftEntry.Batch batch) {
         if (raft().leads()) {
             raft().append(batch);
-            if (sim.choices().goesWrong(Choice.KILL_AFTER_PROPOSE, node(), number, 0)) {
-                sim.agenda().in(0, this, "kill", () -> crash(0));
+            if (sim.random().occurs(RandomFault.KILL_AFTER_PROPOSE, node(), number, 0)) {
+                sim.events().schedule(0, this, "kill", () -> crash(0));
             }
             return;
         }

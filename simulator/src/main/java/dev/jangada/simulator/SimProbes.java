@@ -5,22 +5,24 @@ import dev.jangada.protocol.v1.ProbeResults;
 import dev.jangada.protocol.v1.ProbeTarget;
 import dev.jangada.protocol.v1.Report;
 import dev.jangada.protocol.v1.WorkerMessage;
+import dev.jangada.simulator.event.EventQueue;
+import dev.jangada.simulator.event.SimProcess;
 import java.util.function.Consumer;
 
 /** Answers the leader's requests for probes, with the connect timeout of the product's {@code LinkProber}. */
 final class SimProbes {
-    private static final long TIMEOUT = 2_000 * Agenda.MILLI;
+    private static final long TIMEOUT = 2_000 * EventQueue.MILLI;
 
     private SimProbes() {}
 
     static void answer(Simulation sim, SimWorker self, ProbeRequest request, Consumer<WorkerMessage> reply) {
         ProbeResults.Builder results = ProbeResults.newBuilder().setId(request.getId());
-        long duration = Agenda.MILLI;
+        long duration = EventQueue.MILLI;
         for (ProbeTarget target : request.getTargetsList()) {
-            Actor other = target.getWorker().isEmpty()
+            SimProcess other = target.getWorker().isEmpty()
                     ? sim.master(target.getAddress())
                     : sim.workerAt(Integer.parseInt(target.getAddress()));
-            if (other.isPaused() || !sim.network().isWhole(self.node(), other.node())) {
+            if (other.isPaused() || !sim.network().isConnected(self.node(), other.node())) {
                 duration = TIMEOUT;
                 results.addErrors("no answer");
             } else {
@@ -30,6 +32,6 @@ final class SimProbes {
         WorkerMessage answer = WorkerMessage.newBuilder()
                 .setReport(Report.newBuilder().setProbeResults(results))
                 .build();
-        sim.agenda().in(duration, self, "probed", () -> reply.accept(answer));
+        sim.events().schedule(duration, self, "probed", () -> reply.accept(answer));
     }
 }

@@ -6,6 +6,11 @@ import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ErrorDetail;
 import dev.jangada.protocol.v1.LeaderMessage;
 import dev.jangada.protocol.v1.WorkerMessage;
+import dev.jangada.simulator.check.Coverage;
+import dev.jangada.simulator.check.SimCheck;
+import dev.jangada.simulator.check.Violation;
+import dev.jangada.simulator.event.EventQueue;
+import dev.jangada.simulator.schedule.RandomFault;
 import dev.jangada.worker.session.Instruction;
 import dev.jangada.worker.session.LeaderConnection;
 import dev.jangada.worker.session.WorkerCore;
@@ -19,15 +24,15 @@ import org.jspecify.annotations.Nullable;
 final class SimSession implements Instruction.Visitor, SimStream.Caller {
     private static final long NANOS_PER_MICRO = 1_000;
     /** How long a worker that drains lets attempts run before it gives them back. */
-    private static final long GRACE = 1_500 * Agenda.MILLI;
+    private static final long GRACE = 1_500 * EventQueue.MILLI;
 
-    private static final long LEAVE = 200 * Agenda.MILLI;
+    private static final long LEAVE = 200 * EventQueue.MILLI;
     private static final long NEVER = Long.MAX_VALUE / 4;
 
     private final SimWorker self;
     private final WorkerCore core;
     private final Simulation sim;
-    private final Agenda agenda;
+    private final EventQueue events;
     private final LeaderConnection connection;
     private @Nullable SimExecutor executor;
     private long leaveDue = NEVER;
@@ -39,15 +44,15 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
         this.self = self;
         this.core = core;
         this.sim = sim;
-        this.agenda = sim.agenda();
+        this.events = sim.events();
         List<String> masters =
                 new ArrayList<>(sim.masters().stream().map(SimMaster::id).toList());
-        Collections.rotate(masters, -1 - (int) self.life());
+        Collections.rotate(masters, -1 - (int) self.generation());
         this.connection = new LeaderConnection(
                 core,
                 masters,
                 address -> SimStream.open(sim, sim.master(address), this, self),
-                LeaderConnection.Pauses.of(sim.schedule().seed() % 4 < 2, () -> 0),
+                LeaderConnection.Backoff.of(sim.schedule().seed() % 4 < 2, () -> 0),
                 this::beforeSending);
     }
 
@@ -61,7 +66,7 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
     }
 
     void start() {
-        turn();
+        runOnce();
     }
 
     void died() {
@@ -78,46 +83,46 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
         if (!isDraining) {
             isDraining = true;
             core.drain();
-            agenda.in(GRACE, self, "give back", () -> {
+            events.schedule(GRACE, self, "give back", () -> {
                 if (executor != null) {
                     core.running().forEach(executor::stop);
                 }
             });
-            turn();
+            runOnce();
         }
     }
 
     /** Something has happened: sends what is due, and looks for a leader where there is none. */
-    void turn() {
+    void runOnce() {
         if (!isRunning) {
             return;
         }
         if (connection.act(nanos()) && isDraining && leaveDue == NEVER) {
-            leaveDue = agenda.now() + LEAVE;
+            leaveDue = events.now() + LEAVE;
         }
-        if (isDraining && core.isAttached() && core.isIdle() && agenda.now() >= leaveDue) {
+        if (isDraining && core.isAttached() && core.isIdle() && events.now() >= leaveDue) {
             self.leave("drained");
             return;
         }
         long due = nextDue();
-        if (due < wakeAt || wakeAt <= agenda.now()) {
+        if (due < wakeAt || wakeAt <= events.now()) {
             wakeAt = due;
-            agenda.in(Math.max(0, due - agenda.now()), self, "wake", () -> {
-                if (agenda.now() >= wakeAt) {
+            events.schedule(Math.max(0, due - events.now()), self, "wake", () -> {
+                if (events.now() >= wakeAt) {
                     wakeAt = NEVER;
-                    turn();
+                    runOnce();
                 }
             });
         }
     }
 
     private long nextDue() {
-        long due = leaveDue > agenda.now() ? leaveDue : NEVER;
+        long due = leaveDue > events.now() ? leaveDue : NEVER;
         return Math.min(due, (connection.dueAt() + NANOS_PER_MICRO - 1) / NANOS_PER_MICRO);
     }
 
     private long nanos() {
-        return agenda.now() * NANOS_PER_MICRO;
+        return events.now() * NANOS_PER_MICRO;
     }
 
     private WorkerMessage beforeSending(WorkerMessage message) {
@@ -129,20 +134,20 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
         }
         int free = Math.max(0, self.slots() - current().busy());
         int offered = message.getReport().getFreeSlots();
-        Ledger.require(
+        ShadowState.require(
                 offered <= free,
                 SimCheck.OFFERED_SLOTS_ARE_FREE,
                 self.id() + " offers " + offered + " slots and has " + free);
         if (message.getReport().getOutcomesCount() > 0
-                && sim.choices().goesWrong(Choice.KILL_AFTER_REPORT, self.node(), agenda.done(), 0)) {
-            agenda.in(Agenda.MILLI, self, "kill", () -> self.crash(0, false));
+                && sim.random().occurs(RandomFault.KILL_AFTER_REPORT, self.node(), events.eventCount(), 0)) {
+            events.schedule(EventQueue.MILLI, self, "kill", () -> self.crash(0, false));
         }
         return message;
     }
 
     @Override
     public void ready() {
-        turn();
+        runOnce();
     }
 
     @Override
@@ -151,14 +156,14 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
             SimProbes.answer(sim, self, message.getProbeRequest(), from::send);
         } else if (connection.listensTo(from)) {
             receive(message, () -> connection.received(from, message, nanos()));
-            turn();
+            runOnce();
         }
     }
 
     @Override
     public void closed(SimStream from, ErrorDetail why) {
         receive(LeaderMessage.getDefaultInstance(), () -> connection.closed(from, why, nanos()));
-        turn();
+        runOnce();
     }
 
     private void receive(LeaderMessage message, Supplier<List<Instruction>> decide) {
@@ -186,7 +191,7 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
                 : executing.token().getEpoch();
         boolean isOfEpoch =
                 core.token().getEpoch() == epoch && executing.token().getEpoch() == epoch && self.keepsOnly(epoch);
-        Ledger.require(
+        ShadowState.require(
                 isOfEpoch,
                 SimCheck.WORKER_KEEPS_ITS_EPOCH,
                 self.id() + " is in epoch " + epoch + ", says it is in "
@@ -202,8 +207,10 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
     }
 
     private void checkStopped(SimExecutor executing, AttemptRef attempt) {
-        Ledger.require(
-                !executing.goesOnWith(attempt), SimCheck.UNWANTED_IS_STOPPED, self.id() + " goes on with " + attempt);
+        ShadowState.require(
+                !executing.isStillRunning(attempt),
+                SimCheck.UNWANTED_IS_STOPPED,
+                self.id() + " goes on with " + attempt);
     }
 
     private SimExecutor current() {
@@ -217,10 +224,10 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
     @Override
     public void attach(Instruction.Attach attach) {
         if (!attach.welcome().getRelayedBy().isEmpty()) {
-            sim.reach(Coverage.SESSION_RELAYED);
+            sim.cover(Coverage.SESSION_RELAYED);
         }
         if (attach.isNewEpoch()) {
-            executor = new SimExecutor(self, core.token(), core, sim, this::turn);
+            executor = new SimExecutor(self, core.token(), core, sim, this::runOnce);
         }
     }
 
@@ -230,7 +237,7 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
     }
 
     @Override
-    public void learn(Instruction.Learn instruction) {
+    public void updateMapOutputs(Instruction.UpdateMapOutputs instruction) {
         current().learn(instruction.changes());
     }
 
@@ -268,7 +275,7 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
     @Override
     public void end(Instruction.End instruction) {
         if (instruction.why().getCode() == ErrorCode.SUPERSEDED) {
-            sim.reach(Coverage.WORKER_SUPERSEDED);
+            sim.cover(Coverage.WORKER_SUPERSEDED);
         }
         self.leave("refused");
     }

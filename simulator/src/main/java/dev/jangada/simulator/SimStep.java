@@ -4,6 +4,9 @@ import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.ResultDescription;
 import dev.jangada.protocol.v1.StoredResult;
+import dev.jangada.simulator.check.SimCheck;
+import dev.jangada.simulator.check.Violation;
+import dev.jangada.simulator.schedule.SimJobPlan;
 import dev.jangada.worker.attempt.CheckpointPart;
 import dev.jangada.worker.shuffle.MapOutputTable;
 import java.util.ArrayList;
@@ -22,7 +25,7 @@ record SimStep(
         int position,
         String owner,
         List<String> results,
-        List<MapOutputTable.Place> parts,
+        List<MapOutputTable.Location> parts,
         List<CheckpointPart> stored) {
 
     /** The counter to which each planner adds the position of its step. */
@@ -36,7 +39,7 @@ record SimStep(
         int position = from.isEmpty() ? 1 : Integer.parseInt(from);
         List<ResultDescription> all = job.getStep().getResultsList();
         boolean readsAll = position == plan.steps() || job.getStep().getCopiesCount() > 0;
-        List<MapOutputTable.Place> parts = new ArrayList<>();
+        List<MapOutputTable.Location> parts = new ArrayList<>();
         all.subList(readsAll ? 0 : Math.max(0, all.size() - 1), all.size()).forEach(result -> locate(result, parts));
         List<String> results = new ArrayList<>();
         job.getStep().getStoredList().forEach(result -> results.add(result.getStep()));
@@ -49,7 +52,7 @@ record SimStep(
             }
         }
         long before = job.getStep().getCountersOrDefault(POSITION, 0);
-        Ledger.require(
+        ShadowState.require(
                 before == position - 1,
                 SimCheck.STEPS_KNOW_THE_LAST_COUNTERS,
                 job.getJob() + " is step " + position + ", and is told the counters of step " + before);
@@ -62,7 +65,7 @@ record SimStep(
     }
 
     /** Where a part lies that is to be copied. */
-    MapOutputTable.Place place(CheckpointPart part) {
+    MapOutputTable.Location place(CheckpointPart part) {
         return parts.stream()
                 .filter(place -> place.attempt().getJob().equals(part.step())
                         && place.attempt().getIndex() == part.part())
@@ -70,17 +73,17 @@ record SimStep(
                 .orElseThrow();
     }
 
-    private static void locate(ResultDescription result, List<MapOutputTable.Place> parts) {
+    private static void locate(ResultDescription result, List<MapOutputTable.Location> parts) {
         MapOutputTable table = new MapOutputTable(result.getParts().getJob());
         table.apply(result.getParts());
         for (int i = 0; i < result.getCount(); i++) {
             String missing =
                     "part " + i + " of the result of " + result.getParts().getJob() + " is nowhere";
-            MapOutputTable.Place place =
-                    table.place(i).orElseThrow(() -> new Violation(SimCheck.STEPS_READ_WHOLE_RESULTS, missing));
+            MapOutputTable.Location place =
+                    table.location(i).orElseThrow(() -> new Violation(SimCheck.STEPS_READ_WHOLE_RESULTS, missing));
             AttemptRef part =
                     place.attempt().toBuilder().setStage(result.getMadeBy()).build();
-            parts.add(new MapOutputTable.Place(part, place.holder()));
+            parts.add(new MapOutputTable.Location(part, place.holder()));
         }
     }
 

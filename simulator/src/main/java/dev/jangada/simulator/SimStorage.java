@@ -1,7 +1,9 @@
 package dev.jangada.simulator;
 
 import dev.jangada.protocol.v1.WorkerToken;
-import dev.jangada.simulator.DataPlane.Pair;
+import dev.jangada.simulator.check.Coverage;
+import dev.jangada.simulator.model.DataPlane.Pair;
+import dev.jangada.simulator.model.SimCheckpointFiles;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,7 +50,7 @@ final class SimStorage {
 
     /** Makes the place for a job's parts, for a PLAN attempt of a worker; does nothing if it is there. */
     void prepare(String job, WorkerToken planner) {
-        sim.checks().prepared(job, planner, cleaned.contains(job));
+        sim.checker().prepared(job, planner, cleaned.contains(job));
         stagings.computeIfAbsent(job, name -> new Staging());
     }
 
@@ -83,7 +85,7 @@ final class SimStorage {
     Optional<String> publish(String job, String output, List<Winner> winners, boolean isBroken) {
         Published known = published.get(output);
         if (known != null && known.job.equals(job)) {
-            sim.reach(Coverage.PUBLISHED_AGAIN);
+            sim.cover(Coverage.PUBLISHED_AGAIN);
             return Optional.empty();
         }
         Staging staging = stagings.get(job);
@@ -102,7 +104,7 @@ final class SimStorage {
             staging.assembled.put(winner.name, part);
         }
         Published now = new Published(job, Map.copyOf(new TreeMap<>(staging.assembled)));
-        sim.checks().published(job, output, winners, now);
+        sim.checker().published(job, output, winners, now);
         published.put(output, now);
         checkpoints.delete(job, file -> true);
         stagings.remove(job);

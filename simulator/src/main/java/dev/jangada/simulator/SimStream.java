@@ -8,6 +8,10 @@ import dev.jangada.protocol.v1.ErrorDetail;
 import dev.jangada.protocol.v1.Hello;
 import dev.jangada.protocol.v1.LeaderMessage;
 import dev.jangada.protocol.v1.WorkerMessage;
+import dev.jangada.simulator.event.EventQueue;
+import dev.jangada.simulator.event.SimProcess;
+import dev.jangada.simulator.model.SimNetwork;
+import dev.jangada.simulator.schedule.RandomFault;
 import dev.jangada.worker.session.MasterStream;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
@@ -18,21 +22,21 @@ import org.jspecify.annotations.Nullable;
  * The master's end follows the product's {@code WorkerService}: it holds Hellos, answers pings and relays sessions.
  */
 final class SimStream implements MasterStream {
-    private static final long RETRANSMIT = 100 * Agenda.MILLI;
+    private static final long RETRANSMIT = 100 * EventQueue.MILLI;
     /** gRPC pings an idle connection after 10 s at the earliest, and the product then waits 5 s for the answer. */
-    private static final long KEEP_ALIVE = 15 * Agenda.SECOND;
+    private static final long KEEP_ALIVE = 15 * EventQueue.SECOND;
 
-    private static final long CONNECT_TIMEOUT = 2 * Agenda.SECOND;
-    private static final long HOLD_HELLO = 800 * Agenda.MILLI;
-    private static final long LOOK_AT_HELLO = 50 * Agenda.MILLI;
+    private static final long CONNECT_TIMEOUT = 2 * EventQueue.SECOND;
+    private static final long HOLD_HELLO = 800 * EventQueue.MILLI;
+    private static final long LOOK_AT_HELLO = 50 * EventQueue.MILLI;
     private static final int BUFFER = 3;
 
     private final Simulation sim;
     private final SimMaster master;
     private final Caller caller;
-    private final Actor callerProcess;
-    private final Way toMaster;
-    private final Way toCaller;
+    private final SimProcess callerProcess;
+    private final Direction toMaster;
+    private final Direction toCaller;
     private final MasterEnd masterEnd = new MasterEnd();
     private boolean isConnected;
     private boolean isMasterOpen;
@@ -48,26 +52,26 @@ final class SimStream implements MasterStream {
         void closed(SimStream from, ErrorDetail why);
     }
 
-    private SimStream(Simulation sim, SimMaster master, Caller caller, Actor callerProcess) {
+    private SimStream(Simulation sim, SimMaster master, Caller caller, SimProcess callerProcess) {
         this.sim = sim;
         this.master = master;
         this.caller = caller;
         this.callerProcess = callerProcess;
-        this.toMaster = new Way(callerProcess.node(), master, "to master");
-        this.toCaller = new Way(master.node(), callerProcess, "to worker");
+        this.toMaster = new Direction(callerProcess.node(), master, "to master");
+        this.toCaller = new Direction(master.node(), callerProcess, "to worker");
     }
 
     /** Starts to connect. */
-    static SimStream open(Simulation sim, SimMaster master, Caller caller, Actor callerProcess) {
+    static SimStream open(Simulation sim, SimMaster master, Caller caller, SimProcess callerProcess) {
         SimStream stream = new SimStream(sim, master, caller, callerProcess);
         stream.connect();
         return stream;
     }
 
     /** One direction. */
-    private final class Way {
+    private final class Direction {
         private final int from;
-        private final Actor to;
+        private final SimProcess to;
         private final long life;
         private final String what;
         private final ArrayDeque<Runnable> held = new ArrayDeque<>();
@@ -75,16 +79,16 @@ final class SimStream implements MasterStream {
         private boolean isRetrying;
         private long closedAt = Long.MAX_VALUE;
 
-        Way(int from, Actor to, String what) {
+        Direction(int from, SimProcess to, String what) {
             this.from = from;
             this.to = to;
-            this.life = to.life();
+            this.life = to.generation();
             this.what = what;
         }
 
         void send(Runnable deliver) {
             long number = sim.network().next(from, to.node());
-            if (sim.choices().goesWrong(Choice.RESET_STREAM, SimNetwork.link(from, to.node()), number, 0)) {
+            if (sim.random().occurs(RandomFault.RESET_STREAM, SimNetwork.link(from, to.node()), number, 0)) {
                 sim.costs().touchLink(from, to.node());
                 reset("the stream was reset");
                 return;
@@ -94,11 +98,11 @@ final class SimStream implements MasterStream {
         }
 
         private void pump(long number) {
-            long now = sim.agenda().now();
+            long now = sim.events().now();
             if (!sim.network().reaches(from, to.node()) && now - KEEP_ALIVE < closedAt) {
                 if (!isRetrying) {
                     isRetrying = true;
-                    sim.agenda().in(RETRANSMIT, "retransmit", () -> {
+                    sim.events().schedule(RETRANSMIT, "retransmit", () -> {
                         isRetrying = false;
                         if (!held.isEmpty()) {
                             pump(number + 1);
@@ -110,15 +114,15 @@ final class SimStream implements MasterStream {
             while (!held.isEmpty()) {
                 Runnable deliver = held.remove();
                 lastAt = Math.max(lastAt, now + sim.network().streamDelay(from, to.node(), number));
-                if (to.life() == life) {
-                    sim.agenda().in(lastAt - now, to, what, deliver);
+                if (to.generation() == life) {
+                    sim.events().schedule(lastAt - now, to, what, deliver);
                 }
             }
         }
 
         /** Tells the other end that the stream has ended. Over a cut link it notices that by its keep-alive. */
         void close(Runnable tell) {
-            closedAt = Math.min(closedAt, sim.agenda().now());
+            closedAt = Math.min(closedAt, sim.events().now());
             held.clear();
             held.add(tell);
             pump(sim.network().next(from, to.node()));
@@ -126,12 +130,12 @@ final class SimStream implements MasterStream {
     }
 
     private void connect() {
-        if (!master.isAlive() || !sim.network().isWhole(callerProcess.node(), master.node())) {
-            boolean isRefused = sim.network().isWhole(callerProcess.node(), master.node());
+        if (!master.isAlive() || !sim.network().isConnected(callerProcess.node(), master.node())) {
+            boolean isRefused = sim.network().isConnected(callerProcess.node(), master.node());
             String why = master.id() + (isRefused ? " refuses the connection" : " does not answer");
-            sim.agenda()
-                    .in(
-                            isRefused ? Agenda.MILLI : CONNECT_TIMEOUT,
+            sim.events()
+                    .schedule(
+                            isRefused ? EventQueue.MILLI : CONNECT_TIMEOUT,
                             callerProcess,
                             "not connected",
                             () -> callerEnd(unavailable(why)));
@@ -185,7 +189,7 @@ final class SimStream implements MasterStream {
     }
 
     private void reset(String why) {
-        sim.agenda().note("reset", callerProcess.node());
+        sim.events().addToTrace("reset", callerProcess.node());
         toCaller.close(() -> callerEnd(unavailable(why)));
         toMaster.close(masterEnd::hungUp);
     }
@@ -221,14 +225,14 @@ final class SimStream implements MasterStream {
             isWanted = false;
             WorkerMessage message = arrived.remove();
             if (message.hasHello()) {
-                greet(message.getHello(), sim.agenda().now());
+                greet(message.getHello(), sim.events().now());
             } else if (term != master.leadingTerm()) {
                 end();
             } else {
                 if (message.getPing()) {
                     send(LeaderMessage.newBuilder().setTerm(term).setPong(true).build());
                 }
-                master.tell(new LeaderEvent.Reported(this, message.getReport()));
+                master.post(new LeaderEvent.ReportReceived(this, message.getReport()));
             }
         }
 
@@ -242,7 +246,7 @@ final class SimStream implements MasterStream {
                 refuse(unavailable("the worker has seen a later term"));
             } else {
                 term = master.leadingTerm();
-                master.tell(new LeaderEvent.Greeted(this, hello));
+                master.post(new LeaderEvent.HelloReceived(this, hello));
             }
         }
 
@@ -257,12 +261,12 @@ final class SimStream implements MasterStream {
                 relay.send(WorkerMessage.newBuilder()
                         .setHello(hello.toBuilder().clearUnreachableMasters())
                         .build());
-            } else if (isNews || sim.agenda().now() - since >= HOLD_HELLO) {
+            } else if (isNews || sim.events().now() - since >= HOLD_HELLO) {
                 refuse(Errors.detail(ErrorCode.NOT_LEADER, master.id() + " does not lead").toBuilder()
                         .setLeaderAddress(leader)
                         .build());
             } else {
-                sim.agenda().in(LOOK_AT_HELLO, master, "held hello", () -> greet(hello, since));
+                sim.events().schedule(LOOK_AT_HELLO, master, "held hello", () -> greet(hello, since));
             }
         }
 
@@ -305,7 +309,7 @@ final class SimStream implements MasterStream {
         @Override
         public void receiveNext() {
             isWanted = true;
-            sim.agenda().in(0, master, "take in", this::takeIn);
+            sim.events().schedule(0, master, "take in", this::takeIn);
         }
 
         @Override
@@ -331,7 +335,7 @@ final class SimStream implements MasterStream {
             if (isMasterOpen) {
                 close();
                 if (term != 0 && term == master.leadingTerm()) {
-                    master.tell(new LeaderEvent.HungUp(this));
+                    master.post(new LeaderEvent.StreamClosed(this));
                 }
             }
         }

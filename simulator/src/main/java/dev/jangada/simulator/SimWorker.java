@@ -3,7 +3,9 @@ package dev.jangada.simulator;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerDetails;
-import dev.jangada.simulator.DataPlane.RunFile;
+import dev.jangada.simulator.event.EventQueue;
+import dev.jangada.simulator.event.SimProcess;
+import dev.jangada.simulator.model.DataPlane.RunFile;
 import dev.jangada.worker.session.WorkerCore;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,8 +13,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A worker's process and its disk. Several may run under one id. */
-final class SimWorker extends Actor {
-    private static final long START = 100 * Agenda.MILLI;
+final class SimWorker extends SimProcess {
+    private static final long START = 100 * EventQueue.MILLI;
 
     private final Simulation sim;
     private final String id;
@@ -66,10 +68,10 @@ final class SimWorker extends Actor {
     }
 
     private void start(boolean sameIncarnation) {
-        born();
+        markStarted();
         disk.clear(); // a process that starts deletes what others before it have left
         if (!sameIncarnation) {
-            incarnation = id + "-" + node() + "-" + life();
+            incarnation = id + "-" + node() + "-" + generation();
         }
         WorkerDetails details = WorkerDetails.newBuilder()
                 .setAddress(Integer.toString(node()))
@@ -78,7 +80,7 @@ final class SimWorker extends Actor {
                 .setSlots(slots)
                 .setVersion("sim")
                 .build();
-        WorkerCore core = new WorkerCore(new WorkerCore.Self(id, incarnation, details), "");
+        WorkerCore core = new WorkerCore(new WorkerCore.Identity(id, incarnation, details), "");
         session = new SimSession(this, core, sim);
         session.start();
     }
@@ -89,9 +91,9 @@ final class SimWorker extends Actor {
             return;
         }
         die("crash");
-        long life = life();
-        sim.agenda().in(START + length, "start worker", () -> {
-            if (!isAlive() && life() == life && !isGone) {
+        long life = generation();
+        sim.events().schedule(START + length, "start worker", () -> {
+            if (!isAlive() && generation() == life && !isGone) {
                 start(sameIncarnation);
             }
         });
@@ -106,12 +108,12 @@ final class SimWorker extends Actor {
     }
 
     private void die(String why) {
-        sim.agenda().note(why, node());
+        sim.events().addToTrace(why, node());
         sim.costs().touch(this);
         SimSession dead = session;
         session = null;
-        died();
-        downSince = sim.agenda().now();
+        markDead();
+        downSince = sim.events().now();
         if (dead != null) {
             dead.died();
         }
@@ -147,7 +149,7 @@ final class SimWorker extends Actor {
     void lose(Output output) {
         if (disk.remove(output) != null) {
             sim.costs().touch(this);
-            sim.agenda().note("lost output", node());
+            sim.events().addToTrace("lost output", node());
         }
     }
 

@@ -1,5 +1,14 @@
 package dev.jangada.simulator;
 
+import dev.jangada.simulator.check.Coverage;
+import dev.jangada.simulator.check.SimCheck;
+import dev.jangada.simulator.check.Violation;
+import dev.jangada.simulator.event.EventQueue;
+import dev.jangada.simulator.model.SeededRandom;
+import dev.jangada.simulator.model.SimNetwork;
+import dev.jangada.simulator.schedule.RandomFault;
+import dev.jangada.simulator.schedule.Schedule;
+import dev.jangada.simulator.schedule.SimJobPlan;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,33 +21,33 @@ public final class Simulation {
     static final String CLUSTER = "sim";
 
     static final long EPOCH_MILLIS = 1_700_000_000_000L;
-    private static final long SETTLE = 15 * Agenda.SECOND;
-    private static final long LOOK = 300 * Agenda.MILLI;
+    private static final long SETTLE = 15 * EventQueue.SECOND;
+    private static final long CHECK_INTERVAL = 300 * EventQueue.MILLI;
 
     private final Schedule schedule;
     private final boolean isThorough;
-    private final Agenda agenda;
-    private final Choices choices;
+    private final EventQueue events;
+    private final SeededRandom random;
     private final SimNetwork network;
     private final SimStorage storage;
-    private final Checks checks;
-    private final CostBook costs = new CostBook(this);
-    private final Coverage.Counts reached = new Coverage.Counts();
+    private final Checker checker;
+    private final FaultCostChecker costs = new FaultCostChecker(this);
+    private final Coverage.Counts coverage = new Coverage.Counts();
     private final List<SimMaster> masters = new ArrayList<>();
     private final List<SimWorker> firstWorkers = new ArrayList<>();
     private final List<SimWorker> workers = new ArrayList<>();
     private final List<SimClient> clients = new ArrayList<>();
     private final Map<String, SimJobPlan> plans = new HashMap<>();
 
-    private Simulation(Schedule schedule, Look look) {
+    private Simulation(Schedule schedule, Inspection look) {
         this.schedule = schedule;
-        this.isThorough = look == Look.THOROUGH;
-        this.agenda = new Agenda(look == Look.STORY);
-        this.choices = new Choices(schedule, agenda);
+        this.isThorough = look == Inspection.THOROUGH;
+        this.events = new EventQueue(look == Inspection.VERBOSE);
+        this.random = new SeededRandom(schedule, events);
         int doubles = schedule.masters() + schedule.workers() + 1;
-        this.network = new SimNetwork(doubles + schedule.workers(), agenda, choices);
+        this.network = new SimNetwork(doubles + schedule.workers(), events, random);
         this.storage = new SimStorage(this);
-        this.checks = new Checks(this);
+        this.checker = new Checker(this);
         schedule.jobs().forEach(job -> plans.put(job.name(), job));
         for (int i = 0; i < schedule.masters(); i++) {
             masters.add(new SimMaster(i, this));
@@ -60,7 +69,7 @@ public final class Simulation {
      * @param events how many things happened
      * @param entries how many log entries were committed
      * @param jobsEnded how many jobs reached their last state
-     * @param reached the rare things that happened
+     * @param coverage the rare things that happened
      * @param choices what went wrong by chance
      * @param lines the last lines of the story, if it was asked for
      */
@@ -70,68 +79,68 @@ public final class Simulation {
             long events,
             long entries,
             int jobsEnded,
-            Coverage.Counts reached,
-            Map<Long, Choice> choices,
+            Coverage.Counts coverage,
+            Map<Long, RandomFault> choices,
             List<String> lines) {}
 
     /** Runs {@code schedule} to its end, or to the first violation. */
     public static Result run(Schedule schedule) {
-        return run(schedule, Look.USUAL);
+        return run(schedule, Inspection.NORMAL);
     }
 
     /** Selects how closely a run is inspected, which does not change it. */
-    public enum Look {
+    public enum Inspection {
         /** Every entry on the first replica that applies it, one in a few on the others. */
-        USUAL,
+        NORMAL,
         /** Every entry on every replica. */
         THOROUGH,
         /** As usual, and what happens is written down. */
-        STORY
+        VERBOSE
     }
 
     /** The same, looked at as closely as {@code look} says. */
-    public static Result run(Schedule schedule, Look look) {
+    public static Result run(Schedule schedule, Inspection look) {
         return new Simulation(schedule, look).run();
     }
 
     private Result run() {
         Optional<Violation> violation = Optional.empty();
         try {
-            play();
+            simulate();
         } catch (Violation e) {
             violation = Optional.of(e);
         } catch (RuntimeException e) {
             violation = Optional.of(new Violation(SimCheck.NO_CRASH, e.toString(), e));
         }
-        violation.ifPresent(found -> agenda.say("VIOLATION " + found.getMessage()));
+        violation.ifPresent(found -> events.log("VIOLATION " + found.getMessage()));
         List<String> lines = new ArrayList<>();
-        agenda.lines().forEach(lines::add);
+        events.lines().forEach(lines::add);
         return new Result(
                 violation,
-                agenda.trace(),
-                agenda.done(),
-                checks.committed(),
+                events.trace(),
+                events.eventCount(),
+                checker.committed(),
                 endedJobs(),
-                reached,
-                choices.made(),
+                coverage,
+                random.occurred(),
                 lines);
     }
 
-    private void play() {
+    private void simulate() {
         masters.forEach(SimMaster::start);
         firstWorkers.forEach(SimWorker::start);
         clients.forEach(SimClient::start);
-        new Faults(this).plan();
+        new FaultInjector(this).plan();
         long end = schedule.endAt();
         boolean isHealed = schedule.mode() == Schedule.Mode.LIVENESS;
         long look = 0;
-        while (agenda.step(end)) {
-            if (agenda.now() >= look) {
-                look = agenda.now() + LOOK;
-                checks.ledger().steps().checkReleased();
+        while (events.step(end)) {
+            if (events.now() >= look) {
+                look = events.now() + CHECK_INTERVAL;
+                checker.shadow().steps().checkReleased();
                 if (mayEnd()) {
-                    end = Math.min(end, agenda.now() + SETTLE);
-                    if (!isHealed || (checks.isFormatAgreed() && checks.leak().isEmpty())) {
+                    end = Math.min(end, events.now() + SETTLE);
+                    if (!isHealed || (checker.isFormatAgreed() && checker.leak().isEmpty())) {
                         break;
                     }
                 }
@@ -139,19 +148,19 @@ public final class Simulation {
         }
         if (isHealed) {
             for (SimClient client : clients) {
-                Ledger.require(
+                ShadowState.require(
                         client.isDone(),
                         SimCheck.EVERY_JOB_ENDS,
                         "a job of " + clients.size() + " has not ended "
-                                + (agenda.now() - schedule.healAt()) / 1_000_000 + " s after the last fault: "
+                                + (events.now() - schedule.healAt()) / 1_000_000 + " s after the last fault: "
                                 + client.job());
             }
         }
-        checks.finish(isHealed);
+        checker.finish(isHealed);
     }
 
     private boolean mayEnd() {
-        if (agenda.now() < schedule.healAt() && schedule.mode() == Schedule.Mode.LIVENESS) {
+        if (events.now() < schedule.healAt() && schedule.mode() == Schedule.Mode.LIVENESS) {
             return false;
         }
         for (SimClient client : clients) {
@@ -164,7 +173,7 @@ public final class Simulation {
 
     private int endedJobs() {
         int ended = 0;
-        for (Ledger.Account account : checks.ledger().accounts().values()) {
+        for (ShadowState.ShadowJob account : checker.shadow().jobsById().values()) {
             ended += account.state().isEnded() && !account.isLater() ? 1 : 0;
         }
         return ended;
@@ -179,12 +188,12 @@ public final class Simulation {
         return schedule;
     }
 
-    Agenda agenda() {
-        return agenda;
+    EventQueue events() {
+        return events;
     }
 
-    Choices choices() {
-        return choices;
+    SeededRandom random() {
+        return random;
     }
 
     SimNetwork network() {
@@ -195,11 +204,11 @@ public final class Simulation {
         return storage;
     }
 
-    Checks checks() {
-        return checks;
+    Checker checker() {
+        return checker;
     }
 
-    CostBook costs() {
+    FaultCostChecker costs() {
         return costs;
     }
 
@@ -232,7 +241,7 @@ public final class Simulation {
     }
 
     /** A second process under the id of {@code worker}, unless there was one already. */
-    void startDouble(SimWorker worker) {
+    void startDuplicateWorker(SimWorker worker) {
         int node = worker.node() + schedule.workers() + 1;
         if (workers.stream().noneMatch(other -> other.node() == node)) {
             SimWorker other = new SimWorker(node, worker.id(), worker.slots(), node % schedule.machines(), this);
@@ -249,7 +258,7 @@ public final class Simulation {
         return plan;
     }
 
-    void reach(Coverage reach) {
-        reached.hit(reach);
+    void cover(Coverage branch) {
+        coverage.hit(branch);
     }
 }

@@ -1,35 +1,37 @@
 package dev.jangada.simulator;
 
-import dev.jangada.api.JobId;
+import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
-import dev.jangada.core.Command;
 import dev.jangada.core.EntryPosition;
-import dev.jangada.core.Failure;
-import dev.jangada.core.FetchErrorKind;
-import dev.jangada.core.JobSpec;
+import dev.jangada.core.Limits;
 import dev.jangada.core.LogFormat;
-import dev.jangada.core.Refusal;
-import dev.jangada.core.Reply;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.Failure;
+import dev.jangada.core.command.FetchErrorKind;
+import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.Refusal;
+import dev.jangada.core.command.Reply;
 import dev.jangada.core.decide.Decision;
+import dev.jangada.core.event.Event;
+import dev.jangada.core.event.RetryReason;
+import dev.jangada.core.lifecycle.AttemptState;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.Attempt;
-import dev.jangada.core.state.AttemptState;
 import dev.jangada.core.state.ClusterState;
-import dev.jangada.core.state.Event;
-import dev.jangada.core.state.FailureCause;
 import dev.jangada.core.state.Invariants;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.state.JobState;
-import dev.jangada.core.state.Limits;
-import dev.jangada.core.state.RetryReason;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Task;
-import dev.jangada.core.state.TaskState;
 import dev.jangada.core.state.Worker;
-import dev.jangada.core.state.WorkerState;
+import dev.jangada.core.value.FailureCause;
+import dev.jangada.simulator.check.SimCheck;
+import dev.jangada.simulator.check.Violation;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -67,8 +69,8 @@ public final class CommandRules {
             state.jobs().forEach(job -> jobs.put(job.id(), job.state()));
             failures = sum(state, Task::failures);
             losses = sum(state, Task::losses);
-            WorkerRef speaker = Ledger.speaker(command);
-            isTrusted = speaker == null || state.trusted(speaker).isPresent();
+            WorkerRef sender = ShadowState.sender(command);
+            isTrusted = sender == null || state.trusted(sender).isPresent();
             isLive = command instanceof Command.ForgetJob forget
                     && state.job(forget.job()).filter(job -> !job.isEnded()).isPresent();
         }
@@ -92,16 +94,16 @@ public final class CommandRules {
 
     /** Throws {@link Violation} if {@code decision}, after which {@code state} is as it is, breaks a rule. */
     public static void check(
-            Before before, EntryPosition stamp, Command command, Decision decision, ClusterState state) {
+            Before before, EntryPosition position, Command command, Decision decision, ClusterState state) {
         try {
             Invariants.check(state);
         } catch (RuntimeException e) {
             throw new Violation(SimCheck.INVARIANTS, command + ": " + e.getMessage(), e);
         }
-        require(state.timeMillis() >= before.timeMillis, SimCheck.TIME_GOES_ON, "time went back at " + command);
+        require(state.timeMillis() >= before.timeMillis, SimCheck.TIME_IS_MONOTONIC, "time went back at " + command);
         require(
-                decision.events().isEmpty() || state.timeMillis() >= stamp.timeMillis(),
-                SimCheck.TIME_GOES_ON,
+                decision.events().isEmpty() || state.timeMillis() >= position.timeMillis(),
+                SimCheck.TIME_IS_MONOTONIC,
                 "time stood still at " + command);
         require(
                 before.isTrusted || decision.events().isEmpty(),
@@ -177,14 +179,14 @@ public final class CommandRules {
             TaskId task = suspected.attempt().task();
             boolean isAlone = state.job(task.job())
                     .flatMap(job -> job.task(task))
-                    .filter(known -> known.caution().runsAlone())
+                    .filter(known -> known.restrictions().runsAlone())
                     .isPresent();
             require(isAlone, SimCheck.SUSPECTS_ARE_ALONE, task + " is suspected, and may run among others");
         } else if (event instanceof Event.TaskRequeued requeued) {
             requeued(requeued, state);
-        } else if (event instanceof Event.JobMoved moved) {
-            moved.verdict().ifPresent(verdict -> judge(moved.job(), verdict, state));
-            state.job(moved.job()).ifPresent(job -> EndingRules.check(moved, command, job));
+        } else if (event instanceof Event.JobStateChanged moved) {
+            moved.failureCause().ifPresent(failureCause -> judge(moved.job(), failureCause, state));
+            state.job(moved.job()).ifPresent(job -> TerminationRules.check(moved, command, job));
         } else if (event instanceof Event.MapOutputsLost lost) {
             lost(lost, command, decision, state);
         }
@@ -193,7 +195,7 @@ public final class CommandRules {
     private static void moved(JobState from, Job job) {
         JobState to = job.state();
         require(!from.isEnded() || to == from, SimCheck.TERMINAL_IS_FINAL, job + " was " + from + " and is " + to);
-        boolean hasOutput = job.spec().output().isPresent() && !job.steps().isLater(); // that is of the first step
+        boolean hasOutput = job.spec().output().isPresent() && !job.steps().isLaterStep(); // that is of the first step
         boolean mayHaveLeft = job.counts().started() > 0 && hasOutput;
         boolean isTried = job.stage(TaskKind.ABORT)
                 .map(stage -> stage.state(0))
@@ -213,7 +215,10 @@ public final class CommandRules {
         TaskId id = event.attempt().task();
         Task task = state.job(id.job()).flatMap(job -> job.task(id)).orElseThrow();
         int live = task.liveAttempts().size();
-        require(live == (event.isBackup() ? 2 : 1), SimCheck.ONE_BACKUP, id + " has " + live + " live attempts");
+        require(
+                live == (event.isSpeculative() ? 2 : 1),
+                SimCheck.ONE_SPECULATIVE_ATTEMPT,
+                id + " has " + live + " live attempts");
         if (id.kind() == TaskKind.ABORT) {
             cleansUp(event, state);
         }
@@ -250,17 +255,17 @@ public final class CommandRules {
         TaskId id = event.attempt().task();
         Job job = state.job(id.job()).orElseThrow();
         if (command instanceof Command.TimeOutAttempt timeOut) {
-            long patience = job.spec().options().timeoutMillis(id.kind());
+            long timeoutMillis = job.spec().options().timeoutMillis(id.kind());
             require(
-                    patience > 0 && timeOut.silentMillis() >= patience,
-                    SimCheck.PATIENCE_IS_THE_JOBS,
-                    event.attempt() + " timed out after " + timeOut.silentMillis() + " ms of " + patience);
+                    timeoutMillis > 0 && timeOut.silentMillis() >= timeoutMillis,
+                    SimCheck.TIMEOUTS_ARE_RESPECTED,
+                    event.attempt() + " timed out after " + timeOut.silentMillis() + " ms of " + timeoutMillis);
         }
         if (event.failure().kind() == Failure.Kind.FETCH) {
             WorkerRef reader = job.attempt(event.attempt()).map(Attempt::worker).orElseThrow();
-            long missed = job.unreached().stream()
+            long missed = job.fetchFailures().stream()
                     .filter(each -> each.reader().equals(reader))
-                    .filter(each -> job.unreached().stream()
+                    .filter(each -> job.fetchFailures().stream()
                             .noneMatch(other -> other.holder().equals(each.holder())
                                     && !other.reader().equals(reader)))
                     .count();
@@ -283,49 +288,49 @@ public final class CommandRules {
         boolean isPatient = id.kind() == TaskKind.PUBLISH;
         int failures = Math.max(options.failureBudget(), isPatient ? 20 : options.skippableRecords() > 0 ? 3 : 0);
         int losses = Math.max(options.lossBudget(), isPatient ? 100 : 0);
-        boolean isEnd = event.why() == RetryReason.CONSUMED_LOST_OUTPUT;
+        boolean isEnd = event.reason() == RetryReason.CONSUMED_LOST_OUTPUT;
         require(
                 isEnd || (task.failures() < failures && task.losses() < losses),
                 SimCheck.BUDGETS_ARE_KEPT,
                 id + " goes on after " + task.failures() + " failures and " + task.losses() + " losses");
     }
 
-    private static void judge(JobId id, FailureCause verdict, ClusterState state) {
+    private static void judge(JobId id, FailureCause failureCause, ClusterState state) {
         Optional<Job> found = state.job(id);
         if (found.isEmpty()) {
             return; // a step that was undone in the same decision
         }
         Job job = found.get();
-        if (verdict.kind() == FailureCause.Kind.RESULTS_LOST) {
+        if (failureCause.kind() == FailureCause.Kind.RESULTS_LOST) {
             require(
-                    verdict.count() >= job.spec().options().lossBudget(),
+                    failureCause.count() >= job.spec().options().lossBudget(),
                     SimCheck.BUDGETS_ARE_KEPT,
-                    id + " fails after it was undone " + verdict.count() + " times");
+                    id + " fails after it was undone " + failureCause.count() + " times");
         }
-        if (verdict.kind() == FailureCause.Kind.FAILURE_BUDGET_SPENT) {
+        if (failureCause.kind() == FailureCause.Kind.FAILURE_BUDGET_SPENT) {
             require(
-                    verdict.count() >= job.spec().options().failureBudget(),
+                    failureCause.count() >= job.spec().options().failureBudget(),
                     SimCheck.BUDGETS_ARE_KEPT,
-                    id + " fails after " + verdict.count() + " failures");
+                    id + " fails after " + failureCause.count() + " failures");
         }
-        if (verdict.kind() != FailureCause.Kind.DEADLINE_PASSED) {
+        if (failureCause.kind() != FailureCause.Kind.DEADLINE_PASSED) {
             return;
         }
         long deadline = job.spec().options().deadlineMillis();
         require(
                 deadline > 0 && state.timeMillis() - job.submittedMillis() >= deadline,
-                SimCheck.PATIENCE_IS_THE_JOBS,
+                SimCheck.TIMEOUTS_ARE_RESPECTED,
                 id + " is late, and has " + deadline + " ms");
     }
 
     /** All that a holder keeps is lost together; and one witness is not enough while another worker could try. */
     private static void lost(Event.MapOutputsLost event, Command command, Decision decision, ClusterState state) {
         boolean isCutOff = command instanceof Command.ReportOutputLost report
-                && report.trouble() == FetchErrorKind.CUT_OFF
+                && report.errorKind() == FetchErrorKind.CUT_OFF
                 && state.format() >= LogFormat.V8;
         boolean isOne = !isCutOff
                 && command instanceof Command.ReportOutputLost report
-                && report.trouble() != FetchErrorKind.UNREACHABLE;
+                && report.errorKind() != FetchErrorKind.UNREACHABLE;
         if (isOne) {
             return;
         }
@@ -339,7 +344,7 @@ public final class CommandRules {
         require(!keeps, SimCheck.LOST_TOGETHER, event.holder() + " is lost, and still keeps outputs of " + event.job());
         if (!isCutOff && command instanceof Command.ReportOutputLost report && job.needsMapOutputs()) {
             WorkerId reader = report.worker().worker();
-            long witnesses = job.unreached().stream()
+            long witnesses = job.fetchFailures().stream()
                     .filter(each -> each.holder().equals(event.holder()))
                     .count();
             Optional<Task> task = job.task(report.reader().task());
@@ -358,6 +363,6 @@ public final class CommandRules {
     }
 
     private static void require(boolean holds, SimCheck check, String message) {
-        Ledger.require(holds, check, message);
+        ShadowState.require(holds, check, message);
     }
 }

@@ -21,16 +21,16 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 /**
  * Tests whether the checks detect planted bugs: plants those of {@code mutants.txt}, each by itself, and looks with the
  * simulator and with a misled leader. Singly and in short here; {@code -Dmutants.full=true} looks longer, plants all
- * pairs, too, and writes the table of docs/verification.md anew.
+ * pairs, too, and writes the table of docs/internals/verification.md anew.
  */
 class MutantsSimTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-    private static final Path PAGE = ROOT.resolve("docs/verification.md");
+    private static final Path PAGE = ROOT.resolve("docs/internals/verification.md");
     private static final long WALKS = 120;
     private static final long SCHEDULES = 120;
     private static final long FULL_WALKS = 240;
     private static final long FULL_SCHEDULES = 240;
-    private static final Map<String, Long> WALK_SEEDS = MutantTable.firstSeeds(PAGE, MisledTrial.class);
+    private static final Map<String, Long> WALK_SEEDS = MutantTable.firstSeeds(PAGE, FuzzerTrial.class);
     private static final Map<String, Long> SCHEDULE_SEEDS = MutantTable.firstSeeds(PAGE, SimulatorTrial.class);
 
     @Test
@@ -61,12 +61,12 @@ class MutantsSimTest {
     }
 
     @Test
-    void nothingIsCaughtWhereNothingIsPlanted() {
-        assertThat(new MisledTrial().apply(Trial.seeds(WALKS / 2), Set.of())).isEmpty();
+    void unmodifiedCodePassesTheFuzzer() {
+        assertThat(new FuzzerTrial().apply(Trial.seeds(WALKS / 2), Set.of())).isEmpty();
     }
 
     @Test
-    void pageTellsOfEachMutant() throws IOException {
+    void pageListsEveryMutant() throws IOException {
         String table = MutantTable.tableOf(Files.readString(PAGE));
         assertThat(table.lines().filter(line -> line.startsWith("| `")).map(line -> line.split("`")[1]))
                 .as("write the table anew, as the page says: -Dmutants.full=true")
@@ -82,8 +82,8 @@ class MutantsSimTest {
             MutantLoader planted = new Trial(List.of(mutant), ROOT).plant();
             System.out.println(table.single(
                     mutant,
-                    Trial.look(planted, SimulatorTrial.class, FULL_SCHEDULES),
-                    Trial.look(planted, MisledTrial.class, FULL_WALKS),
+                    Trial.detect(planted, SimulatorTrial.class, FULL_SCHEDULES),
+                    Trial.detect(planted, FuzzerTrial.class, FULL_WALKS),
                     mutant.isMasked() ? unmasked(mutant) : Optional.empty()));
         }
         for (int i = 0; i < all.size(); i++) {
@@ -109,34 +109,34 @@ class MutantsSimTest {
     }
 
     /** One bug may hide the other from all but a few schedules. */
-    private static Optional<Trial.Catch> caughtInTheEnd(List<Mutant> pair) throws IOException {
-        Optional<Trial.Catch> soon = caught(pair);
+    private static Optional<Trial.Detection> caughtInTheEnd(List<Mutant> pair) throws IOException {
+        Optional<Trial.Detection> soon = caught(pair);
         return soon.isPresent()
                 ? soon
-                : Trial.look(new Trial(pair, ROOT).plant(), SimulatorTrial.class, FULL_SCHEDULES);
+                : Trial.detect(new Trial(pair, ROOT).plant(), SimulatorTrial.class, FULL_SCHEDULES);
     }
 
-    private static Optional<Trial.Catch> caught(List<Mutant> mutants) throws IOException {
+    private static Optional<Trial.Detection> caught(List<Mutant> mutants) throws IOException {
         return caught(mutants, Set.of());
     }
 
-    private static Optional<Trial.Catch> caught(List<Mutant> mutants, Set<String> except) throws IOException {
+    private static Optional<Trial.Detection> caught(List<Mutant> mutants, Set<String> except) throws IOException {
         MutantLoader planted = new Trial(mutants, ROOT).plant();
         List<Long> walks = known(mutants, WALK_SEEDS);
         List<Long> schedules = known(mutants, SCHEDULE_SEEDS);
-        Supplier<Optional<Trial.Catch>> byLeader =
-                () -> Trial.look(planted, MisledTrial.class, Trial.seeds(WALKS), except);
-        Supplier<Optional<Trial.Catch>> bySimulator =
-                () -> Trial.look(planted, SimulatorTrial.class, Trial.seeds(SCHEDULES), except);
+        Supplier<Optional<Trial.Detection>> byLeader =
+                () -> Trial.detect(planted, FuzzerTrial.class, Trial.seeds(WALKS), except);
+        Supplier<Optional<Trial.Detection>> bySimulator =
+                () -> Trial.detect(planted, SimulatorTrial.class, Trial.seeds(SCHEDULES), except);
         boolean isLeftToSimulator = walks.isEmpty() && !schedules.isEmpty();
         // First the seeds that caught it when the table was written: most still do.
-        Optional<Trial.Catch> soon = Trial.look(planted, MisledTrial.class, walks, except)
-                .or(() -> Trial.look(planted, SimulatorTrial.class, schedules, except))
-                .or(() -> Trial.look(planted, SimulatorTrial.class, List.of(Trial.Look.SAVED), except));
+        Optional<Trial.Detection> soon = Trial.detect(planted, FuzzerTrial.class, walks, except)
+                .or(() -> Trial.detect(planted, SimulatorTrial.class, schedules, except))
+                .or(() -> Trial.detect(planted, SimulatorTrial.class, List.of(Trial.Detector.SAVED), except));
         if (soon.isPresent()) {
             return soon;
         }
-        Optional<Trial.Catch> late =
+        Optional<Trial.Detection> late =
                 (isLeftToSimulator ? bySimulator : byLeader).get().or(isLeftToSimulator ? byLeader : bySimulator);
         if (mutants.size() == 1 && except.isEmpty()) {
             late.ifPresent(found -> System.out.printf(
@@ -153,10 +153,10 @@ class MutantsSimTest {
     }
 
     /** What catches a masked mutant together with its mask, and never that one alone. */
-    private static Optional<Trial.Catch> unmasked(Mutant mutant) throws IOException {
+    private static Optional<Trial.Detection> unmasked(Mutant mutant) throws IOException {
         Mutant mask = mask(mutant);
         Set<String> ofMask = new HashSet<>();
-        Optional<Trial.Catch> alone = caught(List.of(mask));
+        Optional<Trial.Detection> alone = caught(List.of(mask));
         while (alone.isPresent()) {
             ofMask.add(alone.get().check());
             alone = caught(List.of(mask), ofMask);

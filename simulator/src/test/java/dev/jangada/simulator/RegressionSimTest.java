@@ -2,6 +2,8 @@ package dev.jangada.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.jangada.simulator.schedule.Schedule;
+import dev.jangada.simulator.schedule.ScheduleFormat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -32,7 +34,7 @@ class RegressionSimTest {
         Map<String, Schedule> saved = new TreeMap<>();
         try (Stream<Path> files = Files.list(REGRESSIONS)) {
             for (Path file : files.toList()) {
-                saved.put(file.getFileName().toString(), ScheduleText.read(Files.readString(file)));
+                saved.put(file.getFileName().toString(), ScheduleFormat.read(Files.readString(file)));
             }
             return saved;
         } catch (IOException e) {

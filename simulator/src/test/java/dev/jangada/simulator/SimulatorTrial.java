@@ -2,6 +2,8 @@ package dev.jangada.simulator;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import dev.jangada.simulator.schedule.Schedule;
+import dev.jangada.simulator.schedule.ScheduleGenerator;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -9,7 +11,7 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /** Runs schedules of the simulator. */
-public final class SimulatorTrial implements Trial.Look {
+public final class SimulatorTrial implements Trial.Detector {
     private static final Collection<Schedule> SAVED_SCHEDULES =
             RegressionSimTest.saved().values();
 
@@ -37,6 +39,6 @@ public final class SimulatorTrial implements Trial.Look {
                 ? saved
                 : Stream.concat(
                         saved.filter(schedule -> schedule.seed() == seed),
-                        Stream.of(ScheduleMaker.draw(seed, Schedule.Mode.of(seed))));
+                        Stream.of(ScheduleGenerator.generate(seed, Schedule.Mode.of(seed))));
     }
 }

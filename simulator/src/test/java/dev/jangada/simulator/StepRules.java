@@ -1,13 +1,15 @@
 package dev.jangada.simulator;
 
-import dev.jangada.api.JobId;
-import dev.jangada.core.NextStep;
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.command.NextStep;
 import dev.jangada.core.decide.Decision;
+import dev.jangada.core.event.Event;
 import dev.jangada.core.state.ClusterState;
-import dev.jangada.core.state.Event;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.state.Step;
-import dev.jangada.core.state.StepsTaken;
+import dev.jangada.core.value.Step;
+import dev.jangada.core.value.StepsTaken;
+import dev.jangada.simulator.check.SimCheck;
+import dev.jangada.simulator.check.Violation;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Map;
@@ -38,14 +40,15 @@ final class StepRules {
                 boolean isNothing = state.job(undone.job())
                         .map(job -> job.counters().values().isEmpty())
                         .orElse(true);
-                Ledger.require(
+                ShadowState.require(
                         isNothing,
                         SimCheck.UNDONE_COUNTS_NOTHING,
                         undone.job() + " counts what it did before it was undone");
             } else if (event instanceof Event.ResultReleased released) {
                 boolean isNeeded =
                         state.workers().stream().anyMatch(worker -> worker.neededOutputs(released.step()) > 0);
-                Ledger.require(!isNeeded, SimCheck.RESULTS_ARE_RELEASED, released.step() + " is released, and needed");
+                ShadowState.require(
+                        !isNeeded, SimCheck.RESULTS_ARE_RELEASED, released.step() + " is released, and needed");
             } else if (event instanceof Event.StepBegan began) {
                 began(began.step(), isUndone);
                 state.job(began.step().first()).ifPresent(StepRules::checkBudget);
@@ -55,7 +58,7 @@ final class StepRules {
 
     private static void checkBudget(Job first) {
         int undone = first.steps().taken().map(StepsTaken::undone).orElse(0);
-        Ledger.require(
+        ShadowState.require(
                 undone < first.spec().options().lossBudget(),
                 SimCheck.BUDGETS_ARE_KEPT,
                 first + " goes on after it was undone " + undone + " times");
@@ -63,17 +66,18 @@ final class StepRules {
 
     private void began(Step step, boolean isUndone) {
         int last = numbers.getOrDefault(step.first(), 1);
-        Ledger.require(step.number() > last, SimCheck.ONE_LIVE_STEP, step.id() + " begins after step " + last);
+        ShadowState.require(step.number() > last, SimCheck.ONE_LIVE_STEP, step.id() + " begins after step " + last);
         numbers.put(step.first(), step.number());
         if (isUndone) {
-            Ledger.require(step.reads().isEmpty(), SimCheck.RESULTS_ARE_OF_ONE_JOB, step + " begins anew, and reads");
+            ShadowState.require(
+                    step.reads().isEmpty(), SimCheck.RESULTS_ARE_OF_ONE_JOB, step + " begins anew, and reads");
             return;
         }
         JobId before = last == 1 ? step.first() : new JobId(step.first() + "-" + last);
         NextStep next = plans.get(before);
         Set<JobId> wanted = new HashSet<>(next == null ? Set.of() : next.keeps());
         wanted.add(before);
-        Ledger.require(
+        ShadowState.require(
                 next != null && wanted.equals(new HashSet<>(step.reads())),
                 SimCheck.STEPS_READ_WHOLE_RESULTS,
                 step + " may not read what the plan before it has kept: " + next);

@@ -27,7 +27,7 @@ record Trial(List<Mutant> mutants, Path root) {
      * @param check the first check that did not hold
      * @param runs how many runs it took
      */
-    record Catch(String check, long runs) {}
+    record Detection(String check, long runs) {}
 
     /** The loader of a program that has the mutants. */
     MutantLoader plant() throws IOException {
@@ -49,17 +49,18 @@ record Trial(List<Mutant> mutants, Path root) {
     }
 
     /** Looks with {@code how}, a trial of this package, for at most {@code runs} runs. */
-    static Optional<Catch> look(ClassLoader planted, Class<? extends Look> how, long runs) {
-        return look(planted, how, seeds(runs), Set.of());
+    static Optional<Detection> detect(ClassLoader planted, Class<? extends Detector> how, long runs) {
+        return detect(planted, how, seeds(runs), Set.of());
     }
 
     /** The seeds of so many runs: those of saved schedules, which only the simulator has, and 1 and so on. */
     static List<Long> seeds(long runs) {
-        return LongStream.rangeClosed(Look.SAVED, runs).boxed().toList();
+        return LongStream.rangeClosed(Detector.SAVED, runs).boxed().toList();
     }
 
     /** The same with these seeds, and goes on where a check of {@code except} is the one that does not hold. */
-    static Optional<Catch> look(ClassLoader planted, Class<? extends Look> how, List<Long> seeds, Set<String> except) {
+    static Optional<Detection> detect(
+            ClassLoader planted, Class<? extends Detector> how, List<Long> seeds, Set<String> except) {
         try {
             @SuppressWarnings("unchecked")
             BiFunction<List<Long>, Set<String>, String> trial = (BiFunction<List<Long>, Set<String>, String>)
@@ -69,7 +70,7 @@ record Trial(List<Mutant> mutants, Path root) {
                 return Optional.empty();
             }
             String[] words = found.split(" ");
-            return Optional.of(new Catch(words[0], Long.parseLong(words[1])));
+            return Optional.of(new Detection(words[0], Long.parseLong(words[1])));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("a trial can't be loaded", e);
         }
@@ -79,7 +80,7 @@ record Trial(List<Mutant> mutants, Path root) {
      * Looks for a bug with some seeds, in whatever class loader it is loaded by: gives the check that failed first and its
      * seed, or nothing. Checks that it is given are passed over.
      */
-    interface Look extends BiFunction<List<Long>, Set<String>, String> {
+    interface Detector extends BiFunction<List<Long>, Set<String>, String> {
         /** Stands for the seeds of all saved schedules. */
         long SAVED = 0;
     }

@@ -1,6 +1,6 @@
 package dev.jangada.worker;
 
-import dev.jangada.worker.executor.Sandbox;
+import dev.jangada.worker.executor.process.Sandbox;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -22,9 +22,9 @@ public record ExecutorSettings(
         Set<String> environment,
         Sandbox sandbox) {
 
-    private static final long LEAST_MEMORY = 64L << 20;
-    private static final long USUAL_MEMORY_PER_SLOT = 384L << 20;
-    private static final int MOST_SPARES = 100;
+    private static final long MIN_MEMORY = 64L << 20;
+    private static final long DEFAULT_MEMORY_PER_SLOT = 384L << 20;
+    private static final int MAX_SPARES = 100;
 
     /** Copies the collections. */
     public ExecutorSettings {
@@ -35,7 +35,7 @@ public record ExecutorSettings(
     /** A child JVM per job, for so many attempts at once, and a spare one. */
     public static ExecutorSettings childJvms(int slots) {
         return new ExecutorSettings(
-                ExecutorKind.CHILD_JVM, USUAL_MEMORY_PER_SLOT * slots, List.of(), 1, Set.of(), Sandbox.NONE);
+                ExecutorKind.CHILD_JVM, DEFAULT_MEMORY_PER_SLOT * slots, List.of(), 1, Set.of(), Sandbox.NONE);
     }
 
     /** This process, with all the heap that it may have. */
@@ -47,12 +47,12 @@ public record ExecutorSettings(
     /** What is wrong, a sentence each; empty if nothing. */
     List<String> problems() {
         List<String> problems = new ArrayList<>();
-        if (memoryBytes < LEAST_MEMORY) {
-            problems.add("A worker needs at least " + (LEAST_MEMORY >> 20) + " MiB of memory, not "
-                    + (memoryBytes >> 20) + " MiB.");
+        if (memoryBytes < MIN_MEMORY) {
+            problems.add("A worker needs at least " + (MIN_MEMORY >> 20) + " MiB of memory, not " + (memoryBytes >> 20)
+                    + " MiB.");
         }
-        if (spares < 0 || spares > MOST_SPARES) {
-            problems.add("A worker has 0 to " + MOST_SPARES + " spare executors, not " + spares + ".");
+        if (spares < 0 || spares > MAX_SPARES) {
+            problems.add("A worker has 0 to " + MAX_SPARES + " spare executors, not " + spares + ".");
         }
         return problems;
     }

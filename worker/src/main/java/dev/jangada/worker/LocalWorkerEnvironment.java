@@ -8,19 +8,19 @@ import dev.jangada.protocol.v1.WorkerMetrics;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.security.Security;
 import dev.jangada.worker.artifact.ArtifactCache;
-import dev.jangada.worker.executor.ChildExecutor;
-import dev.jangada.worker.executor.ChildLaunch;
+import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.executor.Executor;
 import dev.jangada.worker.executor.InProcessExecutor;
-import dev.jangada.worker.executor.PassIssuer;
+import dev.jangada.worker.executor.JobCertificateIssuer;
+import dev.jangada.worker.executor.process.ChildCommandBuilder;
+import dev.jangada.worker.executor.process.ChildExecutor;
+import dev.jangada.worker.job.ExecutorContext;
+import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.local.WorkerDirectory;
 import dev.jangada.worker.session.WorkerEnvironment;
-import dev.jangada.worker.shuffle.DataPortGuard;
-import dev.jangada.worker.shuffle.RunFiles;
+import dev.jangada.worker.shuffle.DataPortAuthorizer;
+import dev.jangada.worker.shuffle.RunFileCache;
 import dev.jangada.worker.shuffle.ShuffleService;
-import dev.jangada.worker.task.AttemptListener;
-import dev.jangada.worker.task.JobRuntime;
-import dev.jangada.worker.task.TaskSite;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
     private final WorkerConfiguration configuration;
     private final WorkerDirectory directory;
     private final ArtifactCache artifacts;
-    private final RunFiles files = new RunFiles();
+    private final RunFileCache files = new RunFileCache();
     private final RefusalCounter refusals = new RefusalCounter();
     private final ShuffleService shuffle;
     private final String machine;
@@ -61,7 +61,7 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
     });
     private volatile ShuffleService.Identity identity;
     private volatile @Nullable InProcessExecutor inProcess;
-    private volatile @Nullable LogWatch logWatch;
+    private volatile @Nullable LogTailWatcher logWatcher;
     private volatile Set<String> neededArtifacts = Set.of();
 
     LocalWorkerEnvironment(
@@ -71,17 +71,17 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
         this.artifacts = artifacts;
         this.machine = machine;
         this.identity = new ShuffleService.Identity(directory.clusterId(), WorkerToken.getDefaultInstance());
-        this.shuffle =
-                new ShuffleService(directory.path(), files, () -> identity, new DataPortGuard(security(), refusals));
+        this.shuffle = new ShuffleService(
+                directory.path(), files, () -> identity, new DataPortAuthorizer(security(), refusals));
         Future<?> unused = cleaning.scheduleWithFixedDelay(this::tidy, 0, TIDY_INTERVAL.toMinutes(), TimeUnit.MINUTES);
         Future<?> unusedLook = cleaning.scheduleWithFixedDelay(
-                this::lookAtLogs, LOG_INTERVAL.toMillis(), LOG_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+                this::pollLogs, LOG_INTERVAL.toMillis(), LOG_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private void lookAtLogs() {
-        LogWatch watch = logWatch;
+    private void pollLogs() {
+        LogTailWatcher watch = logWatcher;
         if (watch != null) {
-            watch.look();
+            watch.poll();
         }
     }
 
@@ -97,7 +97,7 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
         LongSummaryStatistics heaps = ChildExecutor.heapsUsed();
         WorkerMetrics.Builder metrics = WorkerMetrics.newBuilder();
         security().credentials().map(Transport::describe).ifPresent(metrics::setCertificate);
-        return metrics.setUnsandboxed(configuration.executors().sandbox().weakness())
+        return metrics.setUnsandboxed(configuration.executors().sandbox().warning())
                 .setShuffleServedBytes(shuffle.bytesServed())
                 .setExecutors((int) heaps.getCount())
                 .setExecutorHeapUsedBytes(Math.max(0, heaps.getMax()))
@@ -111,10 +111,10 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
     @Override
     public Executor begin(WorkerToken self, String clusterId, AttemptListener listener) throws IOException {
         directory.join(clusterId);
-        LogWatch watch = new LogWatch(listener, directory.logs());
-        logWatch = watch;
+        LogTailWatcher watch = new LogTailWatcher(listener, directory.logs());
+        logWatcher = watch;
         identity = new ShuffleService.Identity(clusterId, self);
-        TaskSite site = new TaskSite(
+        ExecutorContext context = new ExecutorContext(
                 self,
                 machine,
                 directory.path(),
@@ -122,26 +122,26 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
                 configuration.attemptMemoryBytes(),
                 directory.memory(),
                 configuration.cacheBytes());
-        JobRuntime.Surroundings surroundings = new JobRuntime.Surroundings(site, artifacts::paths, files);
+        JobRuntime.SharedResources sharedResources = new JobRuntime.SharedResources(context, artifacts::paths, files);
         ExecutorSettings settings = configuration.executors();
         Executor bare = switch (settings.kind()) {
             case IN_PROCESS -> {
                 InProcessExecutor executor =
-                        new InProcessExecutor(surroundings, watch, InProcessExecutor.OutOfMemoryPolicy::failAttempt);
+                        new InProcessExecutor(sharedResources, watch, InProcessExecutor.OutOfMemoryPolicy::failAttempt);
                 inProcess = executor;
                 yield executor;
             }
             case CHILD_JVM ->
                 new ChildExecutor(
-                        surroundings,
-                        ChildLaunch.likeThisProcess(
+                        sharedResources,
+                        ChildCommandBuilder.likeThisProcess(
                                 settings.memoryBytes(), settings.options(), settings.environment(), settings.sandbox()),
-                        ChildExecutor.Idleness.usual(settings.spares()),
+                        ChildExecutor.IdlePolicy.defaults(settings.spares()),
                         watch);
         };
         return security()
                 .credentials()
-                .<Executor>map(own -> new PassIssuer(bare, own))
+                .<Executor>map(own -> new JobCertificateIssuer(bare, own))
                 .orElse(bare);
     }
 

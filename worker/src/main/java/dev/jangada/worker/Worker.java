@@ -5,7 +5,7 @@ import com.codahale.metrics.MetricRegistry;
 import dev.jangada.protocol.v1.WorkerDetails;
 import dev.jangada.worker.artifact.ArtifactCache;
 import dev.jangada.worker.attempt.AttemptNames;
-import dev.jangada.worker.local.Machine;
+import dev.jangada.worker.local.HostId;
 import dev.jangada.worker.local.WorkerDirectory;
 import dev.jangada.worker.local.WorkerDirectoryException;
 import dev.jangada.worker.session.MasterArtifacts;
@@ -42,12 +42,12 @@ public final class Worker implements AutoCloseable {
 
     private final WorkerConfiguration configuration;
     private final WorkerDirectory directory;
-    private final LocalWorkerEnvironment workplace;
+    private final LocalWorkerEnvironment environment;
     private final ShuffleServer shuffle;
     private final Session session;
     private final MetricRegistry metrics;
     private final Telemetry telemetry;
-    private final DataAddress address;
+    private final DataPortAddress address;
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -59,12 +59,12 @@ public final class Worker implements AutoCloseable {
             Session session,
             MetricRegistry metrics,
             Telemetry telemetry,
-            DataAddress address) {}
+            DataPortAddress address) {}
 
     private Worker(WorkerConfiguration configuration, Parts parts) {
         this.configuration = configuration;
         this.directory = parts.directory();
-        this.workplace = parts.workplace();
+        this.environment = parts.workplace();
         this.shuffle = parts.shuffle();
         this.session = parts.session();
         this.metrics = parts.metrics();
@@ -82,7 +82,8 @@ public final class Worker implements AutoCloseable {
         if (!problems.isEmpty()) {
             throw new WorkerStartException(String.join("\n", problems));
         }
-        DataAddress address = DataAddress.choose(configuration.dataPort(), configuration.masters(), HostNetwork.SYSTEM);
+        DataPortAddress address =
+                DataPortAddress.choose(configuration.dataPort(), configuration.masters(), HostNetwork.SYSTEM);
         WorkerDirectory directory;
         try {
             directory = WorkerDirectory.open(configuration.directory(), configuration.id());
@@ -118,20 +119,22 @@ public final class Worker implements AutoCloseable {
         }
     }
 
-    private static Worker assemble(WorkerConfiguration configuration, WorkerDirectory directory, DataAddress address)
+    private static Worker assemble(
+            WorkerConfiguration configuration, WorkerDirectory directory, DataPortAddress address)
             throws WorkerStartException {
         MasterArtifacts source = new MasterArtifacts(
                 configuration.masters(),
                 directory::clusterId,
                 configuration.dataPort().security());
         ArtifactCache artifacts = new ArtifactCache(directory.artifacts(), source);
-        String machine = configuration.machine().isEmpty() ? Machine.name() : configuration.machine();
-        LocalWorkerEnvironment workplace = new LocalWorkerEnvironment(configuration, directory, artifacts, machine);
+        String machine = configuration.machine().isEmpty() ? HostId.name() : configuration.machine();
+        LocalWorkerEnvironment workerEnvironment =
+                new LocalWorkerEnvironment(configuration, directory, artifacts, machine);
         ShuffleServer shuffle;
         try {
-            shuffle = listen(address.bind(), workplace);
+            shuffle = listen(address.bind(), workerEnvironment);
         } catch (WorkerStartException e) {
-            workplace.close();
+            workerEnvironment.close();
             throw e;
         }
         WorkerDetails details = WorkerDetails.newBuilder()
@@ -145,13 +148,17 @@ public final class Worker implements AutoCloseable {
             OutputCapture.install(System.out, System.err);
         }
         MetricRegistry metrics = new MetricRegistry();
-        metrics.register("worker.shuffle.bytes.served", (Gauge<Long>) workplace.shuffleService()::bytesServed);
-        WorkerCore.Self self =
-                new WorkerCore.Self(configuration.id(), UUID.randomUUID().toString(), details);
-        Telemetry telemetry =
-                new Telemetry(directory, metrics, workplace::measure, workplace.refusals(), workplace.security());
-        Session session =
-                new Session(new WorkerCore(self, directory.clusterId()), workplace, configuration.masters(), telemetry);
+        metrics.register("worker.shuffle.bytes.served", (Gauge<Long>) workerEnvironment.shuffleService()::bytesServed);
+        WorkerCore.Identity self =
+                new WorkerCore.Identity(configuration.id(), UUID.randomUUID().toString(), details);
+        Telemetry telemetry = new Telemetry(
+                directory,
+                metrics,
+                workerEnvironment::measure,
+                workerEnvironment.refusals(),
+                workerEnvironment.security());
+        Session session = new Session(
+                new WorkerCore(self, directory.clusterId()), workerEnvironment, configuration.masters(), telemetry);
         source.follow(session);
         LOG.info(
                 "worker {} starts in {}: {} slots, shuffle at {}, masters {}",
@@ -161,13 +168,13 @@ public final class Worker implements AutoCloseable {
                 details.getAddress(),
                 configuration.masters());
         return new Worker(
-                configuration, new Parts(directory, workplace, shuffle, session, metrics, telemetry, address));
+                configuration, new Parts(directory, workerEnvironment, shuffle, session, metrics, telemetry, address));
     }
 
-    private static ShuffleServer listen(InetSocketAddress address, LocalWorkerEnvironment workplace)
+    private static ShuffleServer listen(InetSocketAddress address, LocalWorkerEnvironment workerEnvironment)
             throws WorkerStartException {
         try {
-            return ShuffleServer.start(address, workplace.shuffleService());
+            return ShuffleServer.start(address, workerEnvironment.shuffleService());
         } catch (IOException e) {
             throw new WorkerStartException(
                     "The worker cannot listen on " + address.getHostString() + ":" + address.getPort() + " ("
@@ -211,7 +218,7 @@ public final class Worker implements AutoCloseable {
 
     /** The attempt that a thread of this process runs, by a name for people. */
     public Optional<String> attemptOf(Thread thread) {
-        return workplace.attemptOf(thread).map(AttemptNames::text);
+        return environment.attemptOf(thread).map(AttemptNames::text);
     }
 
     /**
@@ -286,7 +293,7 @@ public final class Worker implements AutoCloseable {
         session.close();
         telemetry.close();
         shuffle.close();
-        workplace.close();
+        environment.close();
         closeQuietly(directory);
         LOG.info("worker {} has ended", configuration.id());
         closed.countDown();

@@ -27,7 +27,7 @@ public record WorkerConfiguration(
         List<String> masters,
         Path directory,
         int slots,
-        DataPort dataPort,
+        DataPortSettings dataPort,
         ExecutorSettings executors,
         Duration drainGrace,
         String machine,
@@ -38,7 +38,7 @@ public record WorkerConfiguration(
 
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
     private static final Pattern ADDRESS = Pattern.compile("(\\[[0-9a-fA-F:.]+]|[^\\s:/]+):(\\d{1,5})");
-    private static final int MOST_SLOTS = 10_000;
+    private static final int MAX_SLOTS = 10_000;
     private static final Duration DRAIN_GRACE = Duration.ofSeconds(30);
 
     /** Copies the list. */
@@ -51,7 +51,7 @@ public record WorkerConfiguration(
         int slots = Math.max(1, Runtime.getRuntime().availableProcessors());
         ExecutorSettings executors = ExecutorSettings.childJvms(slots);
         return new WorkerConfiguration(
-                id, masters, directory, slots, DataPort.ofLoopback(), executors, DRAIN_GRACE, "", false, 0);
+                id, masters, directory, slots, DataPortSettings.ofLoopback(), executors, DRAIN_GRACE, "", false, 0);
     }
 
     /** The same in the caller's process: for embedded use. */
@@ -102,8 +102,8 @@ public record WorkerConfiguration(
                 problems.add("The master '" + master + "' must be given as host:port, such as 127.0.0.1:7500.");
             }
         }
-        if (slots < 1 || slots > MOST_SLOTS) {
-            problems.add("A worker has 1 to " + MOST_SLOTS + " slots, not " + slots + ".");
+        if (slots < 1 || slots > MAX_SLOTS) {
+            problems.add("A worker has 1 to " + MAX_SLOTS + " slots, not " + slots + ".");
         }
         dataPort.security()
                 .credentials()
@@ -118,7 +118,8 @@ public record WorkerConfiguration(
 
     /** The same with other security. */
     public WorkerConfiguration securedBy(Security security) {
-        DataPort port = new DataPort(dataPort.host(), dataPort.port(), dataPort.advertisedHost(), security);
+        DataPortSettings port =
+                new DataPortSettings(dataPort.host(), dataPort.port(), dataPort.advertisedHost(), security);
         return new WorkerConfiguration(
                 id, masters, directory, slots, port, executors, drainGrace, machine, keepsOutputsInMemory, cacheBytes);
     }

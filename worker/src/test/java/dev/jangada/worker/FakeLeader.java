@@ -265,8 +265,8 @@ public final class FakeLeader implements AutoCloseable {
             workers.put(hello.getWorker(), out);
         }
 
-        private void refuse(ErrorDetail why) {
-            out.onNext(LeaderMessage.newBuilder().setRefused(why).build());
+        private void refuse(ErrorDetail reason) {
+            out.onNext(LeaderMessage.newBuilder().setRefused(reason).build());
             out.onCompleted();
         }
 

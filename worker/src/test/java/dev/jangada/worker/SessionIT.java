@@ -11,7 +11,7 @@ import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.Hello;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.security.Security;
-import dev.jangada.worker.executor.Sandbox;
+import dev.jangada.worker.executor.process.Sandbox;
 import dev.jangada.worker.session.WorkerRefusedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,7 +108,7 @@ class SessionIT {
     }
 
     @Test
-    void runsWhatItIsGivenAndReportsIt() throws Exception {
+    void runsAnAssignedAttemptAndReportsIt() throws Exception {
         try (FakeLeader leader = FakeLeader.leading("m1", 1)) {
             start(leader.address());
             awaitWorker(leader);
@@ -128,7 +128,7 @@ class SessionIT {
     }
 
     @Test
-    void outcomeThatWasNotSettledIsToldToTheNextLeaderAndNotToTheOneAfter() throws Exception {
+    void unacknowledgedOutcomeIsReportedToTheNextLeaderOnly() throws Exception {
         FakeLeader second = FakeLeader.following("m2");
         FakeLeader third = FakeLeader.following("m3");
         try (FakeLeader first = FakeLeader.leading("m1", 1)) {
@@ -195,7 +195,7 @@ class SessionIT {
     }
 
     @Test
-    void wrongClusterEndsTheWorkerWithASentence() throws Exception {
+    void wrongClusterStopsTheWorkerWithAMessage() throws Exception {
         try (FakeLeader leader = FakeLeader.leading("m1", 1)) {
             start(leader.address());
             awaitMarker();
@@ -239,7 +239,7 @@ class SessionIT {
     }
 
     @Test
-    void drainingWorkerGivesBackWhatTakesTooLong() throws Exception {
+    void drainingWorkerReleasesSlowAttempts() throws Exception {
         try (FakeLeader leader = FakeLeader.leading("m1", 1)) {
             leader.onReport((from, report) -> {
                 Directive.Builder settle = Directive.newBuilder();
@@ -282,13 +282,13 @@ class SessionIT {
     }
 
     @Test
-    void allProblemsOfTheConfigurationAreToldAtOnce() {
+    void allConfigurationProblemsAreReportedAtOnce() {
         WorkerConfiguration wrong = new WorkerConfiguration(
                 "a b",
                 List.of("nowhere"),
                 directory,
                 0,
-                new DataPort("0.0.0.0", 70_000, "", Security.NONE),
+                new DataPortSettings("0.0.0.0", 70_000, "", Security.NONE),
                 new ExecutorSettings(ExecutorKind.IN_PROCESS, 1, List.of(), -1, Set.of(), Sandbox.NONE),
                 Duration.ZERO,
                 "",

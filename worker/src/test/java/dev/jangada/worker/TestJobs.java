@@ -3,7 +3,7 @@ package dev.jangada.worker;
 import com.google.protobuf.ByteString;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.Type;
+import dev.jangada.api.type.Type;
 import dev.jangada.engine.input.Split;
 import dev.jangada.protocol.v1.Argument;
 import dev.jangada.protocol.v1.Assignment;

@@ -71,11 +71,11 @@ class WholeJobIT {
                     .setDirectory(hello.getDetails().getDirectory()));
         }
         for (int holder = 0; holder < 2; holder++) {
-            HeldOutputsCodec.Packer held = new HeldOutputsCodec.Packer(token(workers.get(holder)));
+            HeldOutputsCodec.Encoder held = new HeldOutputsCodec.Encoder(token(workers.get(holder)));
             for (int map = holder; map < maps; map += 2) {
                 held.add(map, 0);
             }
-            outputs.addHeld(held.pack());
+            outputs.addHeld(held.encode());
         }
         return outputs.build();
     }

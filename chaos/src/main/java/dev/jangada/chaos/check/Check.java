@@ -5,11 +5,11 @@ public enum Check {
     /** A job that was acknowledged is never forgotten, and ends one way. */
     JOBS_KEPT('A', "every acknowledged job is there and comes to one end"),
     /** Nothing is missing, doubled or wrong in an output. */
-    OUTPUT_RIGHT('B', "an output equals what a single process makes, record for record"),
+    OUTPUT_CORRECT('B', "an output equals what a single process makes, record for record"),
     /** A repeated submit is the same job. */
-    ONE_JOB_A_TOKEN('C', "at most one job for each token"),
+    ONE_JOB_PER_TOKEN('C', "at most one job for each token"),
     /** What a client was told at the end of a job stays so. */
-    ENDS_ARE_FINAL('D', "the result of a job that has ended never changes"),
+    RESULTS_ARE_FINAL('D', "the result of a job that has ended never changes"),
     /** All masters have the same state at the same place in the log. */
     REPLICAS_AGREE('E', "masters at the same log index have the same state hash"),
     /** Faults end, and work goes on soon after. */
@@ -24,11 +24,11 @@ public enum Check {
     JOBS_PROGRESS('J', "jobs make progress while a majority of the masters and one worker are usable");
 
     private final char letter;
-    private final String meaning;
+    private final String description;
 
-    Check(char letter, String meaning) {
+    Check(char letter, String description) {
         this.letter = letter;
-        this.meaning = meaning;
+        this.description = description;
     }
 
     /** A to J. */
@@ -37,12 +37,12 @@ public enum Check {
     }
 
     /** What has to hold. */
-    public String meaning() {
-        return meaning;
+    public String description() {
+        return description;
     }
 
     @Override
     public String toString() {
-        return letter + " (" + meaning + ")";
+        return letter + " (" + description + ")";
     }
 }

@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 
 /** Counts how often each check was made, and keeps what it found. Thread-safe. */
 public final class CheckResults {
-    private static final int MOST = 200;
+    private static final int MAX_VIOLATIONS = 200;
 
-    private final Map<Check, Integer> made = new EnumMap<>(Check.class);
+    private final Map<Check, Integer> performed = new EnumMap<>(Check.class);
     private final Set<Violation> violations = new LinkedHashSet<>();
     private final Consumer<Violation> listener;
 
@@ -20,12 +20,12 @@ public final class CheckResults {
      * Something that did not hold.
      *
      * @param check which check
-     * @param what which job, node or file, and how
+     * @param message which job, node or file, and how
      */
-    public record Violation(Check check, String what) {
+    public record Violation(Check check, String message) {
         @Override
         public String toString() {
-            return check.letter() + ": " + what;
+            return check.letter() + ": " + message;
         }
     }
 
@@ -35,15 +35,15 @@ public final class CheckResults {
     }
 
     /** The check was made; it held unless a violation is reported as well. */
-    public synchronized void made(Check check) {
-        made.merge(check, 1, Integer::sum);
+    public synchronized void performed(Check check) {
+        performed.merge(check, 1, Integer::sum);
     }
 
     /** A check did not hold. The same sentence counts once. */
-    public void broken(Check check, String what) {
-        Violation violation = new Violation(check, what);
+    public void violated(Check check, String message) {
+        Violation violation = new Violation(check, message);
         synchronized (this) {
-            if (violations.size() >= MOST || !violations.add(violation)) {
+            if (violations.size() >= MAX_VIOLATIONS || !violations.add(violation)) {
                 return;
             }
         }
@@ -51,8 +51,8 @@ public final class CheckResults {
     }
 
     /** How often a check was made. */
-    public synchronized int timesMade(Check check) {
-        return made.getOrDefault(check, 0);
+    public synchronized int timesPerformed(Check check) {
+        return performed.getOrDefault(check, 0);
     }
 
     /** What did not hold, in the order of discovery; at most 200. */

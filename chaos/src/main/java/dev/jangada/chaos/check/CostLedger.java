@@ -19,7 +19,7 @@ public final class CostLedger {
      * How long after its end a fault still explains a loss. TCP waits up to as long as a cut has lasted before it sends
      * again, and a lease runs out 5 s later.
      */
-    static final Duration AFTERMATH = Duration.ofSeconds(15);
+    static final Duration GRACE_PERIOD = Duration.ofSeconds(15);
 
     private static final int MAX_FAULTS = 20_000;
     private static final int MAX_LOSSES_PER_FAULT = 10_000;
@@ -39,7 +39,8 @@ public final class CostLedger {
         }
 
         boolean isOverAt(Duration time) {
-            return healed.filter(end -> end.plus(AFTERMATH).compareTo(time) < 0).isPresent();
+            return healed.filter(end -> end.plus(GRACE_PERIOD).compareTo(time) < 0)
+                    .isPresent();
         }
 
         boolean explains(Loss loss) {
@@ -62,7 +63,7 @@ public final class CostLedger {
             accounts.remove(0);
         }
         accounts.add(new Account(fault, touched));
-        findings.made(Check.COST_IS_EXPLAINED);
+        findings.performed(Check.COST_IS_EXPLAINED);
     }
 
     /** Notes that the latest fault has ended. */
@@ -89,7 +90,7 @@ public final class CostLedger {
             add(latest, loss);
             when = "after fault " + latest.fault;
         }
-        findings.broken(
+        findings.violated(
                 Check.COST_IS_EXPLAINED, when + ", a loss that no fault of that worker explains: " + loss.text());
     }
 

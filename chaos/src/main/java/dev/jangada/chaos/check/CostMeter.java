@@ -1,6 +1,6 @@
 package dev.jangada.chaos.check;
 
-import dev.jangada.client.rpc.MasterClient;
+import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.EventInfo;
 import dev.jangada.protocol.v1.ExplainJobResponse;

@@ -29,7 +29,7 @@ public final class JobLedger {
         private final Expectation expectation;
         private final Optional<Path> output;
         private String id = "";
-        private Optional<Ending> ending = Optional.empty();
+        private Optional<FinalStatus> ending = Optional.empty();
 
         Entry(String token, Expectation expectation, Optional<Path> output) {
             this.token = token;
@@ -44,10 +44,10 @@ public final class JobLedger {
     }
 
     /** Holds the facts of an ended job that must not change any more. */
-    private record Ending(
+    private record FinalStatus(
             String state, String reason, SortedMap<String, Long> counters, List<OutputPart> parts, String finished) {
-        static Ending of(JobStatus job) {
-            return new Ending(
+        static FinalStatus of(JobStatus job) {
+            return new FinalStatus(
                     job.state().name(),
                     job.reason(),
                     job.counters(),
@@ -56,7 +56,7 @@ public final class JobLedger {
         }
 
         /** Lists of jobs leave the parts out, so these are compared only where both were seen. */
-        boolean contradicts(Ending other) {
+        boolean contradicts(FinalStatus other) {
             boolean isAboutParts = !parts.isEmpty() && !other.parts.isEmpty();
             return !state.equals(other.state)
                     || !reason.equals(other.reason)
@@ -66,7 +66,7 @@ public final class JobLedger {
         }
 
         /** The one of both that knows the parts. */
-        Ending or(Ending other) {
+        FinalStatus or(FinalStatus other) {
             return parts.isEmpty() ? other : this;
         }
     }
@@ -87,12 +87,12 @@ public final class JobLedger {
         if (entry == null) {
             throw new IllegalArgumentException("nobody said that " + token + " would be submitted");
         }
-        findings.made(Check.ONE_JOB_A_TOKEN);
+        findings.performed(Check.ONE_JOB_PER_TOKEN);
         if (entry.id.isEmpty()) {
             entry.id = id;
             byId.put(id, entry);
         } else if (!entry.id.equals(id)) {
-            findings.broken(Check.ONE_JOB_A_TOKEN, "the token " + token + " is " + entry.id + " and " + id);
+            findings.violated(Check.ONE_JOB_PER_TOKEN, "the token " + token + " is " + entry.id + " and " + id);
         }
     }
 
@@ -103,26 +103,26 @@ public final class JobLedger {
      * @param acknowledged the ids of all jobs that were acknowledged
      * @param ended the ids of those that had been seen to end
      */
-    public record Known(List<String> acknowledged, Set<String> ended) {
+    public record Snapshot(List<String> acknowledged, Set<String> ended) {
         /** Copies both. */
-        public Known {
+        public Snapshot {
             acknowledged = List.copyOf(acknowledged);
             ended = Set.copyOf(ended);
         }
     }
 
     /** What is known now. */
-    public synchronized Known known() {
+    public synchronized Snapshot snapshot() {
         Set<String> ended = byId.values().stream()
                 .filter(entry -> entry.ending.isPresent())
                 .map(entry -> entry.id)
                 .collect(Collectors.toSet());
-        return new Known(acknowledged(), ended);
+        return new Snapshot(acknowledged(), ended);
     }
 
-    /** {@link #compare(Known, List)} while nobody else submits or looks. */
+    /** {@link #compare(Snapshot, List)} while nobody else submits or looks. */
     public void compare(List<JobStatus> listed) {
-        compare(known(), listed);
+        compare(snapshot(), listed);
     }
 
     /**
@@ -131,18 +131,19 @@ public final class JobLedger {
      *
      * @param before what was known before the list was asked for
      */
-    public void compare(Known before, List<JobStatus> listed) {
+    public void compare(Snapshot before, List<JobStatus> listed) {
         Map<String, String> ids = new HashMap<>();
         for (JobStatus job : listed) {
             String first = ids.putIfAbsent(job.name(), job.id());
             if (first != null && isKnown(job.name())) {
-                findings.broken(Check.ONE_JOB_A_TOKEN, "the token " + job.name() + " is " + first + " and " + job.id());
+                findings.violated(
+                        Check.ONE_JOB_PER_TOKEN, "the token " + job.name() + " is " + first + " and " + job.id());
             }
         }
         for (String id : before.acknowledged()) {
-            findings.made(Check.JOBS_KEPT);
+            findings.performed(Check.JOBS_KEPT);
             if (!ids.containsValue(id)) {
-                findings.broken(Check.JOBS_KEPT, id + " was acknowledged and is not there any more");
+                findings.violated(Check.JOBS_KEPT, id + " was acknowledged and is not there any more");
             }
         }
         listed.forEach(job -> observe(before, job));
@@ -157,9 +158,9 @@ public final class JobLedger {
         return new ArrayList<>(byId.keySet());
     }
 
-    /** {@link #observe(Known, JobStatus)} of a job that has ended, or while nobody else looks. */
+    /** {@link #observe(Snapshot, JobStatus)} of a job that has ended, or while nobody else looks. */
     public void observe(JobStatus job) {
-        observe(known(), job);
+        observe(snapshot(), job);
     }
 
     /**
@@ -167,10 +168,10 @@ public final class JobLedger {
      *
      * @param before what was known before the job was asked for
      */
-    public void observe(Known before, JobStatus job) {
+    public void observe(Snapshot before, JobStatus job) {
         if (!job.isTerminal()) {
             if (before.ended().contains(job.id())) {
-                goesOn(job);
+                reportRunningAgain(job);
             }
             return;
         }
@@ -180,45 +181,46 @@ public final class JobLedger {
             if (entry == null) {
                 return;
             }
-            Ending ending = Ending.of(job);
+            FinalStatus ending = FinalStatus.of(job);
             if (entry.ending.isPresent()) {
-                findings.made(Check.ENDS_ARE_FINAL);
+                findings.performed(Check.RESULTS_ARE_FINAL);
                 if (entry.ending.get().contradicts(ending)) {
-                    findings.broken(
-                            Check.ENDS_ARE_FINAL, entry + " ended as " + entry.ending.get() + " and now is " + ending);
+                    findings.violated(
+                            Check.RESULTS_ARE_FINAL,
+                            entry + " ended as " + entry.ending.get() + " and now is " + ending);
                 }
                 entry.ending = Optional.of(entry.ending.get().or(ending));
                 return;
             }
             entry.ending = Optional.of(ending);
         }
-        judge(entry, job);
+        checkFinalStatus(entry, job);
     }
 
-    private synchronized void goesOn(JobStatus job) {
+    private synchronized void reportRunningAgain(JobStatus job) {
         Entry entry = byId.get(job.id());
         if (entry != null && entry.ending.isPresent()) {
-            findings.broken(
-                    Check.ENDS_ARE_FINAL,
+            findings.violated(
+                    Check.RESULTS_ARE_FINAL,
                     entry + " ended as " + entry.ending.get().state() + " and now is " + job.state());
         }
     }
 
     /** Reads files, so not under the lock. */
-    private void judge(Entry entry, JobStatus end) {
-        findings.made(Check.OTHERS_UNHARMED);
+    private void checkFinalStatus(Entry entry, JobStatus end) {
+        findings.performed(Check.OTHERS_UNHARMED);
         entry.expectation
                 .problemWithEnd(end)
-                .ifPresent(problem -> findings.broken(Check.OTHERS_UNHARMED, entry + ": " + problem));
+                .ifPresent(problem -> findings.violated(Check.OTHERS_UNHARMED, entry + ": " + problem));
         if (end.state() == JobState.SUCCEEDED
                 && entry.output.isPresent()
                 && entry.expectation.output().isPresent()) {
-            findings.made(Check.OUTPUT_RIGHT);
+            findings.performed(Check.OUTPUT_CORRECT);
             entry.expectation
                     .output()
                     .get()
                     .problem(entry.output.get())
-                    .ifPresent(problem -> findings.broken(Check.OUTPUT_RIGHT, entry + ": " + problem));
+                    .ifPresent(problem -> findings.violated(Check.OUTPUT_CORRECT, entry + ": " + problem));
         }
     }
 

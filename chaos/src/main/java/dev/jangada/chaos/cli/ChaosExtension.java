@@ -1,7 +1,7 @@
 package dev.jangada.chaos.cli;
 
 import dev.jangada.cli.CommandExtension;
-import dev.jangada.cli.Console;
+import dev.jangada.cli.terminal.Terminal;
 import picocli.CommandLine;
 
 /** Adds {@code chaos} to the {@code jangada} command. */
@@ -12,11 +12,11 @@ public final class ChaosExtension implements CommandExtension {
     }
 
     @Override
-    public CommandLine command(Console console) {
+    public CommandLine command(Terminal console) {
         CommandLine chaos = new CommandLine(new ChaosCommand());
-        chaos.addSubcommand(new RunChaos(console));
-        chaos.addSubcommand(new DockerChaos(console));
-        chaos.addSubcommand(new SimCommand(console));
+        chaos.addSubcommand(new ChaosRunCommand(console));
+        chaos.addSubcommand(new ChaosDockerCommand(console));
+        chaos.addSubcommand(new ChaosSimCommand(console));
         return chaos;
     }
 }

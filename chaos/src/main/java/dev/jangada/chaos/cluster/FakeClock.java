@@ -42,7 +42,7 @@ public final class FakeClock {
     }
 
     /** Why there is no such clock; empty if there is. */
-    public static Optional<String> obstacle() {
+    public static Optional<String> unavailableReason() {
         return library().isPresent() ? Optional.empty() : Optional.of("libfaketime is not installed");
     }
 

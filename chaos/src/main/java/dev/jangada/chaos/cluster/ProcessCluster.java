@@ -1,14 +1,14 @@
 package dev.jangada.chaos.cluster;
 
-import dev.jangada.chaos.check.Health;
+import dev.jangada.chaos.check.HealthProbe;
 import dev.jangada.chaos.hook.HookAgentJar;
 import dev.jangada.chaos.hook.HookFile;
 import dev.jangada.chaos.proxy.LinkRule;
 import dev.jangada.chaos.proxy.Proxies;
-import dev.jangada.cli.cluster.ClusterPlan.MasterNode;
+import dev.jangada.cli.cluster.ClusterLayout.MasterNode;
 import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.cli.cluster.NodeOptions;
-import dev.jangada.client.rpc.HostPort;
+import dev.jangada.client.address.HostPort;
 import dev.jangada.master.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,37 +37,37 @@ import java.util.function.UnaryOperator;
  * needs a system on which all of 127.0.0.0/8 is loopback, such as Linux; elsewhere ask for no proxies.
  */
 public final class ProcessCluster implements AutoCloseable {
-    private static final String HIDDEN_HOST = "127.0.0.2";
-    private static final Duration START_PATIENCE = Duration.ofMinutes(3);
+    private static final String BIND_HOST = "127.0.0.2";
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
     private static final long POLL_MILLIS = 50;
-    private static final String SHOWN_HOST = "127.0.0.1";
+    private static final String ADVERTISED_HOST = "127.0.0.1";
 
     private final LocalCluster cluster;
     private final Path hookDirectory;
     private final boolean isProxied;
     private final Proxies proxies;
     private final Map<String, Integer> shufflePorts = new ConcurrentHashMap<>();
-    private final Map<String, UnaryOperator<NodeOptions>> special = new ConcurrentHashMap<>();
-    private final UnaryOperator<NodeOptions> usual;
+    private final Map<String, UnaryOperator<NodeOptions>> overrides = new ConcurrentHashMap<>();
+    private final UnaryOperator<NodeOptions> defaultOptions;
 
     /**
      * Holds the size and options of a cluster.
      *
      * @param size how many of what
      * @param isProxied whether there are proxies before its ports
-     * @param usual what to change about how each process is started
+     * @param defaultOptions what to change about how each process is started
      */
-    public record Form(LocalCluster.Size size, boolean isProxied, UnaryOperator<NodeOptions> usual) {}
+    public record Config(LocalCluster.Size size, boolean isProxied, UnaryOperator<NodeOptions> defaultOptions) {}
 
     /**
      * Plans a cluster in an empty directory; nothing runs yet.
      *
      * @param progress told what is being done
      */
-    public ProcessCluster(Path directory, Form form, Consumer<String> progress) {
-        this.cluster = LocalCluster.openOrCreate(directory, form.size(), true, progress);
-        this.isProxied = form.isProxied();
-        this.usual = form.usual();
+    public ProcessCluster(Path directory, Config config, Consumer<String> progress) {
+        this.cluster = LocalCluster.openOrCreate(directory, config.size(), true, progress);
+        this.isProxied = config.isProxied();
+        this.defaultOptions = config.defaultOptions();
         this.hookDirectory = cluster.directory().resolve("hooks");
         this.proxies = new Proxies(new SocketOwners(this::pids));
         try {
@@ -100,7 +100,7 @@ public final class ProcessCluster implements AutoCloseable {
             nodes.put(port, worker);
         }
         nodes.forEach((port, node) ->
-                proxies.add(node, new InetSocketAddress(InetAddress.getLoopbackAddress(), port), HIDDEN_HOST));
+                proxies.add(node, new InetSocketAddress(InetAddress.getLoopbackAddress(), port), BIND_HOST));
     }
 
     private Path agentJar() {
@@ -109,33 +109,33 @@ public final class ProcessCluster implements AutoCloseable {
 
     private NodeOptions options(String node) {
         // Off unless the form turns it on, because a worker in a sandbox cannot write to its hook files.
-        NodeOptions options = usual.apply(NodeOptions.NONE.withVariable("JANGADA_SANDBOX", "none"));
+        NodeOptions options = defaultOptions.apply(NodeOptions.NONE.withVariable("JANGADA_SANDBOX", "none"));
         for (String option : HookAgentJar.options(agentJar(), hooks(node))) {
             options = options.withJvm(option);
         }
         Integer port = shufflePorts.get(node);
         if (port != null) {
-            options = options.withArguments("--listen-host", HIDDEN_HOST, "--listen-port", port.toString())
-                    .withArguments("--advertised-host", SHOWN_HOST, "--machine", node);
+            options = options.withArguments("--listen-host", BIND_HOST, "--listen-port", port.toString())
+                    .withArguments("--advertised-host", ADVERTISED_HOST, "--machine", node);
         } else if (isProxied) {
-            options = options.withArguments("--bind-host", HIDDEN_HOST);
+            options = options.withArguments("--bind-host", BIND_HOST);
         }
-        return special.getOrDefault(node, UnaryOperator.identity()).apply(options);
+        return overrides.getOrDefault(node, UnaryOperator.identity()).apply(options);
     }
 
     /** Starts one node differently from its next start on. */
-    public void startSpecially(String node, UnaryOperator<NodeOptions> change) {
-        special.put(node, change);
+    public void overrideOptions(String node, UnaryOperator<NodeOptions> change) {
+        overrides.put(node, change);
     }
 
     /** Starts one node as usual again, from its next start on. */
-    public void startUsually(String node) {
-        special.remove(node);
+    public void resetOptions(String node) {
+        overrides.remove(node);
     }
 
     /** Starts everything and waits until a leader has all workers. */
     public void start() {
-        cluster.start(START_PATIENCE);
+        cluster.start(START_TIMEOUT);
     }
 
     /** Gives it certificates whatever {@code JANGADA_SECURITY} says; before it starts. */
@@ -236,17 +236,17 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     /** Waits until a node does what its hooks say; false if it does not come to that. */
-    public boolean awaitArmed(String node, Duration patience) {
-        return await(() -> isArmed(node), patience);
+    public boolean awaitArmed(String node, Duration timeout) {
+        return await(() -> isArmed(node), timeout);
     }
 
     /** Waits until a node has ended by itself; false if it still runs then. */
-    public boolean awaitEnd(String node, Duration patience) {
-        return await(() -> pid(node).isEmpty(), patience);
+    public boolean awaitEnd(String node, Duration timeout) {
+        return await(() -> pid(node).isEmpty(), timeout);
     }
 
-    private static boolean await(BooleanSupplier condition, Duration patience) {
-        long deadline = System.nanoTime() + patience.toNanos();
+    private static boolean await(BooleanSupplier condition, Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
         try {
             while (!condition.getAsBoolean()) {
                 if (System.nanoTime() > deadline) {
@@ -286,7 +286,7 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Lets a node go on that stood still. */
     public void resume(String node) {
-        Signals.goOn(running(node));
+        Signals.resume(running(node));
     }
 
     private long running(String node) {
@@ -301,8 +301,8 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     /** How the cluster is, as clients see it. */
-    public Health health() {
-        return new Health(masterAddresses(), masters(), workers());
+    public HealthProbe health() {
+        return new HealthProbe(masterAddresses(), masters(), workers());
     }
 
     /** The nodes that do not run. */
@@ -317,16 +317,16 @@ public final class ProcessCluster implements AutoCloseable {
      * @param outputs the directory that the outputs are in, or its directory {@code out}
      */
     public List<String> leftovers(Path outputs) throws IOException {
-        return new Leftovers(this).find(outputs);
+        return new LeakDetector(this).find(outputs);
     }
 
     /** Undoes everything that was done to links, hooks and processes, and starts what does not run. */
-    public void mend() {
+    public void restore() {
         if (isProxied) {
             proxies.heal();
         }
         nodes().forEach(node -> hooks(node).clear());
-        pids().values().forEach(Signals::goOn);
+        pids().values().forEach(Signals::resume);
         dead().forEach(this::launch);
     }
 
@@ -336,7 +336,7 @@ public final class ProcessCluster implements AutoCloseable {
             proxies.heal();
         }
         for (long pid : pids().values()) {
-            Signals.goOn(pid);
+            Signals.resume(pid);
         }
         cluster.stop();
     }

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Signals that Java does not send: by the command {@code kill} of POSIX. */
 public final class Signals {
-    private static final int PATIENCE_SECONDS = 10;
+    private static final int TIMEOUT_SECONDS = 10;
 
     private Signals() {}
 
@@ -15,7 +15,7 @@ public final class Signals {
     }
 
     /** Lets it go on. */
-    public static void goOn(long pid) {
+    public static void resume(long pid) {
         send("CONT", pid);
     }
 
@@ -30,7 +30,7 @@ public final class Signals {
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
-            if (!kill.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS) || kill.exitValue() != 0) {
+            if (!kill.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) || kill.exitValue() != 0) {
                 throw new IllegalStateException("process " + pid + " cannot be sent SIG" + signal
                         + ": it has ended, or belongs to somebody else");
             }

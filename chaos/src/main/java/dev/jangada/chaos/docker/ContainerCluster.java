@@ -1,6 +1,6 @@
 package dev.jangada.chaos.docker;
 
-import dev.jangada.chaos.check.Health;
+import dev.jangada.chaos.check.HealthProbe;
 import dev.jangada.chaos.mix.JobMix;
 import dev.jangada.security.CertificateAuthority;
 import java.io.IOException;
@@ -27,13 +27,13 @@ final class ContainerCluster implements AutoCloseable {
     private static final int API_PORT = 7102;
     private static final int HTTP_PORT = 7103;
     private static final int SHUFFLE_PORT = 7200;
-    private static final Duration START_PATIENCE = Duration.ofMinutes(2);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration STOP_GRACE = Duration.ofSeconds(30);
     private static final String HOME = "/var/lib/jangada";
     private static final String CREDENTIALS = "/etc/jangada";
 
-    private final Engine engine;
-    private final Form form;
+    private final DockerEngine engine;
+    private final Config config;
     private final Path directory;
     private final String network;
     private final List<String> masters;
@@ -47,7 +47,7 @@ final class ContainerCluster implements AutoCloseable {
      * @param workers how many
      * @param slots attempts that each worker runs at once
      */
-    record Form(String image, int masters, int workers, int slots) {}
+    record Config(String image, int masters, int workers, int slots) {}
 
     /**
      * A cluster that is not there yet.
@@ -55,13 +55,13 @@ final class ContainerCluster implements AutoCloseable {
      * @param name begins the names of its containers and is that of its network; nothing else may use it
      * @param directory where everything is kept; the containers see it under the same name
      */
-    ContainerCluster(Engine engine, String name, Path directory, Form form) {
+    ContainerCluster(DockerEngine engine, String name, Path directory, Config config) {
         this.engine = engine;
-        this.form = form;
+        this.config = config;
         this.directory = directory;
         this.network = name;
-        this.masters = ids("m", form.masters());
-        this.workers = ids("w", form.workers());
+        this.masters = ids("m", config.masters());
+        this.workers = ids("w", config.workers());
     }
 
     private static List<String> ids(String letter, int number) {
@@ -82,7 +82,7 @@ final class ContainerCluster implements AutoCloseable {
         return nodes;
     }
 
-    Engine engine() {
+    DockerEngine engine() {
         return engine;
     }
 
@@ -116,7 +116,7 @@ final class ContainerCluster implements AutoCloseable {
                 .issue(
                         kind + "/" + node,
                         List.of(node),
-                        CertificateAuthority.LIFE,
+                        CertificateAuthority.VALIDITY,
                         authority().place(kind, node));
         try (Stream<Path> files = Files.walk(place)) {
             for (Path file : files.toList()) {
@@ -140,8 +140,8 @@ final class ContainerCluster implements AutoCloseable {
         return directory.resolve("nodes").resolve(node);
     }
 
-    Health health() {
-        return new Health(masterAddresses(), masters, workers);
+    HealthProbe health() {
+        return new HealthProbe(masterAddresses(), masters, workers);
     }
 
     /** Starts everything and waits until a leader has all workers. */
@@ -152,7 +152,7 @@ final class ContainerCluster implements AutoCloseable {
                 .issue(
                         "user/operator/operate",
                         List.of(),
-                        CertificateAuthority.LIFE,
+                        CertificateAuthority.VALIDITY,
                         authority().place("user", "operator"));
         engine.createNetwork(network);
         giveToUser(data());
@@ -161,7 +161,7 @@ final class ContainerCluster implements AutoCloseable {
             giveToUser(home(node));
             engine.create(
                     container(node),
-                    form.image(),
+                    config.image(),
                     node,
                     network,
                     command(node),
@@ -172,9 +172,9 @@ final class ContainerCluster implements AutoCloseable {
             engine.start(container(node));
         }
         refreshHosts();
-        List<String> missing = health().awaitWhole(START_PATIENCE);
+        List<String> missing = health().awaitHealthy(START_TIMEOUT);
         if (!missing.isEmpty()) {
-            throw new IOException("the cluster is not whole " + START_PATIENCE.toSeconds() + " s after its start ("
+            throw new IOException("the cluster is not whole " + START_TIMEOUT.toSeconds() + " s after its start ("
                     + String.join("; ", missing) + "): see the logs of its containers");
         }
     }
@@ -216,7 +216,7 @@ final class ContainerCluster implements AutoCloseable {
             environment.put("JANGADA_LISTEN_HOST", "0.0.0.0");
             environment.put("JANGADA_LISTEN_PORT", String.valueOf(SHUFFLE_PORT));
             environment.put("JANGADA_ADVERTISED_HOST", node);
-            environment.put("JANGADA_SLOTS", String.valueOf(form.slots()));
+            environment.put("JANGADA_SLOTS", String.valueOf(config.slots()));
         }
         return environment;
     }

@@ -23,22 +23,22 @@ import java.util.TreeMap;
  * seed, so that none comes again before all others of its kind have come.
  */
 public final class ContainerTarget implements ChaosTarget {
-    private final Engine engine;
+    private final DockerEngine engine;
     private final ContainerCluster cluster;
-    private final Map<FaultKind, Deck<Variant>> decks = new EnumMap<>(FaultKind.class);
+    private final Map<FaultKind, ShuffledCycle<FaultVariant>> variantsByKind = new EnumMap<>(FaultKind.class);
     private final Map<String, Integer> scenarios = new TreeMap<>();
 
-    private ContainerTarget(Engine engine, ContainerCluster cluster, long seed) {
+    private ContainerTarget(DockerEngine engine, ContainerCluster cluster, long seed) {
         this.engine = engine;
         this.cluster = cluster;
         Random random = new Random(seed);
-        variants(cluster).forEach((kind, variants) -> decks.put(kind, new Deck<>(variants, random)));
+        variants(cluster).forEach((kind, variants) -> variantsByKind.put(kind, new ShuffledCycle<>(variants, random)));
     }
 
     /** All ways to do each kind of fault. */
-    static Map<FaultKind, List<Variant>> variants(ContainerCluster cluster) {
+    static Map<FaultKind, List<FaultVariant>> variants(ContainerCluster cluster) {
         StallFaults stalls = new StallFaults(cluster);
-        Map<FaultKind, List<Variant>> variants = new EnumMap<>(FaultKind.class);
+        Map<FaultKind, List<FaultVariant>> variants = new EnumMap<>(FaultKind.class);
         variants.put(FaultKind.KILL, new KillFaults(cluster).variants());
         variants.put(FaultKind.PAUSE, stalls.pauses());
         variants.put(FaultKind.PARTITION, new NetworkFaults(cluster).variants());
@@ -55,11 +55,11 @@ public final class ContainerTarget implements ChaosTarget {
      * @throws IOException when no engine answers, or it does not have the image
      */
     public static ContainerTarget of(String image, Path directory, long seed) throws IOException {
-        String obstacle = Engine.obstacle();
+        String obstacle = DockerEngine.unavailableReason();
         if (!obstacle.isEmpty()) {
             throw new IOException("no Docker engine answers (" + obstacle + "): start dockerd, or set DOCKER_HOST");
         }
-        Engine engine = new Engine();
+        DockerEngine engine = new DockerEngine();
         if (!engine.hasImage(image)) {
             engine.close();
             throw new IOException("the engine has no image " + image + ": build it with docker/build.sh");
@@ -68,7 +68,7 @@ public final class ContainerTarget implements ChaosTarget {
                 engine,
                 "jangada-chaos-" + ProcessHandle.current().pid(),
                 directory.toAbsolutePath(),
-                new ContainerCluster.Form(image, 3, 3, 2));
+                new ContainerCluster.Config(image, 3, 3, 2));
         return new ContainerTarget(engine, cluster, seed);
     }
 
@@ -107,7 +107,7 @@ public final class ContainerTarget implements ChaosTarget {
     public Map<FaultKind, String> unavailable() {
         Map<FaultKind, String> reasons = new EnumMap<>(FaultKind.class);
         for (FaultKind kind : FaultKind.values()) {
-            if (!decks.containsKey(kind)) {
+            if (!variantsByKind.containsKey(kind)) {
                 reasons.put(kind, "not done to containers: see jangada chaos run");
             }
         }
@@ -116,12 +116,12 @@ public final class ContainerTarget implements ChaosTarget {
 
     @Override
     public Optional<Injection> inject(PlannedFault fault, Roles roles) throws Exception {
-        Deck<Variant> deck = decks.get(fault.kind());
+        ShuffledCycle<FaultVariant> deck = variantsByKind.get(fault.kind());
         if (deck == null) {
             return Optional.empty();
         }
-        Variant variant = deck.next();
-        Optional<Injection> begun = variant.attack().begin(fault.random(), roles);
+        FaultVariant variant = deck.next();
+        Optional<Injection> begun = variant.injector().begin(fault.random(), roles);
         if (begun.isPresent() && !variant.scenario().isEmpty()) {
             scenarios.merge(variant.scenario(), 1, Integer::sum);
         }
@@ -131,7 +131,7 @@ public final class ContainerTarget implements ChaosTarget {
     /** Each kind as often as there are ways to do it, so that a round uses every way once. */
     @Override
     public List<FaultKind> round(Set<FaultKind> kinds) {
-        return decks.entrySet().stream()
+        return variantsByKind.entrySet().stream()
                 .filter(deck -> kinds.contains(deck.getKey()))
                 .flatMap(deck -> Collections.nCopies(deck.getValue().size(), deck.getKey()).stream())
                 .toList();
@@ -139,17 +139,17 @@ public final class ContainerTarget implements ChaosTarget {
 
     /** The kinds that can be done to containers. */
     public Set<FaultKind> kinds() {
-        return EnumSet.copyOf(decks.keySet());
+        return EnumSet.copyOf(variantsByKind.keySet());
     }
 
-    /** How often each scenario of the list in docs/verification.md was played, by its id. */
+    /** How often each scenario of the list in docs/internals/verification.md was played, by its id. */
     public Map<String, Integer> scenarios() {
         return Collections.unmodifiableMap(scenarios);
     }
 
     @Override
     public List<String> leftovers() throws IOException {
-        return new ContainerLeftovers(cluster).find();
+        return new ContainerLeakDetector(cluster).find();
     }
 
     @Override

@@ -11,16 +11,16 @@ import java.util.concurrent.TimeUnit;
  * neither the command nor the right. Rules are of the container's present run; they go when it ends. Needs root.
  */
 final class Firewall {
-    private static final int PATIENCE_SECONDS = 20;
+    private static final int TIMEOUT_SECONDS = 20;
 
-    private final Engine engine;
+    private final DockerEngine engine;
 
-    Firewall(Engine engine) {
+    Firewall(DockerEngine engine) {
         this.engine = engine;
     }
 
     /** Names the treatment of a packet. */
-    enum Fate {
+    enum Action {
         /** It is lost, and nobody is told. */
         DROPPED("-j DROP"),
         /** Three of ten are lost. */
@@ -30,25 +30,25 @@ final class Firewall {
 
         private final String rule;
 
-        Fate(String rule) {
+        Action(String rule) {
             this.rule = rule;
         }
     }
 
     /** Lets something happen to what a container receives from an address. */
-    void incoming(String container, String fromAddress, Fate fate) throws IOException, InterruptedException {
-        rule(container, "INPUT", "-s", fromAddress, fate);
+    void incoming(String container, String fromAddress, Action action) throws IOException, InterruptedException {
+        rule(container, "INPUT", "-s", fromAddress, action);
     }
 
     /** Lets something happen to what a container sends to an address. */
-    void outgoing(String container, String toAddress, Fate fate) throws IOException, InterruptedException {
-        rule(container, "OUTPUT", "-d", toAddress, fate);
+    void outgoing(String container, String toAddress, Action action) throws IOException, InterruptedException {
+        rule(container, "OUTPUT", "-d", toAddress, action);
     }
 
-    private void rule(String container, String chain, String side, String address, Fate fate)
+    private void rule(String container, String chain, String side, String address, Action action)
             throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(List.of("-A", chain, side, address));
-        words.addAll(List.of(fate.rule.split(" ")));
+        words.addAll(List.of(action.rule.split(" ")));
         iptables(container, words);
     }
 
@@ -69,7 +69,7 @@ final class Firewall {
         Process process = new ProcessBuilder(line).redirectErrorStream(true).start();
         process.getOutputStream().close();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
+        if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
             throw new IOException(String.join(" ", line) + " failed (" + said
                     + "): cutting links needs root, and nsenter and iptables on the host");
         }

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Containers, or processes in them, that end. */
 final class KillFaults {
-    private static final Duration ELECTION_PATIENCE = Duration.ofSeconds(15);
+    private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(15);
     private static final long POLL_MILLIS = 50;
     private static final int LEADERS = 3;
     private static final String JAVA = "java ";
@@ -23,20 +23,20 @@ final class KillFaults {
         this.cluster = cluster;
     }
 
-    List<Variant> variants() {
+    List<FaultVariant> variants() {
         return List.of(
-                new Variant(
+                new FaultVariant(
                         "master-killed-at-transitions",
                         (random, roles) -> killed("leader", List.of(leader(random, roles)))),
-                new Variant("master-new-leader-killed-thrice", this::leaderAfterLeader),
-                new Variant("master-all-killed", (random, roles) -> killed("all masters:", cluster.masters())),
-                new Variant("master-majority-lost", (random, roles) -> killed("a majority:", majority(random))),
-                new Variant("master-rolling-restart", (random, roles) -> rollingRestart()),
-                new Variant(
+                new FaultVariant("master-new-leader-killed-thrice", this::leaderAfterLeader),
+                new FaultVariant("master-all-killed", (random, roles) -> killed("all masters:", cluster.masters())),
+                new FaultVariant("master-majority-lost", (random, roles) -> killed("a majority:", majority(random))),
+                new FaultVariant("master-rolling-restart", (random, roles) -> rollingRestart()),
+                new FaultVariant(
                         "worker-killed-in-map",
                         (random, roles) -> roles.worker(random).flatMap(id -> killed("worker", List.of(id)))),
-                new Variant("worker-all-gone", (random, roles) -> killed("all workers:", cluster.workers())),
-                new Variant("", this::executor));
+                new FaultVariant("worker-all-gone", (random, roles) -> killed("all workers:", cluster.workers())),
+                new FaultVariant("", this::executor));
     }
 
     private static String leader(Random random, Roles roles) {
@@ -53,7 +53,7 @@ final class KillFaults {
 
     private Optional<Injection> killed(String who, List<String> nodes) {
         nodes.forEach(cluster::kill);
-        return Variant.begun(
+        return FaultVariant.begun(
                 "SIGKILL of " + who + " " + String.join(", ", nodes), Impact.on(nodes), () -> cluster.launch(nodes));
     }
 
@@ -70,14 +70,14 @@ final class KillFaults {
                 next = otherLeader(victim);
             }
         }
-        return Variant.begun(
+        return FaultVariant.begun(
                 "SIGKILL of leaders in a row: " + String.join(", ", victims),
                 Impact.on(List.of(victims.get(victims.size() - 1))),
                 () -> cluster.launch(cluster.masters()));
     }
 
     private Optional<String> otherLeader(String than) throws InterruptedException {
-        long deadline = System.nanoTime() + ELECTION_PATIENCE.toNanos();
+        long deadline = System.nanoTime() + ELECTION_TIMEOUT.toNanos();
         Optional<String> leader = Optional.empty();
         while (leader.isEmpty() && System.nanoTime() < deadline) {
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
@@ -91,9 +91,9 @@ final class KillFaults {
         for (String master : cluster.masters()) {
             cluster.stop(master);
             cluster.launch(List.of(master));
-            List<String> unused = cluster.health().awaitWhole(ELECTION_PATIENCE); // judged after the fault
+            List<String> unused = cluster.health().awaitHealthy(ELECTION_TIMEOUT); // judged after the fault
         }
-        return Variant.begun("rolling restart of all masters", Impact.NONE, () -> {});
+        return FaultVariant.begun("rolling restart of all masters", Impact.NONE, () -> {});
     }
 
     /** A JVM that runs the code of a job: a child of the worker's. */
@@ -102,7 +102,7 @@ final class KillFaults {
         if (worker.isEmpty()) {
             return Optional.empty();
         }
-        List<Engine.Running> all = cluster.engine().processes(cluster.container(worker.get()));
+        List<DockerEngine.ContainerProcess> all = cluster.engine().processes(cluster.container(worker.get()));
         return all.stream()
                 .filter(process -> process.command().contains(JAVA)
                         && all.stream()
@@ -115,7 +115,7 @@ final class KillFaults {
                             .isEmpty();
                     return isGone
                             ? Optional.empty()
-                            : Variant.begun(
+                            : FaultVariant.begun(
                                     "SIGKILL of an executor of " + worker.get(),
                                     Impact.NONE.alsoTouching(List.of(worker.get())),
                                     () -> {});

@@ -1,6 +1,6 @@
 package dev.jangada.chaos.docker;
 
-import dev.jangada.chaos.docker.Firewall.Fate;
+import dev.jangada.chaos.docker.Firewall.Action;
 import dev.jangada.chaos.fault.Impact;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.Roles;
@@ -20,17 +20,18 @@ final class NetworkFaults {
         this.firewall = new Firewall(cluster.engine());
     }
 
-    List<Variant> variants() {
+    List<FaultVariant> variants() {
         return List.of(
-                new Variant("network-leader-cut-from-masters", this::leaderFromMasters),
-                new Variant("network-one-way", this::oneWay),
-                new Variant("network-bridge", this::bridge),
-                new Variant("network-loss", (random, roles) -> loss()),
-                new Variant("network-flapping", this::flapping),
-                new Variant("worker-reducer-cut-from-mapper", this::workersApart),
-                new Variant("", this::resets),
-                new Variant("", (random, roles) -> disconnected("leader", leader(random, roles))),
-                new Variant("", (random, roles) -> roles.worker(random).flatMap(id -> disconnected("worker", id))));
+                new FaultVariant("network-leader-cut-from-masters", this::leaderFromMasters),
+                new FaultVariant("network-one-way", this::oneWay),
+                new FaultVariant("network-bridge", this::bridge),
+                new FaultVariant("network-loss", (random, roles) -> loss()),
+                new FaultVariant("network-flapping", this::flapping),
+                new FaultVariant("worker-reducer-cut-from-mapper", this::workersApart),
+                new FaultVariant("", this::resets),
+                new FaultVariant("", (random, roles) -> disconnected("leader", leader(random, roles))),
+                new FaultVariant(
+                        "", (random, roles) -> roles.worker(random).flatMap(id -> disconnected("worker", id))));
     }
 
     private static String leader(Random random, Roles roles) {
@@ -44,7 +45,7 @@ final class NetworkFaults {
     private Optional<Injection> leaderFromMasters(Random random, Roles roles) throws Exception {
         String leader = leader(random, roles);
         cut(leader, others(leader));
-        return Variant.begun(
+        return FaultVariant.begun(
                 "leader " + leader + " cut off from the masters",
                 Impact.on(leader),
                 () -> firewall.clear(node(leader)));
@@ -55,12 +56,12 @@ final class NetworkFaults {
         boolean isOutward = random.nextBoolean();
         for (String other : others(leader)) {
             if (isOutward) {
-                firewall.outgoing(node(leader), cluster.address(other), Fate.DROPPED);
+                firewall.outgoing(node(leader), cluster.address(other), Action.DROPPED);
             } else {
-                firewall.incoming(node(leader), cluster.address(other), Fate.DROPPED);
+                firewall.incoming(node(leader), cluster.address(other), Action.DROPPED);
             }
         }
-        return Variant.begun(
+        return FaultVariant.begun(
                 "one-way cut, nothing " + (isOutward ? "from " : "to ") + "leader " + leader + " among the masters",
                 Impact.on(leader),
                 () -> firewall.clear(node(leader)));
@@ -72,7 +73,7 @@ final class NetworkFaults {
         List<String> others = others(leader);
         String other = others.get(random.nextInt(others.size()));
         cut(leader, List.of(other));
-        return Variant.begun(
+        return FaultVariant.begun(
                 "leader " + leader + " cut off from " + other + " only",
                 Impact.on(leader),
                 () -> firewall.clear(node(leader)));
@@ -81,18 +82,19 @@ final class NetworkFaults {
     private Optional<Injection> loss() throws Exception {
         for (String master : cluster.masters()) {
             for (String other : others(master)) {
-                firewall.incoming(node(master), cluster.address(other), Fate.LOSSY);
+                firewall.incoming(node(master), cluster.address(other), Action.LOSSY);
             }
         }
-        return Variant.begun(
+        return FaultVariant.begun(
                 "30 % of the packets between the masters lost",
                 Impact.slowing(cluster.masters()), () -> clear(cluster.masters()));
     }
 
     private Optional<Injection> flapping(Random random, Roles roles) throws Exception {
         String leader = leader(random, roles);
-        Flapping flapping = Flapping.start(() -> cut(leader, others(leader)), () -> firewall.clear(node(leader)));
-        return Variant.begun(
+        FlappingFault flapping =
+                FlappingFault.start(() -> cut(leader, others(leader)), () -> firewall.clear(node(leader)));
+        return FaultVariant.begun(
                 "the links of leader " + leader + " to the masters go and come",
                 Impact.slowing(List.of(leader)),
                 flapping::stop);
@@ -107,7 +109,7 @@ final class NetworkFaults {
             return Optional.empty();
         }
         cut(pair.get(0), List.of(pair.get(1)));
-        return Variant.begun(
+        return FaultVariant.begun(
                 "workers " + String.join(" and ", pair) + " cut off from each other",
                 Impact.on(pair.get(0)).alsoTouching(pair),
                 () -> clear(pair));
@@ -117,10 +119,10 @@ final class NetworkFaults {
         String leader = leader(random, roles);
         for (String other : cluster.nodes()) {
             if (!other.equals(leader)) {
-                firewall.incoming(node(leader), cluster.address(other), Fate.RESET);
+                firewall.incoming(node(leader), cluster.address(other), Action.RESET);
             }
         }
-        return Variant.begun(
+        return FaultVariant.begun(
                 "connections to leader " + leader + " are reset",
                 Impact.on(leader),
                 () -> firewall.clear(node(leader)));
@@ -129,7 +131,7 @@ final class NetworkFaults {
     /** Taken out of the network by the Docker API, and back in, perhaps under another address. */
     private Optional<Injection> disconnected(String who, String node) {
         cluster.engine().disconnect(node(node), cluster.network());
-        return Variant.begun(who + " " + node + " disconnected from the network", Impact.on(node), () -> {
+        return FaultVariant.begun(who + " " + node + " disconnected from the network", Impact.on(node), () -> {
             cluster.engine().connect(node(node), cluster.network(), node);
             cluster.refreshHosts();
         });
@@ -139,8 +141,8 @@ final class NetworkFaults {
     private void cut(String node, List<String> others) throws IOException, InterruptedException {
         for (String other : others) {
             String address = cluster.address(other);
-            firewall.incoming(node(node), address, Fate.DROPPED);
-            firewall.outgoing(node(node), address, Fate.DROPPED);
+            firewall.incoming(node(node), address, Action.DROPPED);
+            firewall.outgoing(node(node), address, Action.DROPPED);
         }
     }
 

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** {@code scenarios.json}: which scenarios of the list in docs/verification.md a run has played, for programs. */
+/** {@code scenarios.json}: which scenarios of the list in docs/internals/verification.md a run has played, for programs. */
 public final class ScenarioFile {
     private ScenarioFile() {}
 

@@ -17,27 +17,27 @@ final class StallFaults {
     }
 
     /** Everything in a container stands still, as under SIGSTOP: {@code docker pause}. */
-    List<Variant> pauses() {
+    List<FaultVariant> pauses() {
         return List.of(
-                new Variant(
+                new FaultVariant(
                         "master-stopped-past-election",
                         (random, roles) -> paused("leader", roles.leader().orElseGet(() -> roles.master(random)))),
-                new Variant(
+                new FaultVariant(
                         "worker-stopped-past-lease",
                         (random, roles) -> roles.worker(random).flatMap(id -> paused("worker", id))),
-                new Variant(
+                new FaultVariant(
                         "",
                         (random, roles) ->
                                 roles.followers().stream().findFirst().flatMap(id -> paused("follower", id))));
     }
 
     /** A small part of one processor: {@code docker update --cpus}. */
-    List<Variant> limits() {
+    List<FaultVariant> limits() {
         return List.of(
-                new Variant(
+                new FaultVariant(
                         "worker-slow",
                         (random, roles) -> roles.worker(random).flatMap(id -> limited("worker", id, SLOW_WORKER))),
-                new Variant(
+                new FaultVariant(
                         "",
                         (random, roles) ->
                                 limited("leader", roles.leader().orElseGet(() -> roles.master(random)), SLOW_MASTER)));
@@ -48,7 +48,7 @@ final class StallFaults {
         if (!cluster.engine().pause(container)) {
             return Optional.empty();
         }
-        return Variant.begun(
+        return FaultVariant.begun(
                 "pause of " + who + " " + node,
                 Impact.on(node),
                 () -> cluster.engine().unpause(container));
@@ -57,7 +57,7 @@ final class StallFaults {
     private Optional<Injection> limited(String who, String node, double processors) {
         String container = cluster.container(node);
         cluster.engine().limitCpu(container, processors);
-        return Variant.begun(
+        return FaultVariant.begun(
                 who + " " + node + " gets " + Math.round(processors * 100) + " % of a processor",
                 Impact.slowing(List.of(node)),
                 () -> cluster.engine().unlimitCpu(container));

@@ -9,9 +9,9 @@ import java.util.function.Supplier;
  * @param description what was done to whom
  * @param impact the nodes that it hits
  * @param healing ends it
- * @param judge says what is wrong with how the cluster has reacted; see {@link Injection#complaint}
+ * @param reactionCheck says what is wrong with how the cluster has reacted; see {@link Injection#checkReaction}
  */
-public record ActiveFault(String description, Impact impact, Healing healing, Supplier<Optional<String>> judge)
+public record ActiveFault(String description, Impact impact, Healing healing, Supplier<Optional<String>> reactionCheck)
         implements Injection {
     /** Ends the fault. */
     @FunctionalInterface
@@ -25,13 +25,13 @@ public record ActiveFault(String description, Impact impact, Healing healing, Su
     }
 
     /** The same, and the cluster has to react in a certain way. */
-    public ActiveFault judgedBy(Supplier<Optional<String>> newJudge) {
+    public ActiveFault withReactionCheck(Supplier<Optional<String>> newJudge) {
         return new ActiveFault(description, impact, healing, newJudge);
     }
 
     @Override
-    public Optional<String> complaint() {
-        return judge.get();
+    public Optional<String> checkReaction() {
+        return reactionCheck.get();
     }
 
     @Override

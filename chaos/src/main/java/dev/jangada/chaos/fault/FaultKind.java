@@ -33,15 +33,15 @@ public enum FaultKind {
     /** What was written and not synced is lost together with the process. */
     POWER_CUT("a machine loses its power");
 
-    private final String meaning;
+    private final String description;
 
-    FaultKind(String meaning) {
-        this.meaning = meaning;
+    FaultKind(String description) {
+        this.description = description;
     }
 
     /** What happens, for people. */
-    public String meaning() {
-        return meaning;
+    public String description() {
+        return description;
     }
 
     /** As on the command line, such as {@code disk-full}. */

@@ -14,7 +14,7 @@ public interface Injection {
      * What is wrong with how the cluster has taken the fault, such as that a master goes on with a damaged log; empty if
      * nothing is. Asked once, before the fault is ended; may take a while.
      */
-    default Optional<String> complaint() {
+    default Optional<String> checkReaction() {
         return Optional.empty();
     }
 

@@ -8,15 +8,15 @@ import java.util.Random;
  * from {@code choice} alone.
  *
  * @param number its place in the schedule, from 1
- * @param after how long after the end of the one before
+ * @param delay how long after the end of the one before
  * @param kind its kind
- * @param choice the seed of all choices about it
- * @param lasts how long it lasts
+ * @param seed the seed of all choices about it
+ * @param duration how long it lasts
  */
-public record PlannedFault(int number, Duration after, FaultKind kind, long choice, Duration lasts) {
+public record PlannedFault(int number, Duration delay, FaultKind kind, long seed, Duration duration) {
     /** The choices, anew for each caller. */
     public Random random() {
-        return new Random(choice);
+        return new Random(seed);
     }
 
     @Override

@@ -17,14 +17,14 @@ import java.util.Locale;
  *
  * @param className the class, with {@code $} before a nested one
  * @param method a method that this class itself declares; {@code <init>} for its constructors
- * @param place entry or exit
+ * @param position entry or exit
  * @param time which time; 0 for each
  * @param action what happens
  * @param argument milliseconds of a delay, class of an exception, otherwise empty
  */
-public record Hook(String className, String method, Place place, int time, Action action, String argument) {
+public record Hook(String className, String method, Position position, int time, Action action, String argument) {
     /** Names the side of the method. */
-    public enum Place {
+    public enum Position {
         /** Before its first statement. */
         ENTRY,
         /** After it has returned, before the caller goes on. */
@@ -46,38 +46,38 @@ public record Hook(String className, String method, Place place, int time, Actio
     }
 
     /** A process that ends. */
-    public static Hook halt(String point, Place place) {
-        return of(point, place, Action.HALT, "");
+    public static Hook halt(String point, Position position) {
+        return of(point, position, Action.HALT, "");
     }
 
     /** A thread that waits until it is released. */
-    public static Hook pause(String point, Place place) {
-        return of(point, place, Action.PAUSE, "");
+    public static Hook pause(String point, Position position) {
+        return of(point, position, Action.PAUSE, "");
     }
 
     /** A point whose passing is noted. */
-    public static Hook note(String point, Place place) {
-        return of(point, place, Action.NOTE, "");
+    public static Hook note(String point, Position position) {
+        return of(point, position, Action.NOTE, "");
     }
 
     /** A thread that is late. */
-    public static Hook delay(String point, Place place, Duration by) {
-        return of(point, place, Action.DELAY, String.valueOf(by.toMillis()));
+    public static Hook delay(String point, Position position, Duration by) {
+        return of(point, position, Action.DELAY, String.valueOf(by.toMillis()));
     }
 
     /** A method that fails. The exception is made with a message if its class allows that. */
-    public static Hook fail(String point, Place place, Class<? extends Throwable> with) {
-        return of(point, place, Action.THROW, with.getName());
+    public static Hook fail(String point, Position position, Class<? extends Throwable> with) {
+        return of(point, position, Action.THROW, with.getName());
     }
 
-    private static Hook of(String point, Place place, Action action, String argument) {
-        return parse(point + " " + place.name().toLowerCase(Locale.ROOT) + " "
+    private static Hook of(String point, Position position, Action action, String argument) {
+        return parse(point + " " + position.name().toLowerCase(Locale.ROOT) + " "
                 + action.name().toLowerCase(Locale.ROOT) + " " + argument);
     }
 
     /** The same for the N-th time only. */
     public Hook onTime(int number) {
-        return new Hook(className, method, place, number, action, argument);
+        return new Hook(className, method, position, number, action, argument);
     }
 
     /** Reads a line; {@link #toString} writes it. */
@@ -88,7 +88,7 @@ public record Hook(String className, String method, Place place, int time, Actio
             if (point.length != 2 || point[0].isEmpty() || point[1].isEmpty()) {
                 throw new IllegalArgumentException("CLASS#METHOD comes first");
             }
-            Place place = Place.valueOf(upper(words.remove(0)));
+            Position position = Position.valueOf(upper(words.remove(0)));
             int time = words.get(0).startsWith("@")
                     ? Integer.parseInt(words.remove(0).substring(1))
                     : 0;
@@ -98,7 +98,7 @@ public record Hook(String className, String method, Place place, int time, Actio
             if (time < 0 || !words.isEmpty() || (action == Action.DELAY && Long.parseLong(argument) < 0)) {
                 throw new IllegalArgumentException("a number is negative, or there are words left over");
             }
-            return new Hook(point[0], point[1], place, time, action, argument);
+            return new Hook(point[0], point[1], position, time, action, argument);
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new IllegalArgumentException(
                     "'" + line.strip() + "' is no hook (" + e.getMessage() + "): write CLASS#METHOD entry|exit [@N] "
@@ -113,14 +113,14 @@ public record Hook(String className, String method, Place place, int time, Actio
 
     /** The point, by which the instrumented code asks what to do. */
     String key() {
-        return className + "#" + method + " " + place;
+        return className + "#" + method + " " + position;
     }
 
     /** The line. */
     @Override
     public String toString() {
         String when = time == 0 ? "" : " @" + time;
-        String words = (" " + place + when + " " + action + " ").toLowerCase(Locale.ROOT);
+        String words = (" " + position + when + " " + action + " ").toLowerCase(Locale.ROOT);
         return (className + "#" + method + words + argument).strip();
     }
 }

@@ -6,7 +6,7 @@ import static net.bytebuddy.matcher.ElementMatchers.isSynthetic;
 import static net.bytebuddy.matcher.ElementMatchers.named;
 import static net.bytebuddy.matcher.ElementMatchers.not;
 
-import dev.jangada.chaos.hook.Hook.Place;
+import dev.jangada.chaos.hook.Hook.Position;
 import java.lang.instrument.Instrumentation;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -129,7 +129,7 @@ public final class HookAgent {
         }
         check(hook);
         List<String> problems = new ArrayList<>();
-        Class<?> advice = hook.place() == Place.ENTRY ? HookAdvice.Entry.class : HookAdvice.Exit.class;
+        Class<?> advice = hook.position() == Position.ENTRY ? HookAdvice.Entry.class : HookAdvice.Exit.class;
         builder(hook)
                 .with(new AgentBuilder.Listener.Adapter() {
                     @Override

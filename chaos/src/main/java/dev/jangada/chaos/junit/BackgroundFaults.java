@@ -27,7 +27,7 @@ final class BackgroundFaults {
         Set<FaultKind> kinds = EnumSet.copyOf(List.of(wanted.faults()));
         target.unavailable().forEach((kind, why) -> {
             if (kinds.remove(kind)) {
-                timeline.add(Timeline.What.SKIPPED, kind.option() + ": " + why);
+                timeline.add(Timeline.Kind.SKIPPED, kind.option() + ": " + why);
             }
         });
         loop = new FaultLoop(target, new FaultSchedule(seed, kinds), timeline, findings, BOUND);

@@ -46,13 +46,12 @@ import org.junit.platform.commons.support.AnnotationSupport;
  * }
  * }</pre>
  *
- * <p>After each test everything is mended, and what must hold in any case is checked: jobs that were submitted by {@link
- * #submit} are there, end, and end once; masters agree; nothing is left behind. Whether an output is right is for the
+ * <p>After each test everything is mended, and what must hold in any case is checked: jobs that were submitted by {@link #submit} are there, end, and end once; masters agree; nothing is left behind. Whether an output is right is for the
  * test to say. When a test fails, the logs stay where the failure says. Needs Linux; used by one test at a time.
  */
 public final class JangadaCluster
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private final int masters;
     private final int workers;
@@ -112,7 +111,7 @@ public final class JangadaCluster
                 isSecured);
     }
 
-    /** The same with a disk of its own for each node, where {@link NodeDisks#obstacle} does not say that there is none. */
+    /** The same with a disk of its own for each node, where {@link NodeDisks#unavailableReason} does not say that there is none. */
     public JangadaCluster ownDisks() {
         return new JangadaCluster(masters, workers, slots, executor, launch, true, isSecured);
     }
@@ -130,7 +129,8 @@ public final class JangadaCluster
 
     private void start() throws IOException {
         LocalCluster.Size size = new LocalCluster.Size(masters, workers, slots, executor);
-        running = Optional.of(RunningCluster.start(new ProcessCluster.Form(size, true, launch), haveDisks, isSecured));
+        running =
+                Optional.of(RunningCluster.start(new ProcessCluster.Config(size, true, launch), haveDisks, isSecured));
     }
 
     @Override
@@ -207,7 +207,7 @@ public final class JangadaCluster
 
     /** Submits a job and waits for its success. */
     public JobStatus run(Job job) {
-        return submit(job).await(PATIENCE);
+        return submit(job).await(TIMEOUT);
     }
 
     /** The ids of the masters: m1, m2 and so on. */
@@ -223,7 +223,7 @@ public final class JangadaCluster
     /** The master that leads; waits for one. */
     public String leader() {
         return running()
-                .await("a master leads", () -> processes().health().roles().leader(), PATIENCE);
+                .await("a master leads", () -> processes().health().roles().leader(), TIMEOUT);
     }
 
     /** The masters that do not lead. */
@@ -308,17 +308,17 @@ public final class JangadaCluster
     }
 
     /** Waits until every node runs and takes part. */
-    public void awaitWhole() {
-        List<String> missing = processes().health().awaitWhole(PATIENCE);
+    public void awaitHealthy() {
+        List<String> missing = processes().health().awaitHealthy(TIMEOUT);
         if (!missing.isEmpty()) {
-            throw new AssertionError("the cluster is not whole after " + PATIENCE.toSeconds() + " s: "
-                    + String.join("; ", missing) + ". " + running().whereTheLogsAre());
+            throw new AssertionError("the cluster is not whole after " + TIMEOUT.toSeconds() + " s: "
+                    + String.join("; ", missing) + ". " + running().logLocation());
         }
     }
 
     /** Waits for a condition that a running cluster brings about, for 90 s at most. */
     public void awaitThat(String what, BooleanSupplier condition) {
-        running().awaitThat(what, condition, PATIENCE);
+        running().awaitThat(what, condition, TIMEOUT);
     }
 
     /** The processes themselves. */

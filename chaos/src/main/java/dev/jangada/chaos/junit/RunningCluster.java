@@ -4,12 +4,12 @@ import dev.jangada.chaos.check.Check;
 import dev.jangada.chaos.check.CheckResults;
 import dev.jangada.chaos.check.CheckResults.Violation;
 import dev.jangada.chaos.check.JobLedger;
-import dev.jangada.chaos.check.ReplicaHashes;
+import dev.jangada.chaos.check.ReplicaHashCheck;
 import dev.jangada.chaos.cluster.ProcessCluster;
 import dev.jangada.chaos.process.NodeDisks;
 import dev.jangada.chaos.process.ProcessTarget;
 import dev.jangada.client.Jangada;
-import dev.jangada.client.rpc.MasterAddresses;
+import dev.jangada.client.address.MasterAddresses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /** The processes behind a {@link JangadaCluster}, and what is watched during one test. */
 final class RunningCluster implements AutoCloseable {
     private static final Duration BOUND = Duration.ofMinutes(2);
-    private static final Duration CALL_PATIENCE = Duration.ofMinutes(1);
+    private static final Duration CALL_TIMEOUT = Duration.ofMinutes(1);
     /** Most looks are calls to masters, which share the processors with the tests. */
     private static final long POLL_MILLIS = 150;
 
@@ -45,12 +45,12 @@ final class RunningCluster implements AutoCloseable {
         this.processes = processes;
         this.disks = disks;
         this.client =
-                Jangada.over(MasterAddresses.parse(processes.masterAddresses()), CALL_PATIENCE, Jangada.WAIT_PATIENCE);
+                Jangada.over(MasterAddresses.parse(processes.masterAddresses()), CALL_TIMEOUT, Jangada.WAIT_TIMEOUT);
     }
 
-    static RunningCluster start(ProcessCluster.Form form, boolean haveDisks, boolean isSecured) throws IOException {
+    static RunningCluster start(ProcessCluster.Config config, boolean haveDisks, boolean isSecured) throws IOException {
         Path directory = Files.createTempDirectory("jangada-chaos-");
-        ProcessCluster processes = new ProcessCluster(directory.resolve("cluster"), form, line -> {});
+        ProcessCluster processes = new ProcessCluster(directory.resolve("cluster"), config, line -> {});
         if (isSecured) {
             processes.secure();
         }
@@ -95,7 +95,7 @@ final class RunningCluster implements AutoCloseable {
         return findings;
     }
 
-    String whereTheLogsAre() {
+    String logLocation() {
         return "Logs: " + processes.directory().resolve("logs");
     }
 
@@ -112,7 +112,7 @@ final class RunningCluster implements AutoCloseable {
             if (faults.isPresent()) {
                 faults.get().stop();
             }
-            mend();
+            restore();
             if (failure.isEmpty()) {
                 check();
             }
@@ -123,7 +123,7 @@ final class RunningCluster implements AutoCloseable {
         if (failure.isPresent()) {
             hasFailed = true;
             String schedule = faults.map(BackgroundFaults::toString).orElse("");
-            failure.get().addSuppressed(new KeptLogs(whereTheLogsAre() + schedule));
+            failure.get().addSuppressed(new KeptLogs(logLocation() + schedule));
         }
     }
 
@@ -136,23 +136,23 @@ final class RunningCluster implements AutoCloseable {
         }
     }
 
-    private void mend() throws IOException {
-        disks.mend();
-        processes.mend();
-        List<String> missing = processes.health().awaitWhole(BOUND);
-        findings.made(Check.RECOVERS_IN_TIME);
+    private void restore() throws IOException {
+        disks.restore();
+        processes.restore();
+        List<String> missing = processes.health().awaitHealthy(BOUND);
+        findings.performed(Check.RECOVERS_IN_TIME);
         if (!missing.isEmpty()) {
-            findings.broken(Check.RECOVERS_IN_TIME, "the cluster is not whole after the test: " + missing);
+            findings.violated(Check.RECOVERS_IN_TIME, "the cluster is not whole after the test: " + missing);
         }
     }
 
     private void check() throws IOException {
         long deadline = System.nanoTime() + BOUND.toNanos();
-        ReplicaHashes hashes = new ReplicaHashes(findings);
+        ReplicaHashCheck hashes = new ReplicaHashCheck(findings);
         List<String> left = List.of("not looked yet");
         boolean isQuiet = false;
         while (!isQuiet && System.nanoTime() < deadline && findings.violations().isEmpty()) {
-            ledger.compare(ledger.known(), client.jobs(0));
+            ledger.compare(ledger.snapshot(), client.jobs(0));
             left = left();
             isQuiet = hashes.sample(client.masters()) && ledger.open().isEmpty() && left.isEmpty();
             if (!isQuiet) {
@@ -160,13 +160,13 @@ final class RunningCluster implements AutoCloseable {
             }
         }
         if (!isQuiet && findings.violations().isEmpty()) {
-            ledger.open().forEach(job -> findings.broken(Check.JOBS_KEPT, job + " does not come to an end"));
-            left.forEach(what -> findings.broken(Check.NOTHING_LEAKS, what + " is left after the test"));
+            ledger.open().forEach(job -> findings.violated(Check.JOBS_KEPT, job + " does not come to an end"));
+            left.forEach(what -> findings.violated(Check.NOTHING_LEAKS, what + " is left after the test"));
             if (findings.violations().isEmpty()) {
                 processes.printStacksOfMasters();
-                findings.broken(
+                findings.violated(
                         Check.REPLICAS_AGREE,
-                        "the masters do not come to the same index: " + ReplicaHashes.indices(client.masters()));
+                        "the masters do not come to the same index: " + ReplicaHashCheck.indices(client.masters()));
             }
         }
         List<Violation> violations = findings.violations();
@@ -174,7 +174,7 @@ final class RunningCluster implements AutoCloseable {
             throw new AssertionError(violations.stream()
                             .map(Violation::toString)
                             .collect(Collectors.joining("\n  ", "after the test, checks do not hold:\n  ", "\n"))
-                    + whereTheLogsAre()
+                    + logLocation()
                     + faults.map(BackgroundFaults::toString).orElse(""));
         }
     }
@@ -186,13 +186,13 @@ final class RunningCluster implements AutoCloseable {
     }
 
     /** Waits for something to be there. */
-    <T> T await(String what, Supplier<Optional<T>> source, Duration patience) {
-        long deadline = System.nanoTime() + patience.toNanos();
+    <T> T await(String what, Supplier<Optional<T>> source, Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
         Optional<T> found = source.get();
         while (found.isEmpty()) {
             if (System.nanoTime() > deadline) {
                 throw new AssertionError(
-                        "waited " + patience.toSeconds() + " s in vain that " + what + ". " + whereTheLogsAre());
+                        "waited " + timeout.toSeconds() + " s in vain that " + what + ". " + logLocation());
             }
             sleep();
             found = source.get();
@@ -200,8 +200,8 @@ final class RunningCluster implements AutoCloseable {
         return found.get();
     }
 
-    void awaitThat(String what, BooleanSupplier condition, Duration patience) {
-        boolean unused = await(what, () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty(), patience);
+    void awaitThat(String what, BooleanSupplier condition, Duration timeout) {
+        boolean unused = await(what, () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty(), timeout);
     }
 
     private static void sleep() {

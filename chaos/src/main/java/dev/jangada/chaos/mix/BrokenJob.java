@@ -1,7 +1,7 @@
 package dev.jangada.chaos.mix;
 
-import static dev.jangada.api.Type.LONG;
-import static dev.jangada.api.Type.TEXT;
+import static dev.jangada.api.type.Type.LONG;
+import static dev.jangada.api.type.Type.TEXT;
 
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;

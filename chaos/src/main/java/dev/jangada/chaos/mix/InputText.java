@@ -19,13 +19,13 @@ import java.util.function.Predicate;
  */
 record InputText(Path file, List<String> lines) {
     private static final int WORDS = 400;
-    private static final int MOST_WORDS_A_LINE = 12;
+    private static final int MAX_WORDS_PER_LINE = 12;
 
     /** Writes a text of at least so many bytes. */
     static InputText write(Path file, int bytes, Random random) throws IOException {
         StringBuilder text = new StringBuilder(bytes + 200);
         while (text.length() < bytes) {
-            int words = 1 + random.nextInt(MOST_WORDS_A_LINE);
+            int words = 1 + random.nextInt(MAX_WORDS_PER_LINE);
             for (int i = 0; i < words; i++) {
                 // squared, so that some words are frequent
                 double draw = random.nextDouble();

@@ -58,10 +58,10 @@ public final class JobMix {
         large = InputText.write(inputs.resolve("large.txt"), LARGE_BYTES, random);
         middle = InputText.write(inputs.resolve("middle.txt"), MIDDLE_BYTES, random);
         small = InputText.write(inputs.resolve("small.txt"), SMALL_BYTES, random);
-        largeCounts = Outputs.counts(large.counts());
-        smallCounts = Outputs.counts(small.counts());
-        sorted = Outputs.text(middle.sorted());
-        matching = Outputs.text(middle.matching(Pattern.compile(PATTERN).asPredicate()));
+        largeCounts = OutputChecks.counts(large.counts());
+        smallCounts = OutputChecks.counts(small.counts());
+        sorted = OutputChecks.text(middle.sorted());
+        matching = OutputChecks.text(middle.matching(Pattern.compile(PATTERN).asPredicate()));
         links = inputs.resolve("links.tsv");
         ranks = LinkGraph.write(links, PAGES, random).ranksAfter(ROUNDS);
     }
@@ -95,7 +95,7 @@ public final class JobMix {
                         "random",
                         Job.of(RandomKeys.class).reducers(2),
                         large.file(),
-                        success(Outputs.total(large.lines().size())),
+                        success(OutputChecks.total(large.lines().size())),
                         twice));
         };
     }

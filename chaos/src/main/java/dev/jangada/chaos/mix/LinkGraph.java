@@ -66,6 +66,6 @@ public final class LinkGraph {
         for (int page = 0; page < links.length; page++) {
             expected.put(name(page), ranks[page]);
         }
-        return Outputs.fractions(expected);
+        return OutputChecks.fractions(expected);
     }
 }

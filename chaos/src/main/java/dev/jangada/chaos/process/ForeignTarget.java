@@ -34,7 +34,7 @@ public final class ForeignTarget implements ChaosTarget {
     private final Path data;
     private final List<String> masters;
     private final List<String> workers;
-    private final TransferBreaker transfer;
+    private final TransferInjector transfer;
 
     /**
      * Attaches to a cluster.
@@ -45,7 +45,7 @@ public final class ForeignTarget implements ChaosTarget {
     public ForeignTarget(String addresses, Path data) {
         this.addresses = addresses;
         this.data = data;
-        this.transfer = new TransferBreaker(addresses);
+        this.transfer = new TransferInjector(addresses);
         try (Jangada client = Jangada.connect(addresses)) {
             masters = client.masters().masters().stream()
                     .map(MastersStatus.Master::id)
@@ -119,7 +119,7 @@ public final class ForeignTarget implements ChaosTarget {
     @Override
     public Optional<Injection> inject(PlannedFault fault, Roles roles) {
         if (fault.kind() == FaultKind.TRANSFER) {
-            return transfer.begin(fault, roles);
+            return transfer.inject(fault, roles);
         }
         List<Running> running = processes();
         if (running.isEmpty()) {
@@ -148,7 +148,7 @@ public final class ForeignTarget implements ChaosTarget {
         return new ActiveFault(
                 "SIGSTOP of " + node.id() + " (process " + node.pid() + ")", Impact.on(node.id()), () -> {
                     if (node.isAlive()) {
-                        Signals.goOn(node.pid());
+                        Signals.resume(node.pid());
                     }
                 });
     }

@@ -12,14 +12,14 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A disk that can be broken and nothing else with it: an ext4 file system in a file. Used by one thread; {@link #obstacle}
+ * A disk that can be broken and nothing else with it: an ext4 file system in a file. Used by one thread; {@link #unavailableReason}
  * says whether this machine can have any.
  */
 public final class LoopDisk implements AutoCloseable {
     private static final int LARGE_CHUNK = 64 << 10;
     private static final long LEFT_TO_WRITE = 1 << 20;
-    private static final int MOST_ROUNDS = 20;
-    private static final long PATIENCE_NANOS = 30_000_000_000L;
+    private static final int MAX_ROUNDS = 20;
+    private static final long UNMOUNT_TIMEOUT_NANOS = 30_000_000_000L;
     private static final long POLL_NANOS = 100_000_000;
 
     /** EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH: nothing more is written, not even the journal. */
@@ -29,17 +29,18 @@ public final class LoopDisk implements AutoCloseable {
     private static final String FILLER = "filler";
 
     private final Path image;
-    private final Path place;
+    private final Path mountPoint;
     private boolean isDead;
 
-    private LoopDisk(Path image, Path place) {
+    private LoopDisk(Path image, Path mountPoint) {
         this.image = image;
-        this.place = place;
+        this.mountPoint = mountPoint;
     }
 
     /** Why there can be none on this machine; empty if nothing is known to stand in the way. */
-    public static Optional<String> obstacle() {
-        return Commands.notRoot().or(() -> Commands.missing("mkfs.ext4", "mount", "umount", "fallocate", "python3"));
+    public static Optional<String> unavailableReason() {
+        return SystemCommands.notRoot()
+                .or(() -> SystemCommands.missing("mkfs.ext4", "mount", "umount", "fallocate", "python3"));
     }
 
     /**
@@ -47,41 +48,41 @@ public final class LoopDisk implements AutoCloseable {
      *
      * @param image the file that it is kept in
      * @param bytes its size; the file takes as much as is written to it
-     * @param place the directory to mount it at, which is made
+     * @param mountPoint the directory to mount it at, which is made
      */
-    public static LoopDisk mount(Path image, long bytes, Path place) throws IOException {
+    public static LoopDisk mount(Path image, long bytes, Path mountPoint) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rw")) {
             file.setLength(bytes);
         }
-        Commands.run("mkfs.ext4", "-q", "-F", "-m", "0", image.toString());
-        Files.createDirectories(place);
-        LoopDisk disk = new LoopDisk(image, place);
+        SystemCommands.run("mkfs.ext4", "-q", "-F", "-m", "0", image.toString());
+        Files.createDirectories(mountPoint);
+        LoopDisk disk = new LoopDisk(image, mountPoint);
         disk.mount();
-        Files.deleteIfExists(place.resolve("lost+found"));
+        Files.deleteIfExists(mountPoint.resolve("lost+found"));
         return disk;
     }
 
     /** What is not synced stays off the disk until it is, or for five minutes. */
     private void mount() throws IOException {
-        Commands.run("mount", "-o", "loop,commit=300", image.toString(), place.toString());
+        SystemCommands.run("mount", "-o", "loop,commit=300", image.toString(), mountPoint.toString());
     }
 
     /** Leaves no room. What the file system sets aside while it writes is only there once that is synced. */
     public void fill() throws IOException {
-        Path filler = place.resolve(FILLER);
+        Path filler = mountPoint.resolve(FILLER);
         long most = usableBytes() - LEFT_TO_WRITE;
         if (most > 0) {
-            Commands.run("fallocate", "-l", String.valueOf(most), filler.toString());
+            SystemCommands.run("fallocate", "-l", String.valueOf(most), filler.toString());
         }
         try (FileChannel out = FileChannel.open(filler, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-            for (int round = 0; round < MOST_ROUNDS && usableBytes() > 0; round++) {
+            for (int round = 0; round < MAX_ROUNDS && usableBytes() > 0; round++) {
                 writeWhileThereIsRoom(out, LARGE_CHUNK);
                 writeWhileThereIsRoom(out, 1);
                 out.force(true);
             }
         }
         if (usableBytes() > 0) {
-            throw new IOException("the disk at " + place + " has still room for " + usableBytes() + " bytes");
+            throw new IOException("the disk at " + mountPoint + " has still room for " + usableBytes() + " bytes");
         }
     }
 
@@ -99,26 +100,27 @@ public final class LoopDisk implements AutoCloseable {
     }
 
     private long usableBytes() throws IOException {
-        return Files.getFileStore(place).getUsableSpace();
+        return Files.getFileStore(mountPoint).getUsableSpace();
     }
 
     /** Makes room again, for good: without the sync the power could go, and the disk would be full again after. */
     public void free() throws IOException {
-        if (Files.deleteIfExists(place.resolve(FILLER))) {
-            Commands.run("sync", "-f", place.toString());
+        if (Files.deleteIfExists(mountPoint.resolve(FILLER))) {
+            SystemCommands.run("sync", "-f", mountPoint.toString());
         }
     }
 
     /** Lets nobody write any more, as the kernel does when it finds an error on a disk. */
     public void makeReadOnly() throws IOException {
         isDead = true;
-        Commands.run("mount", "-o", "remount,abort", place.toString()); // "ro" is refused while files are open
+        SystemCommands.run(
+                "mount", "-o", "remount,abort", mountPoint.toString()); // "ro" is refused while files are open
     }
 
     /** The power goes: what is not on the disk never gets there. */
-    public void cut() throws IOException {
+    public void cutPower() throws IOException {
         isDead = true;
-        Commands.run("python3", "-c", CUT, place.toString());
+        SystemCommands.run("python3", "-c", CUT, mountPoint.toString());
     }
 
     /** Whether it is read-only or without power. */
@@ -127,11 +129,11 @@ public final class LoopDisk implements AutoCloseable {
     }
 
     /** It works again, with what is on it. No process may use it any more. */
-    public void back() throws IOException {
+    public void remount() throws IOException {
         unmount();
         // The sandboxes of other nodes keep the dead file system mounted. A copy of the image gets a new one.
         Path copy = image.resolveSibling(image.getFileName() + ".copy");
-        Commands.run("cp", "--sparse=always", image.toString(), copy.toString());
+        SystemCommands.run("cp", "--sparse=always", image.toString(), copy.toString());
         Files.move(copy, image, StandardCopyOption.ATOMIC_MOVE);
         mount();
         isDead = false;
@@ -145,10 +147,10 @@ public final class LoopDisk implements AutoCloseable {
 
     /** Patiently: another worker may be just about to let go of files in which it read. */
     private void unmount() throws IOException {
-        long deadline = System.nanoTime() + PATIENCE_NANOS;
+        long deadline = System.nanoTime() + UNMOUNT_TIMEOUT_NANOS;
         while (true) {
             try {
-                Commands.run("umount", place.toString());
+                SystemCommands.run("umount", mountPoint.toString());
                 return;
             } catch (IOException e) {
                 if (System.nanoTime() > deadline) {

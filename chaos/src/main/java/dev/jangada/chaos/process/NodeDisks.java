@@ -19,18 +19,18 @@ public final class NodeDisks implements AutoCloseable {
     private final ProcessCluster cluster;
     private final List<String> owners;
     private final Map<String, LoopDisk> disks = new TreeMap<>();
-    private Optional<String> obstacle;
+    private Optional<String> unavailableReason;
 
     /** For these nodes of a cluster that does not run yet. */
     public NodeDisks(ProcessCluster cluster, List<String> owners) {
         this.cluster = cluster;
         this.owners = List.copyOf(owners);
-        this.obstacle = LoopDisk.obstacle();
+        this.unavailableReason = LoopDisk.unavailableReason();
     }
 
-    /** Makes and mounts the disks; if that fails, says so in {@link #obstacle} from then on. */
+    /** Makes and mounts the disks; if that fails, says so in {@link #unavailableReason} from then on. */
     public void mount() {
-        if (obstacle.isPresent()) {
+        if (unavailableReason.isPresent()) {
             return;
         }
         try {
@@ -41,13 +41,13 @@ public final class NodeDisks implements AutoCloseable {
             }
         } catch (IOException e) {
             close();
-            obstacle = Optional.of("no file system can be made and mounted: " + e.getMessage());
+            unavailableReason = Optional.of("no file system can be made and mounted: " + e.getMessage());
         }
     }
 
     /** Why there are no disks; empty if there are. */
-    public Optional<String> obstacle() {
-        return obstacle;
+    public Optional<String> unavailableReason() {
+        return unavailableReason;
     }
 
     /** The nodes that have one. */
@@ -58,16 +58,17 @@ public final class NodeDisks implements AutoCloseable {
     /** The disk of a node that has one. */
     public LoopDisk of(String node) {
         return Optional.ofNullable(disks.get(node))
-                .orElseThrow(() -> new IllegalArgumentException("'" + node + "' has no disk of its own: name one of "
-                        + disks.keySet() + obstacle.map(why -> "; " + why).orElse("")));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "'" + node + "' has no disk of its own: name one of " + disks.keySet()
+                                + unavailableReason.map(why -> "; " + why).orElse("")));
     }
 
     /** Makes all of them work again, with room; ends the nodes whose disk does not work. */
-    public void mend() throws IOException {
+    public void restore() throws IOException {
         for (Map.Entry<String, LoopDisk> one : disks.entrySet()) {
             if (one.getValue().isDead()) {
                 cluster.kill(one.getKey());
-                one.getValue().back();
+                one.getValue().remount();
             }
             one.getValue().free();
         }
@@ -80,7 +81,7 @@ public final class NodeDisks implements AutoCloseable {
             try {
                 disk.close();
             } catch (IOException e) {
-                obstacle = Optional.of("a disk could not be unmounted: " + e.getMessage());
+                unavailableReason = Optional.of("a disk could not be unmounted: " + e.getMessage());
             }
         }
         disks.clear();

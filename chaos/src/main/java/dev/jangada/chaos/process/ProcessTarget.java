@@ -20,7 +20,7 @@ public final class ProcessTarget implements ChaosTarget {
     private final ProcessCluster cluster;
     private final Path data;
     private final NodeDisks disks;
-    private final Map<FaultKind, Breaker> breakers = new EnumMap<>(FaultKind.class);
+    private final Map<FaultKind, FaultInjector> injectors = new EnumMap<>(FaultKind.class);
 
     /**
      * Breaks a cluster, which it ends when it is closed. If nothing runs yet, {@link #start} gives nodes disks of their own
@@ -33,20 +33,20 @@ public final class ProcessTarget implements ChaosTarget {
         this.cluster = cluster;
         this.data = data;
         this.disks = new NodeDisks(cluster, owners(cluster));
-        breakers.put(FaultKind.KILL, new KillBreaker(cluster));
-        breakers.put(FaultKind.TRANSFER, new TransferBreaker(cluster.masterAddresses()));
-        breakers.put(FaultKind.PAUSE, new PauseBreaker(cluster));
-        breakers.put(FaultKind.SLOW, new SlowBreaker(cluster));
-        breakers.put(FaultKind.PARTITION, new PartitionBreaker(cluster));
-        breakers.put(FaultKind.DELAY, new DelayBreaker(cluster));
-        breakers.put(FaultKind.DISK_FULL, new DiskFullBreaker(cluster, disks));
-        breakers.put(FaultKind.FSYNC_ERROR, new FsyncBreaker(cluster));
-        breakers.put(
+        injectors.put(FaultKind.KILL, new KillInjector(cluster));
+        injectors.put(FaultKind.TRANSFER, new TransferInjector(cluster.masterAddresses()));
+        injectors.put(FaultKind.PAUSE, new PauseInjector(cluster));
+        injectors.put(FaultKind.SLOW, new SlowInjector(cluster));
+        injectors.put(FaultKind.PARTITION, new PartitionInjector(cluster));
+        injectors.put(FaultKind.DELAY, new DelayInjector(cluster));
+        injectors.put(FaultKind.DISK_FULL, new DiskFullInjector(cluster, disks));
+        injectors.put(FaultKind.FSYNC_ERROR, new FsyncInjector(cluster));
+        injectors.put(
                 FaultKind.IO_ERROR,
-                new IoErrorBreaker(cluster, cluster.directory().resolve("traces")));
-        breakers.put(FaultKind.CLOCK, new ClockBreaker(cluster));
-        breakers.put(FaultKind.CORRUPT, new CorruptBreaker(cluster));
-        breakers.put(FaultKind.POWER_CUT, new PowerCutBreaker(cluster, disks));
+                new IoErrorInjector(cluster, cluster.directory().resolve("traces")));
+        injectors.put(FaultKind.CLOCK, new ClockInjector(cluster));
+        injectors.put(FaultKind.CORRUPT, new CorruptInjector(cluster));
+        injectors.put(FaultKind.POWER_CUT, new PowerCutInjector(cluster, disks));
     }
 
     /** All masters and one worker. */
@@ -92,9 +92,10 @@ public final class ProcessTarget implements ChaosTarget {
     public Map<FaultKind, String> unavailable() {
         Map<FaultKind, String> reasons = new EnumMap<>(FaultKind.class);
         for (FaultKind kind : FaultKind.values()) {
-            Breaker breaker = breakers.get(kind);
-            Optional<String> obstacle =
-                    breaker == null ? Optional.of("processes cannot be broken this way") : breaker.obstacle();
+            FaultInjector injector = injectors.get(kind);
+            Optional<String> obstacle = injector == null
+                    ? Optional.of("processes cannot be broken this way")
+                    : injector.unavailableReason();
             obstacle.ifPresent(why -> reasons.put(kind, why));
         }
         return reasons;
@@ -102,8 +103,10 @@ public final class ProcessTarget implements ChaosTarget {
 
     @Override
     public Optional<Injection> inject(PlannedFault fault, Roles roles) throws Exception {
-        Breaker breaker = breakers.get(fault.kind());
-        return breaker == null || breaker.obstacle().isPresent() ? Optional.empty() : breaker.begin(fault, roles);
+        FaultInjector injector = injectors.get(fault.kind());
+        return injector == null || injector.unavailableReason().isPresent()
+                ? Optional.empty()
+                : injector.inject(fault, roles);
     }
 
     @Override

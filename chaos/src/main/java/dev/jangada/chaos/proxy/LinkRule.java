@@ -38,12 +38,12 @@ public record LinkRule(Kind kind, Duration delay, long bytesPerSecond) {
     public static final LinkRule RESET = new LinkRule(Kind.RESET, Duration.ZERO, 0);
 
     /** A slow link. */
-    public static LinkRule late(Duration by) {
+    public static LinkRule delayed(Duration by) {
         return new LinkRule(Kind.PASS, by, 0);
     }
 
     /** A narrow link. */
-    public static LinkRule narrow(long bytesPerSecond) {
+    public static LinkRule throttled(long bytesPerSecond) {
         return new LinkRule(Kind.PASS, Duration.ZERO, bytesPerSecond);
     }
 

@@ -34,7 +34,7 @@ public final class Proxies implements AutoCloseable {
     private final LinkRules rules = new LinkRules();
     private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final List<Channel> servers = new CopyOnWriteArrayList<>();
-    private final List<Pump> pumps = new CopyOnWriteArrayList<>();
+    private final List<Forwarder> forwarders = new CopyOnWriteArrayList<>();
     private final ExecutorService asking = Executors.newSingleThreadExecutor(task -> {
         Thread thread = new Thread(task, "chaos-proxy-callers");
         thread.setDaemon(true);
@@ -51,18 +51,18 @@ public final class Proxies implements AutoCloseable {
     /** No proxies yet. */
     public Proxies(Callers callers) {
         this.callers = callers;
-        rules.listen(this::followAtOnce);
+        rules.listen(this::applyRulesAndWait);
     }
 
     /** Returns once the rules are in force: what is sent from then on goes by them. */
-    private void followAtOnce() {
+    private void applyRulesAndWait() {
         if (!loop.isShuttingDown()) {
-            var unused = loop.next().submit(this::follow).awaitUninterruptibly();
+            var unused = loop.next().submit(this::applyRules).awaitUninterruptibly();
         }
     }
 
-    private void follow() {
-        pumps.forEach(Pump::follow);
+    private void applyRules() {
+        forwarders.forEach(Forwarder::applyRule);
     }
 
     /**
@@ -114,7 +114,7 @@ public final class Proxies implements AutoCloseable {
 
     private void connect(LazyLink link, InetSocketAddress address, Channel caller) {
         if (isReset(link)) {
-            Pump.reset(caller);
+            Forwarder.reset(caller);
             return;
         }
         ChannelFuture connecting = new Bootstrap()
@@ -129,8 +129,8 @@ public final class Proxies implements AutoCloseable {
             if (done.isSuccess() && caller.isActive() && !isReset(link)) {
                 join(link, caller, connecting.channel());
             } else {
-                Pump.reset(caller);
-                Pump.reset(connecting.channel());
+                Forwarder.reset(caller);
+                Forwarder.reset(connecting.channel());
             }
         });
     }
@@ -141,35 +141,36 @@ public final class Proxies implements AutoCloseable {
     }
 
     private void join(LazyLink link, Channel caller, Channel node) {
-        Pump there = new Pump(link, rules, caller, node);
-        Pump back = new Pump(link.reversed(), rules, node, caller);
-        pumps.add(there);
-        pumps.add(back);
-        caller.pipeline().addLast(there, new Opening(back));
-        node.pipeline().addLast(back, new Opening(there));
+        Forwarder there = new Forwarder(link, rules, caller, node);
+        Forwarder back = new Forwarder(link.reversed(), rules, node, caller);
+        forwarders.add(there);
+        forwarders.add(back);
+        caller.pipeline().addLast(there, new WritabilityListener(back));
+        node.pipeline().addLast(back, new WritabilityListener(there));
         caller.closeFuture()
-                .addListener(closed -> node.closeFuture().addListener(both -> pumps.removeAll(List.of(there, back))));
-        there.follow();
-        back.follow();
+                .addListener(
+                        closed -> node.closeFuture().addListener(both -> forwarders.removeAll(List.of(there, back))));
+        there.applyRule();
+        back.applyRule();
     }
 
     /** Tells the pump towards a channel when that can take more. */
-    private static final class Opening extends ChannelInboundHandlerAdapter {
-        private final Pump towards;
+    private static final class WritabilityListener extends ChannelInboundHandlerAdapter {
+        private final Forwarder towards;
 
-        Opening(Pump towards) {
+        WritabilityListener(Forwarder towards) {
             this.towards = towards;
         }
 
         @Override
         public void channelWritabilityChanged(ChannelHandlerContext context) {
-            towards.follow();
+            towards.applyRule();
         }
     }
 
     /** Gives links other rules; the rest keep theirs. */
     public void set(Map<Link, LinkRule> changes) {
-        pumps.forEach(Pump::identify);
+        forwarders.forEach(Forwarder::identify);
         rules.set(changes);
     }
 
@@ -193,7 +194,7 @@ public final class Proxies implements AutoCloseable {
 
     /** How many connections there are. */
     public int connections() {
-        return pumps.size() / 2;
+        return forwarders.size() / 2;
     }
 
     @Override

@@ -42,7 +42,7 @@ public final class ChaosReport {
     }
 
     private String title() {
-        return "Chaos run, seed " + result.plan().seed() + ": " + (result.isGreen() ? "every check held" : "FAILED");
+        return "Chaos run, seed " + result.plan().seed() + ": " + (result.passed() ? "every check held" : "FAILED");
     }
 
     /** The whole report. */
@@ -83,7 +83,7 @@ public final class ChaosReport {
                         List.of("cluster", result.target()),
                         List.of("seed", String.valueOf(result.plan().seed())),
                         List.of("commit", commit),
-                        List.of("faults for", result.plan().lasts().toSeconds() + " s"),
+                        List.of("faults for", result.plan().duration().toSeconds() + " s"),
                         List.of("replay", replay)));
     }
 
@@ -95,8 +95,8 @@ public final class ChaosReport {
                     .count();
             rows.add(List.of(
                     String.valueOf(check.letter()),
-                    check.meaning(),
-                    String.valueOf(result.findings().timesMade(check)),
+                    check.description(),
+                    String.valueOf(result.findings().timesPerformed(check)),
                     broken == 0 ? "held" : broken + " broken"));
         }
         return new Section("Checks", List.of("", "has to hold", "times", "result"), rows);
@@ -105,7 +105,7 @@ public final class ChaosReport {
     private Section violations() {
         List<List<String>> rows = new ArrayList<>();
         for (Violation violation : result.findings().violations()) {
-            rows.add(List.of(String.valueOf(violation.check().letter()), violation.what()));
+            rows.add(List.of(String.valueOf(violation.check().letter()), violation.message()));
         }
         return new Section(
                 "What did not hold", List.of("", ""), rows.isEmpty() ? List.of(List.of("", "nothing")) : rows);
@@ -118,7 +118,9 @@ public final class ChaosReport {
             int done = result.faults().done().getOrDefault(kind, 0);
             String count = skipped != null ? "SKIPPED: " + skipped : String.valueOf(done);
             rows.add(List.of(
-                    kind.option(), kind.meaning(), result.plan().faults().contains(kind) ? count : "not asked for"));
+                    kind.option(),
+                    kind.description(),
+                    result.plan().faults().contains(kind) ? count : "not asked for"));
         }
         return new Section("Faults", List.of("kind", "what", "times"), rows);
     }

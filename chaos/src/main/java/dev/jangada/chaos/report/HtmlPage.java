@@ -3,7 +3,7 @@ package dev.jangada.chaos.report;
 import dev.jangada.chaos.report.ChaosReport.Section;
 import dev.jangada.chaos.run.RunResult;
 import dev.jangada.chaos.run.Timeline;
-import dev.jangada.chaos.run.Timeline.What;
+import dev.jangada.chaos.run.Timeline.Kind;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -15,18 +15,18 @@ final class HtmlPage {
     private static final int LEFT = 130;
     private static final int LANE = 34;
     private static final int TOP = 10;
-    private static final List<What> LANES =
-            List.of(What.FAULT, What.ELECTION, What.WHOLE, What.WORK_RESUMED, What.VIOLATION);
+    private static final List<Kind> LANES =
+            List.of(Kind.FAULT, Kind.ELECTION, Kind.HEALTHY, Kind.WORK_RESUMED, Kind.VIOLATION);
     private static final String STYLE = "body{font:14px/1.4 sans-serif;margin:2em;max-width:1240px;color:#222}"
             + "table{border-collapse:collapse;margin:0 0 1.5em}td,th{border:1px solid #ccc;padding:3px 8px;text-align:left}"
             + "pre{background:#f6f6f6;padding:1em;overflow:auto;font-size:12px}svg{background:#fafafa;border:1px solid #ccc}"
             + ".ok{color:#060}.bad{color:#b00}";
-    private static final Map<What, String> COLOURS = new EnumMap<>(Map.of(
-            What.FAULT, "#c0392b",
-            What.ELECTION, "#8e44ad",
-            What.WHOLE, "#2980b9",
-            What.WORK_RESUMED, "#27ae60",
-            What.VIOLATION, "#000000"));
+    private static final Map<Kind, String> COLOURS = new EnumMap<>(Map.of(
+            Kind.FAULT, "#c0392b",
+            Kind.ELECTION, "#8e44ad",
+            Kind.HEALTHY, "#2980b9",
+            Kind.WORK_RESUMED, "#27ae60",
+            Kind.VIOLATION, "#000000"));
 
     private final RunResult result;
     private final String title;
@@ -45,7 +45,7 @@ final class HtmlPage {
                 .append("</title><style>")
                 .append(STYLE)
                 .append("</style></head><body>\n<h1 class=\"")
-                .append(result.isGreen() ? "ok" : "bad")
+                .append(result.passed() ? "ok" : "bad")
                 .append("\">")
                 .append(escape(title))
                 .append("</h1>\n")
@@ -82,24 +82,24 @@ final class HtmlPage {
         double span = Math.max(1, entries.isEmpty() ? 1 : millis(entries.get(entries.size() - 1)));
         int height = TOP + LANES.size() * LANE + 20;
         StringBuilder svg = new StringBuilder("<svg width=\"%d\" height=\"%d\">\n".formatted(WIDTH, height));
-        for (What lane : LANES) {
+        for (Kind lane : LANES) {
             int y = TOP + LANES.indexOf(lane) * LANE;
             svg.append("<text x=\"8\" y=\"%d\" font-size=\"12\">%s</text>\n"
                     .formatted(y + 20, lane.name().toLowerCase(Locale.ROOT).replace('_', ' ')));
         }
         for (int i = 0; i < entries.size(); i++) {
             Timeline.Entry entry = entries.get(i);
-            int lane = LANES.indexOf(entry.what());
+            int lane = LANES.indexOf(entry.kind());
             if (lane >= 0) {
                 double x = LEFT + millis(entry) / span * (WIDTH - LEFT - 20);
-                double end = entry.what() == What.FAULT ? LEFT + healed(entries, i) / span * (WIDTH - LEFT - 20) : x;
+                double end = entry.kind() == Kind.FAULT ? LEFT + healed(entries, i) / span * (WIDTH - LEFT - 20) : x;
                 svg.append("<rect x=\"%.1f\" y=\"%d\" width=\"%.1f\" height=\"%d\" fill=\"%s\" opacity=\"0.8\">"
                                 .formatted(
                                         x,
                                         TOP + lane * LANE + 4,
                                         Math.max(3, end - x),
                                         LANE - 10,
-                                        COLOURS.getOrDefault(entry.what(), "#555")))
+                                        COLOURS.getOrDefault(entry.kind(), "#555")))
                         .append("<title>")
                         .append(escape(entry.toString()))
                         .append("</title></rect>\n");
@@ -114,7 +114,7 @@ final class HtmlPage {
     /** When the fault that begins with an entry was healed. */
     private static double healed(List<Timeline.Entry> entries, int begin) {
         for (int i = begin; i < entries.size(); i++) {
-            if (entries.get(i).what() == What.HEALED) {
+            if (entries.get(i).kind() == Kind.HEALED) {
                 return millis(entries.get(i));
             }
         }

@@ -6,16 +6,16 @@ import dev.jangada.chaos.check.CostLedger;
 import dev.jangada.chaos.check.CostMeter;
 import dev.jangada.chaos.check.FaultCost;
 import dev.jangada.chaos.check.JobLedger;
-import dev.jangada.chaos.check.Progress;
+import dev.jangada.chaos.check.ProgressCheck;
 import dev.jangada.chaos.fault.ChaosTarget;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.PlannedFault;
-import dev.jangada.chaos.run.Timeline.What;
+import dev.jangada.chaos.run.Timeline.Kind;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.JobStatus;
-import dev.jangada.client.rpc.MasterAddresses;
-import dev.jangada.client.rpc.MasterClient;
+import dev.jangada.client.address.MasterAddresses;
+import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.GetStatusRequest;
 import java.time.Duration;
@@ -69,7 +69,7 @@ final class FaultChecks implements FaultLoop.Observer, AutoCloseable {
         try {
             readCosts();
         } catch (JangadaException e) {
-            timeline.add(What.NOTE, "the costs will be read later: " + e.getMessage());
+            timeline.add(Kind.NOTE, "the costs will be read later: " + e.getMessage());
         }
     }
 
@@ -90,9 +90,9 @@ final class FaultChecks implements FaultLoop.Observer, AutoCloseable {
     @Override
     public void beforeHealing(PlannedFault fault, Injection injection) throws InterruptedException {
         if (injection.impact().allowsProgress(target.masters(), target.workers())) {
-            findings.made(Check.JOBS_PROGRESS);
-            for (String stall : Progress.await(this::ownJobs, bound)) {
-                findings.broken(
+            findings.performed(Check.JOBS_PROGRESS);
+            for (String stall : ProgressCheck.await(this::ownJobs, bound)) {
+                findings.violated(
                         Check.JOBS_PROGRESS,
                         "no progress for " + bound.toSeconds() + " s during fault " + fault + ": "
                                 + injection.description() + ": " + stall);

@@ -2,13 +2,13 @@ package dev.jangada.chaos.run;
 
 import dev.jangada.chaos.check.Check;
 import dev.jangada.chaos.check.CheckResults;
-import dev.jangada.chaos.check.Health;
+import dev.jangada.chaos.check.HealthProbe;
 import dev.jangada.chaos.fault.ChaosTarget;
 import dev.jangada.chaos.fault.FaultKind;
 import dev.jangada.chaos.fault.FaultSchedule;
 import dev.jangada.chaos.fault.Injection;
 import dev.jangada.chaos.fault.PlannedFault;
-import dev.jangada.chaos.run.Timeline.What;
+import dev.jangada.chaos.run.Timeline.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 /** Faults one after the other: each begins, lasts, is healed, and the cluster gets time to become whole. Used by one thread. */
 public final class FaultLoop {
     private final ChaosTarget target;
-    private final Health health;
+    private final HealthProbe health;
     private final FaultSchedule schedule;
     private final Timeline timeline;
     private final CheckResults findings;
@@ -75,7 +75,7 @@ public final class FaultLoop {
             Probe probe,
             Observer observer) {
         this.target = target;
-        this.health = new Health(target.masterAddresses(), target.masters(), target.workers());
+        this.health = new HealthProbe(target.masterAddresses(), target.masters(), target.workers());
         this.schedule = schedule;
         this.timeline = timeline;
         this.findings = findings;
@@ -96,7 +96,7 @@ public final class FaultLoop {
      */
     public boolean once() throws Exception {
         PlannedFault fault = schedule.next();
-        if (isStoppedWithin(fault.after())) {
+        if (isStoppedWithin(fault.delay())) {
             return false;
         }
         observer.beforeFault();
@@ -104,20 +104,22 @@ public final class FaultLoop {
         if (begun.isEmpty()) {
             String why = target.unavailable()
                     .getOrDefault(fault.kind(), "nothing to hit at this moment, or the machine refused");
-            timeline.add(What.SKIPPED, fault + ": " + why);
+            timeline.add(Kind.SKIPPED, fault + ": " + why);
             return true;
         }
         done.merge(fault.kind(), 1, Integer::sum);
-        timeline.add(What.FAULT, fault + ": " + begun.get().description());
+        timeline.add(Kind.FAULT, fault + ": " + begun.get().description());
         observer.began(fault, begun.get());
         try {
-            boolean unused = isStoppedWithin(fault.lasts());
-            begun.get().complaint().ifPresent(what -> findings.broken(Check.JOBS_KEPT, "fault " + fault + ": " + what));
+            boolean unused = isStoppedWithin(fault.duration());
+            begun.get()
+                    .checkReaction()
+                    .ifPresent(what -> findings.violated(Check.JOBS_KEPT, "fault " + fault + ": " + what));
             observer.beforeHealing(fault, begun.get());
         } finally {
             begun.get().heal();
             observer.healed();
-            timeline.add(What.HEALED, fault.toString());
+            timeline.add(Kind.HEALED, fault.toString());
         }
         return recover(fault) && stopping.getCount() > 0;
     }
@@ -128,18 +130,18 @@ public final class FaultLoop {
 
     private boolean recover(PlannedFault fault) {
         long healed = System.nanoTime();
-        List<String> missing = health.awaitWhole(bound);
+        List<String> missing = health.awaitHealthy(bound);
         Duration took = Duration.ofNanos(System.nanoTime() - healed);
-        findings.made(Check.RECOVERS_IN_TIME);
+        findings.performed(Check.RECOVERS_IN_TIME);
         if (!missing.isEmpty()) {
-            findings.broken(
+            findings.violated(
                     Check.RECOVERS_IN_TIME,
                     "after fault " + fault + " the cluster is not whole within " + bound.toSeconds() + " s: "
                             + String.join("; ", missing));
             return false;
         }
         recoveries.add(took);
-        timeline.add(What.WHOLE, fault + ": whole after " + took.toMillis() + " ms");
+        timeline.add(Kind.HEALTHY, fault + ": whole after " + took.toMillis() + " ms");
         return probe.worksWithin(bound, fault.toString());
     }
 

@@ -1,9 +1,9 @@
 package dev.jangada.chaos.run;
 
-import dev.jangada.chaos.check.Health;
+import dev.jangada.chaos.check.HealthProbe;
 import dev.jangada.chaos.check.JobLedger;
-import dev.jangada.chaos.check.ReplicaHashes;
-import dev.jangada.chaos.run.Timeline.What;
+import dev.jangada.chaos.check.ReplicaHashCheck;
+import dev.jangada.chaos.run.Timeline.Kind;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.JangadaException;
 import dev.jangada.client.MastersStatus;
@@ -23,16 +23,16 @@ final class Monitor implements Runnable {
     private static final long LOOK_EVERY_MILLIS = 250;
     private static final int LIST_JOBS_EVERY = 12;
 
-    private final Health health;
+    private final HealthProbe health;
     private final Jangada client;
     private final JobLedger ledger;
-    private final ReplicaHashes hashes;
+    private final ReplicaHashCheck hashes;
     private final Timeline timeline;
     private final Map<Long, Failover> failovers = new TreeMap<>();
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final CountDownLatch stopped = new CountDownLatch(1);
 
-    Monitor(Health health, Jangada client, JobLedger ledger, ReplicaHashes hashes, Timeline timeline) {
+    Monitor(HealthProbe health, Jangada client, JobLedger ledger, ReplicaHashCheck hashes, Timeline timeline) {
         this.health = health;
         this.client = client;
         this.ledger = ledger;
@@ -63,7 +63,7 @@ final class Monitor implements Runnable {
             Failover before = failovers.put(failover.term(), failover);
             if (before == null && !failover.previousLeader().isEmpty()) {
                 timeline.add(
-                        What.ELECTION,
+                        Kind.ELECTION,
                         failover.leader() + " leads term " + failover.term() + " after " + failover.previousLeader()
                                 + ", " + failover.outage().toMillis() + " ms without a leader");
             }
@@ -72,10 +72,10 @@ final class Monitor implements Runnable {
 
     private void compareJobs() {
         try {
-            ledger.compare(ledger.known(), client.jobs(0));
+            ledger.compare(ledger.snapshot(), client.jobs(0));
         } catch (JangadaException e) {
             if (!e.retryable()) {
-                timeline.add(What.NOTE, "the jobs cannot be listed: " + e.getMessage());
+                timeline.add(Kind.NOTE, "the jobs cannot be listed: " + e.getMessage());
             }
         }
     }

@@ -44,7 +44,7 @@ public record RunResult(
             List<FaultCost> costs) {}
 
     /** Whether every check held. */
-    public boolean isGreen() {
+    public boolean passed() {
         return findings.violations().isEmpty();
     }
 

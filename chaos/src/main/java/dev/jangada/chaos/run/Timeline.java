@@ -7,20 +7,20 @@ import java.util.function.Consumer;
 
 /** Records the events of a run in the order in which they were learned. Thread-safe. */
 public final class Timeline {
-    private static final int MOST = 20_000;
+    private static final int MAX_ENTRIES = 20_000;
 
     private final long startNanos = System.nanoTime();
     private final List<Entry> entries = new ArrayList<>();
     private final Consumer<Entry> listener;
 
     /** Names the kind of an entry. */
-    public enum What {
+    public enum Kind {
         /** A fault began. */
         FAULT,
         /** A fault was ended. */
         HEALED,
         /** The cluster is whole again. */
-        WHOLE,
+        HEALTHY,
         /** A fault found nothing to hit, the machine refused it, or a kind is not available. */
         SKIPPED,
         /** A new leader is ready. */
@@ -37,13 +37,13 @@ public final class Timeline {
      * One thing that happened.
      *
      * @param at how long after the start of the run
-     * @param what its kind
+     * @param kind its kind
      * @param text a few words
      */
-    public record Entry(Duration at, What what, String text) {
+    public record Entry(Duration at, Kind kind, String text) {
         @Override
         public String toString() {
-            return "%8.3f s  %-12s %s".formatted(at.toMillis() / 1000.0, what, text);
+            return "%8.3f s  %-12s %s".formatted(at.toMillis() / 1000.0, kind, text);
         }
     }
 
@@ -58,10 +58,10 @@ public final class Timeline {
     }
 
     /** Adds an entry. */
-    public void add(What what, String text) {
-        Entry entry = new Entry(elapsed(), what, text);
+    public void add(Kind kind, String text) {
+        Entry entry = new Entry(elapsed(), kind, text);
         synchronized (this) {
-            if (entries.size() >= MOST) {
+            if (entries.size() >= MAX_ENTRIES) {
                 return;
             }
             entries.add(entry);

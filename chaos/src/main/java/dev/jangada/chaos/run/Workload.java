@@ -11,7 +11,7 @@ import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.RefusedException;
 import dev.jangada.client.WaitTimedOutException;
-import dev.jangada.client.rpc.MasterAddresses;
+import dev.jangada.client.address.MasterAddresses;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,8 +26,8 @@ import java.util.concurrent.TimeUnit;
  * into the ledger. Thread-safe.
  */
 final class Workload implements AutoCloseable {
-    private static final Duration CALL_PATIENCE = Duration.ofSeconds(20);
-    private static final Duration WAIT_PATIENCE = Duration.ofSeconds(30);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(30);
     private static final int SHORTEST_REST_MILLIS = 200;
     private static final int LONGEST_REST_MILLIS = 1_500;
 
@@ -36,7 +36,7 @@ final class Workload implements AutoCloseable {
     private final CheckResults findings;
     private final Jangada client;
     private final Jangada otherClient;
-    private final Duration patience;
+    private final Duration jobTimeout;
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "chaos-client");
@@ -48,15 +48,15 @@ final class Workload implements AutoCloseable {
      * No clients yet.
      *
      * @param addresses where the masters are
-     * @param patience how long a job may take in all
+     * @param jobTimeout how long a job may take in all
      */
-    Workload(JobMix mix, JobLedger ledger, CheckResults findings, String addresses, Duration patience) {
+    Workload(JobMix mix, JobLedger ledger, CheckResults findings, String addresses, Duration jobTimeout) {
         this.mix = mix;
         this.ledger = ledger;
         this.findings = findings;
-        this.patience = patience;
-        this.client = Jangada.over(MasterAddresses.parse(addresses), CALL_PATIENCE, WAIT_PATIENCE);
-        this.otherClient = Jangada.over(MasterAddresses.parse(addresses), CALL_PATIENCE, WAIT_PATIENCE);
+        this.jobTimeout = jobTimeout;
+        this.client = Jangada.over(MasterAddresses.parse(addresses), CALL_TIMEOUT, WAIT_TIMEOUT);
+        this.otherClient = Jangada.over(MasterAddresses.parse(addresses), CALL_TIMEOUT, WAIT_TIMEOUT);
     }
 
     /** Adds a client; its seed determines its jobs. */
@@ -108,7 +108,7 @@ final class Workload implements AutoCloseable {
     }
 
     private Optional<JobHandle> submitBy(Jangada by, MixedJob job) {
-        long deadline = System.nanoTime() + patience.toNanos();
+        long deadline = System.nanoTime() + jobTimeout.toNanos();
         while (System.nanoTime() < deadline) {
             try {
                 JobHandle handle = by.submit(job.job());
@@ -116,13 +116,13 @@ final class Workload implements AutoCloseable {
                 return Optional.of(handle);
             } catch (JangadaException e) {
                 if (!e.retryable()) {
-                    findings.broken(refused(e), "the submit of " + job.token() + " is refused: " + e.getMessage());
+                    findings.violated(refused(e), "the submit of " + job.token() + " is refused: " + e.getMessage());
                     return Optional.empty();
                 }
             }
         }
-        findings.broken(
-                Check.RECOVERS_IN_TIME, job.token() + " is not acknowledged within " + patience.toSeconds() + " s");
+        findings.violated(
+                Check.RECOVERS_IN_TIME, job.token() + " is not acknowledged within " + jobTimeout.toSeconds() + " s");
         return Optional.empty();
     }
 
@@ -132,7 +132,7 @@ final class Workload implements AutoCloseable {
                 return Check.JOBS_KEPT;
             }
             if (refusal.reason() == RefusedException.Reason.TOKEN_CONFLICT) {
-                return Check.ONE_JOB_A_TOKEN;
+                return Check.ONE_JOB_PER_TOKEN;
             }
         }
         return Check.OTHERS_UNHARMED;
@@ -144,7 +144,7 @@ final class Workload implements AutoCloseable {
             boolean unused = isStoppedWithin(after);
             cancel(handle);
         });
-        long deadline = System.nanoTime() + patience.toNanos();
+        long deadline = System.nanoTime() + jobTimeout.toNanos();
         while (System.nanoTime() < deadline) {
             try {
                 JobStatus end = handle.watch(status -> {}, Duration.ofNanos(deadline - System.nanoTime()));
@@ -154,16 +154,16 @@ final class Workload implements AutoCloseable {
                 break;
             } catch (JangadaException e) {
                 if (!e.retryable()) {
-                    findings.broken(
+                    findings.violated(
                             e instanceof RefusedException ? Check.JOBS_KEPT : Check.OTHERS_UNHARMED,
                             "watching " + handle + " (" + job.token() + ") ends with: " + e.getMessage());
                     return false;
                 }
             }
         }
-        findings.broken(
+        findings.violated(
                 Check.RECOVERS_IN_TIME,
-                handle + " (" + job.token() + ") does not end within " + patience.toSeconds() + " s");
+                handle + " (" + job.token() + ") does not end within " + jobTimeout.toSeconds() + " s");
         return false;
     }
 

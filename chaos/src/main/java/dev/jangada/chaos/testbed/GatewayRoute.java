@@ -16,8 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets gRPC and HTTPS clients in this JVM reach the hosts of a bed by their domain names. Both ask the JVM's {@link
- * ProxySelector}, which names a loopback port that leads to the bed's {@link Gateway}. Thread-safe.
+ * Lets gRPC and HTTPS clients in this JVM reach the hosts of a bed by their domain names. Both ask the JVM's {@link ProxySelector}, which names a loopback port that leads to the bed's {@link Gateway}. Thread-safe.
  */
 final class GatewayRoute implements AutoCloseable {
     /** The proxies of the open beds, by domain. */

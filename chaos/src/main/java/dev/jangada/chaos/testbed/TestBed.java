@@ -51,7 +51,7 @@ public final class TestBed implements AutoCloseable {
     }
 
     /** Tries the privileges, tools and kernel features that a bed needs. Returns what is missing; empty if nothing is. */
-    public static Optional<String> obstacle() {
+    public static Optional<String> unavailableReason() {
         String needs = "the test bed needs Linux, root, util-linux, iproute2 and nftables: ";
         try {
             ProcessBuilder trial =
@@ -71,7 +71,7 @@ public final class TestBed implements AutoCloseable {
      * @param directory a new or empty directory for the bed's own files, which hosts do not see
      * @param shared the directory that this process and all hosts see under the same path; created if it is missing
      * @param names 1 to 200 different host names, of lower-case letters, digits and hyphens
-     * @throws IOException if the namespaces cannot be set up; see {@link #obstacle}
+     * @throws IOException if the namespaces cannot be set up; see {@link #unavailableReason}
      */
     public static TestBed create(Path directory, Path shared, List<String> names) throws IOException {
         if (names.isEmpty()

@@ -53,11 +53,11 @@ class CostLedgerTest {
         ledger.began("#1 cut of w1", Set.of("w1"));
         ledger.healed(ofSeconds(10));
         ledger.began("#2 kill of m1", Set.of());
-        ledger.charge(fence("w1"), CostLedger.AFTERMATH.plusSeconds(10));
+        ledger.charge(fence("w1"), CostLedger.GRACE_PERIOD.plusSeconds(10));
         assertThat(findings.violations()).isEmpty();
         assertThat(counts(Loss.Kind.FENCE)).containsExactly(1, 0);
 
-        ledger.charge(fence("w1"), CostLedger.AFTERMATH.plusSeconds(11));
+        ledger.charge(fence("w1"), CostLedger.GRACE_PERIOD.plusSeconds(11));
         assertThat(findings.violations()).hasSize(1);
         assertThat(counts(Loss.Kind.FENCE)).containsExactly(1, 1);
     }

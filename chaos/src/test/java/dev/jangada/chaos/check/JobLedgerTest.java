@@ -66,11 +66,11 @@ class JobLedgerTest {
         assertThat(ledger.ends()).containsExactly(Map.entry("SUCCEEDED", 1));
         for (Check check : List.of(
                 Check.JOBS_KEPT,
-                Check.OUTPUT_RIGHT,
-                Check.ONE_JOB_A_TOKEN,
-                Check.ENDS_ARE_FINAL,
+                Check.OUTPUT_CORRECT,
+                Check.ONE_JOB_PER_TOKEN,
+                Check.RESULTS_ARE_FINAL,
                 Check.OTHERS_UNHARMED)) {
-            assertThat(findings.timesMade(check)).as(check.toString()).isPositive();
+            assertThat(findings.timesPerformed(check)).as(check.toString()).isPositive();
         }
     }
 
@@ -112,7 +112,7 @@ class JobLedgerTest {
 
     @Test
     void aJobThatIsAcknowledgedAfterTheListWasMadeIsNotMissed() {
-        JobLedger.Known before = ledger.known();
+        JobLedger.Snapshot before = ledger.snapshot();
         acknowledged("t", Expectation.anyEnd());
         ledger.compare(before, List.of());
         assertThat(broken()).isEmpty();
@@ -121,11 +121,11 @@ class JobLedgerTest {
     @Test
     void aJobThatIsSeenToEndAfterAListWasAskedForMayBeRunningInIt() {
         acknowledged("t", Expectation.anyEnd());
-        JobLedger.Known before = ledger.known();
+        JobLedger.Snapshot before = ledger.snapshot();
         ledger.observe(job("job-1", "t", JobState.SUCCEEDED, 7));
         ledger.compare(before, List.of(job("job-1", "t", JobState.PUBLISHING, 0)));
         assertThat(broken()).isEmpty();
-        ledger.compare(ledger.known(), List.of(job("job-1", "t", JobState.PUBLISHING, 0)));
+        ledger.compare(ledger.snapshot(), List.of(job("job-1", "t", JobState.PUBLISHING, 0)));
         assertThat(broken()).containsExactly('D');
     }
 
@@ -167,7 +167,7 @@ class JobLedgerTest {
     }
 
     @Test
-    void aFailureThatTheJobDidNotEarnBreaksH() {
+    void unexpectedFailureBreaksH() {
         acknowledged("t", Expectation.cancelled());
         ledger.compare(List.of(job("job-1", "t", JobState.FAILED, 0)));
         assertThat(broken()).containsExactly('H');

@@ -17,7 +17,7 @@ class HostsFileTest {
     private Path directory;
 
     @Test
-    void aWriteReplacesWhatWasThereAndLeavesOutWhoHasNoAddress() throws IOException {
+    void writeReplacesTheFileAndOmitsHostsWithoutAddress() throws IOException {
         Path file = directory.resolve("hosts");
         HostsFile hosts = new HostsFile(file);
         hosts.write(Map.of("m9", "172.18.0.9"));

@@ -12,13 +12,13 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class VariantsTest {
-    private static final Path SCENARIOS = Path.of("../house-rules/src/test/resources/scenarios.txt");
+    private static final Path SCENARIOS = Path.of("../tests/architecture/src/test/resources/scenarios.txt");
 
     /** Making a client of an engine does not call it. */
-    private static List<Variant> all() throws IOException {
-        try (Engine engine = new Engine()) {
+    private static List<FaultVariant> all() throws IOException {
+        try (DockerEngine engine = new DockerEngine()) {
             ContainerCluster cluster =
-                    new ContainerCluster(engine, "none", Path.of("none"), new ContainerCluster.Form("none", 3, 3, 1));
+                    new ContainerCluster(engine, "none", Path.of("none"), new ContainerCluster.Config("none", 3, 3, 1));
             return ContainerTarget.variants(cluster).values().stream()
                     .flatMap(List::stream)
                     .toList();
@@ -32,7 +32,7 @@ class VariantsTest {
                 .map(line -> line.substring(0, line.indexOf(" | ")))
                 .collect(Collectors.toSet());
         List<String> played = all().stream()
-                .map(Variant::scenario)
+                .map(FaultVariant::scenario)
                 .filter(id -> !id.isEmpty())
                 .toList();
         assertThat(known).containsAll(played);
@@ -41,9 +41,9 @@ class VariantsTest {
 
     @Test
     void kindsWithoutVariantsAreReportedAsUnavailable() throws IOException {
-        try (Engine engine = new Engine()) {
+        try (DockerEngine engine = new DockerEngine()) {
             ContainerCluster cluster =
-                    new ContainerCluster(engine, "none", Path.of("none"), new ContainerCluster.Form("none", 3, 3, 1));
+                    new ContainerCluster(engine, "none", Path.of("none"), new ContainerCluster.Config("none", 3, 3, 1));
             assertThat(ContainerTarget.variants(cluster))
                     .containsOnlyKeys(FaultKind.KILL, FaultKind.PAUSE, FaultKind.PARTITION, FaultKind.SLOW);
         }

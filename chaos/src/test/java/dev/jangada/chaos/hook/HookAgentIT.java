@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.jangada.chaos.hook.Hook.Place;
+import dev.jangada.chaos.hook.Hook.Position;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -114,7 +114,7 @@ class HookAgentIT {
         step(process);
         assertThat(next()).isEqualTo("stepped");
 
-        Hook second = Hook.fail(STEP, Place.ENTRY, IOException.class).onTime(2);
+        Hook second = Hook.fail(STEP, Position.ENTRY, IOException.class).onTime(2);
         hooks.add(second);
         attachTo(process);
         step(process);
@@ -124,7 +124,7 @@ class HookAgentIT {
         assertThat(hooks.timesReached(second)).isEqualTo(1);
 
         hooks.clear();
-        hooks.add(Hook.halt(STEP, Place.EXIT));
+        hooks.add(Hook.halt(STEP, Position.EXIT));
         await().atMost(LONG).until(hooks::isArmed);
         step(process);
         assertThat(process.waitFor()).isEqualTo(137);
@@ -132,7 +132,7 @@ class HookAgentIT {
 
     @Test
     void aPauseHoldsTheThreadUntilItIsReleased() throws Exception {
-        Hook pause = Hook.pause(STEP, Place.EXIT);
+        Hook pause = Hook.pause(STEP, Position.EXIT);
         hooks.add(pause);
         Process process = start(ownJava());
         step(process);
@@ -145,7 +145,7 @@ class HookAgentIT {
 
     @Test
     void aProcessWithAHookThatMatchesNothingDoesNotStart() throws Exception {
-        hooks.add(Hook.halt("dev.jangada.chaos.hook.Hooked#stride", Place.ENTRY));
+        hooks.add(Hook.halt("dev.jangada.chaos.hook.Hooked#stride", Position.ENTRY));
         Process process = start(ownJava());
         assertThat(process.waitFor()).isEqualTo(78);
         assertThat(next()).contains("declares no method stride", "renamed");
@@ -156,7 +156,7 @@ class HookAgentIT {
     void aHookThatMatchesNothingIsReportedByARunningProcess() throws Exception {
         Process process = start(ownJava());
         assertThat(next()).isEqualTo("ready");
-        hooks.add(Hook.halt("dev.jangada.chaos.hook.Unhooked#step", Place.ENTRY));
+        hooks.add(Hook.halt("dev.jangada.chaos.hook.Unhooked#step", Position.ENTRY));
         assertThat(HookAgentJar.attach(jar, process.pid())).isTrue();
         await().atMost(LONG)
                 .untilAsserted(() -> assertThatThrownBy(hooks::isArmed)

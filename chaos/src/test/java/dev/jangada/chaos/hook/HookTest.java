@@ -3,7 +3,7 @@ package dev.jangada.chaos.hook;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.jangada.chaos.hook.Hook.Place;
+import dev.jangada.chaos.hook.Hook.Position;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -26,9 +26,11 @@ class HookTest {
 
     @Test
     void theFactoriesWriteLines() {
-        assertThat(Hook.fail("a.B#c", Place.ENTRY, IOException.class).onTime(2).toString())
+        assertThat(Hook.fail("a.B#c", Position.ENTRY, IOException.class)
+                        .onTime(2)
+                        .toString())
                 .isEqualTo("a.B#c entry @2 throw java.io.IOException");
-        assertThat(Hook.delay("a.B#c", Place.EXIT, Duration.ofSeconds(5)).toString())
+        assertThat(Hook.delay("a.B#c", Position.EXIT, Duration.ofSeconds(5)).toString())
                 .isEqualTo("a.B#c exit delay 5000");
     }
 

@@ -12,6 +12,7 @@ class ChaosDocumentationTest {
     void theExampleInTheDocumentationIsTheTestThatRuns() throws IOException {
         String source = Files.readString(Path.of("src/test/java/dev/jangada/chaos/junit/WordCountUnderChaosIT.java"));
         String example = source.substring(source.indexOf("class WordCountUnderChaosIT"));
-        assertThat(Files.readString(Path.of("../docs/chaos.md"))).contains("```java\n" + example + "```");
+        assertThat(Files.readString(Path.of("../docs/guides/chaos-testing.md")))
+                .contains("```java\n" + example + "```");
     }
 }

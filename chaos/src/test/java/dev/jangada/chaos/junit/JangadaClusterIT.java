@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.chaos.hook.Hook;
-import dev.jangada.chaos.hook.Hook.Place;
+import dev.jangada.chaos.hook.Hook.Position;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.WorkerStatus;
@@ -60,7 +60,7 @@ class JangadaClusterIT {
 
     @Test
     @Tag("scenario:master-stopped-past-election")
-    void aLeaderThatStandsStillPastAnElectionFollowsWhenItGoesOn() {
+    void pausedLeaderBecomesAFollowerWhenItResumes() {
         String leader = cluster.leader();
         cluster.pause(leader);
         JobHandle job = cluster.submit(pause("elected", 2, 200));
@@ -68,17 +68,17 @@ class JangadaClusterIT {
         assertThat(cluster.client().masters().leader())
                 .hasValueSatisfying(now -> assertThat(now.id()).isNotEqualTo(leader));
         cluster.resume(leader);
-        cluster.awaitWhole();
+        cluster.awaitHealthy();
     }
 
     @Test
     void aHookThatMatchesNothingFailsTheTest() {
-        Hook renamed = Hook.halt("dev.jangada.master.ratis.Snapshots#noSuchMethod", Place.EXIT);
+        Hook renamed = Hook.halt("dev.jangada.master.ratis.storage.Snapshots#noSuchMethod", Position.EXIT);
         assertThatThrownBy(() -> cluster.hook("m1", renamed)).hasMessageContaining("declares no method noSuchMethod");
     }
 
     @Test
-    void whatIsLeftOverIsFound() throws IOException {
+    void leaksAreDetected() throws IOException {
         Path staging = Files.createDirectory(cluster.data().resolve(".out.jangada-job-9"));
         assertThat(cluster.cluster().leftovers(cluster.data()))
                 .hasSize(1)

@@ -3,7 +3,7 @@ package dev.jangada.chaos.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.chaos.hook.Hook;
-import dev.jangada.chaos.hook.Hook.Place;
+import dev.jangada.chaos.hook.Hook.Position;
 import dev.jangada.client.Job;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -30,7 +30,7 @@ class StorageFaultsIT {
     }
 
     private static void assertEndsOnAFailedSync(String master, String output) throws IOException {
-        Hook fails = Hook.fail(SYNC, Place.ENTRY, IOException.class).onTime(1);
+        Hook fails = Hook.fail(SYNC, Position.ENTRY, IOException.class).onTime(1);
         cluster.hook(master, fails);
         cluster.run(pause(output));
         cluster.awaitThat(
@@ -38,7 +38,7 @@ class StorageFaultsIT {
         assertThat(cluster.log(master)).contains("exit code 74", "could not write log entry", "start the master again");
         cluster.unhook(master);
         cluster.start(master);
-        cluster.awaitWhole();
+        cluster.awaitHealthy();
     }
 
     @Test
@@ -60,7 +60,7 @@ class StorageFaultsIT {
     void aLeaderWhoseSyncTakesFiveSecondsLosesNothing() {
         String leader = cluster.leader();
         cluster.hook(
-                leader, Hook.delay(SYNC, Place.ENTRY, Duration.ofSeconds(5)).onTime(3));
+                leader, Hook.delay(SYNC, Position.ENTRY, Duration.ofSeconds(5)).onTime(3));
         cluster.run(pause("slow"));
         cluster.unhook(leader);
     }
@@ -79,10 +79,10 @@ class StorageFaultsIT {
     }
 
     /** A master that ends gently takes a snapshot first. */
-    private static void assertSurvivesDeathInASnapshot(Place place, int draftsLeft) throws IOException {
+    private static void assertSurvivesDeathInASnapshot(Position place, int draftsLeft) throws IOException {
         String follower = cluster.followers().get(0);
         cluster.run(pause("snapshot-" + place));
-        Hook dies = Hook.halt("dev.jangada.master.ratis.Snapshots#write", place);
+        Hook dies = Hook.halt("dev.jangada.master.ratis.storage.Snapshots#write", place);
         cluster.hook(follower, dies);
         cluster.terminate(follower);
         cluster.awaitReached(follower, dies);
@@ -91,19 +91,19 @@ class StorageFaultsIT {
         cluster.unhook(follower);
         assertThat(drafts(follower)).hasSize(draftsLeft);
         cluster.start(follower);
-        cluster.awaitWhole();
+        cluster.awaitHealthy();
         assertThat(drafts(follower)).isEmpty();
     }
 
     @Test
     @Tag("scenario:master-killed-in-snapshot-write")
     void aMasterThatDiesBeforeItHasWrittenASnapshotStartsAgain() throws IOException {
-        assertSurvivesDeathInASnapshot(Place.ENTRY, 0);
+        assertSurvivesDeathInASnapshot(Position.ENTRY, 0);
     }
 
     @Test
     @Tag("scenario:master-killed-in-snapshot-rename")
     void aMasterThatDiesBetweenWritingASnapshotAndRenamingItStartsAgain() throws IOException {
-        assertSurvivesDeathInASnapshot(Place.EXIT, 1);
+        assertSurvivesDeathInASnapshot(Position.EXIT, 1);
     }
 }

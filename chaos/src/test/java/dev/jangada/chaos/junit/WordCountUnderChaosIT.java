@@ -1,13 +1,13 @@
 package dev.jangada.chaos.junit;
 
-import static dev.jangada.api.Type.LONG;
-import static dev.jangada.api.Type.TEXT;
+import static dev.jangada.api.type.Type.LONG;
+import static dev.jangada.api.type.Type.TEXT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.chaos.hook.Hook;
-import dev.jangada.chaos.hook.Hook.Place;
+import dev.jangada.chaos.hook.Hook.Position;
 import dev.jangada.client.Job;
 import dev.jangada.client.JobHandle;
 import java.io.IOException;
@@ -54,7 +54,7 @@ class WordCountUnderChaosIT {
     @Test
     void survivesALeaderThatDiesAtAGivenPoint() throws IOException {
         String leader = cluster.leader();
-        Hook dies = Hook.halt("dev.jangada.master.ratis.CoordinatorStateMachine#applyTransaction", Place.EXIT);
+        Hook dies = Hook.halt("dev.jangada.master.ratis.CoordinatorStateMachine#applyTransaction", Position.EXIT);
         cluster.hook(leader, dies.onTime(2));
         cluster.run(count("interrupted"));
         cluster.awaitReached(leader, dies.onTime(2));

@@ -47,7 +47,7 @@ class JobMixTest {
 
     @Test
     void countsAreComparedAsAWhole() throws IOException {
-        OutputCheck check = Outputs.counts(Map.of("a", 2L, "b", 1L));
+        OutputCheck check = OutputChecks.counts(Map.of("a", 2L, "b", 1L));
         assertThat(check.problem(output("b\t1\n", "a\t2\n"))).isEmpty();
         assertThat(check.problem(output("a\t2\n")))
                 .hasValueSatisfying(problem -> assertThat(problem).contains("1 of 2 counts", "b is 0 and not 1"));
@@ -59,7 +59,7 @@ class JobMixTest {
 
     @Test
     void textsAreComparedByteForByteInTheOrderOfTheParts() throws IOException {
-        OutputCheck check = Outputs.text("a\nb\n");
+        OutputCheck check = OutputChecks.text("a\nb\n");
         assertThat(check.problem(output("a\n", "b\n"))).isEmpty();
         assertThat(check.problem(output("b\n", "a\n")))
                 .hasValueSatisfying(problem -> assertThat(problem).contains("byte 0"));
@@ -67,7 +67,7 @@ class JobMixTest {
 
     @Test
     void fractionsMayDifferOnlyByRounding() throws IOException {
-        OutputCheck check = Outputs.fractions(Map.of("a", 0.3, "b", 1.0));
+        OutputCheck check = OutputChecks.fractions(Map.of("a", 0.3, "b", 1.0));
         assertThat(check.problem(output("a\t0.30000000000000004\n", "b\t1.0\n")))
                 .isEmpty();
         assertThat(check.problem(output("a\t0.3001\nb\t1.0\n"))).isPresent();
@@ -78,7 +78,7 @@ class JobMixTest {
 
     @Test
     void totalsIgnoreKeys() throws IOException {
-        assertThat(Outputs.total(5).problem(output("x\t2\n", "y\t3\n"))).isEmpty();
-        assertThat(Outputs.total(5).problem(output("x\t2\n"))).isPresent();
+        assertThat(OutputChecks.total(5).problem(output("x\t2\n", "y\t3\n"))).isEmpty();
+        assertThat(OutputChecks.total(5).problem(output("x\t2\n"))).isPresent();
     }
 }

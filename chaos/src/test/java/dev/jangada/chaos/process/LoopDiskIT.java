@@ -19,14 +19,15 @@ class LoopDiskIT {
     @Test
     void roomThatWasMadeOutlastsAPowerCut() throws IOException {
         assumeTrue(
-                LoopDisk.obstacle().isEmpty(), () -> "SKIPPED: no disk can be made here, for " + LoopDisk.obstacle());
+                LoopDisk.unavailableReason().isEmpty(),
+                () -> "SKIPPED: no disk can be made here, for " + LoopDisk.unavailableReason());
         Path place = directory.resolve("place");
         try (LoopDisk disk = LoopDisk.mount(directory.resolve("image"), BYTES, place)) {
             disk.fill();
             assertThat(Files.getFileStore(place).getUsableSpace()).isZero();
             disk.free();
-            disk.cut();
-            disk.back();
+            disk.cutPower();
+            disk.remount();
             assertThat(Files.getFileStore(place).getUsableSpace()).isGreaterThan(BYTES / 2);
         }
     }

@@ -135,7 +135,7 @@ class ProxiesIT {
 
     @Test
     @Tag("scenario:network-one-way")
-    void whatAOneWayCutHoldsArrivesOnceItIsHealed() throws IOException {
+    void heldBytesArriveAfterHealing() throws IOException {
         try (Socket socket = connect()) {
             assertThat(ask(socket, 1)).isEqualTo(1);
             proxies.set(Map.of(THERE.reversed(), LinkRule.HOLD));
@@ -198,7 +198,7 @@ class ProxiesIT {
 
     @Test
     void bytesAreLateAndStayInOrder() throws IOException {
-        proxies.set(Map.of(THERE, LinkRule.late(Duration.ofMillis(300))));
+        proxies.set(Map.of(THERE, LinkRule.delayed(Duration.ofMillis(300))));
         try (Socket socket = connect()) {
             long before = System.nanoTime();
             socket.getOutputStream().write(1);
@@ -211,8 +211,8 @@ class ProxiesIT {
     }
 
     @Test
-    void aNarrowLinkTakesTimeForWhatItCarries() throws IOException {
-        proxies.set(Map.of(THERE, LinkRule.narrow(20_000)));
+    void throttledLinkLimitsTheRate() throws IOException {
+        proxies.set(Map.of(THERE, LinkRule.throttled(20_000)));
         try (Socket socket = connect()) {
             long before = System.nanoTime();
             socket.getOutputStream().write(new byte[10_000]);

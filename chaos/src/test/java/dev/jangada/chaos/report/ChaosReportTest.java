@@ -10,7 +10,7 @@ import dev.jangada.chaos.fault.FaultKind;
 import dev.jangada.chaos.run.ChaosRun;
 import dev.jangada.chaos.run.RunResult;
 import dev.jangada.chaos.run.Timeline;
-import dev.jangada.chaos.run.Timeline.What;
+import dev.jangada.chaos.run.Timeline.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,8 +57,8 @@ class ChaosReportTest {
     }
 
     @Test
-    void aGreenRunSaysSoWithItsFigures() {
-        findings.made(Check.JOBS_KEPT);
+    void passedRunIsReportedWithItsFigures() {
+        findings.performed(Check.JOBS_KEPT);
         assertThat(report().markdown())
                 .contains("seed 42: every check held", "abc123", "jangada chaos run --seed 42")
                 .contains("| kill | processes are killed | 5 |")
@@ -71,14 +71,14 @@ class ChaosReportTest {
 
     @Test
     void aViolationIsInTheTitleAndInTheTable() {
-        findings.broken(Check.OUTPUT_RIGHT, "job-1: one | too many");
+        findings.violated(Check.OUTPUT_CORRECT, "job-1: one | too many");
         assertThat(report().markdown()).contains("FAILED", "| B | job-1: one \\| too many |", "1 broken");
     }
 
     @Test
     void thePageHasAPictureAndEscapesWhatItShows() throws IOException {
-        timeline.add(What.FAULT, "#1 kill: SIGKILL of <m1>");
-        timeline.add(What.HEALED, "#1 kill");
+        timeline.add(Kind.FAULT, "#1 kill: SIGKILL of <m1>");
+        timeline.add(Kind.HEALED, "#1 kill");
         report().write(directory);
         assertThat(Files.readString(directory.resolve("report.html")))
                 .contains("<svg", "<rect", "SIGKILL of &lt;m1&gt;", "</html>")

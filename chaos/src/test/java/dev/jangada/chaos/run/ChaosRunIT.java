@@ -37,7 +37,7 @@ class ChaosRunIT {
         LocalCluster.Size size = new LocalCluster.Size(3, 2, 2, "process");
         ProcessCluster cluster = new ProcessCluster(
                 directory.resolve("cluster"),
-                new ProcessCluster.Form(size, true, options -> options.withVariable("JANGADA_SANDBOX", "auto")),
+                new ProcessCluster.Config(size, true, options -> options.withVariable("JANGADA_SANDBOX", "auto")),
                 line -> {});
         RunResult result;
         try (ProcessTarget target = new ProcessTarget(cluster, directory.resolve("data"))) {
@@ -49,7 +49,7 @@ class ChaosRunIT {
         assertThat(result.jobs()).as(report).isPositive();
         assertThat(result.faults().done()).as(report).isNotEmpty();
         for (Check check : Check.values()) {
-            assertThat(result.findings().timesMade(check))
+            assertThat(result.findings().timesPerformed(check))
                     .as(check + "\n" + report)
                     .isPositive();
         }

@@ -35,13 +35,13 @@ class ConnectivityIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private static Path directory;
 
-    private static BedCluster cluster;
+    private static TestBedCluster cluster;
     private static Jangada client;
 
     @BeforeAll
     static void start() throws IOException {
-        TestBed.obstacle().ifPresent(why -> abort("SKIPPED: " + why));
-        cluster = BedCluster.create(directory, new LocalCluster.Size(3, 2, 2, "process"));
+        TestBed.unavailableReason().ifPresent(why -> abort("SKIPPED: " + why));
+        cluster = TestBedCluster.create(directory, new LocalCluster.Size(3, 2, 2, "process"));
         cluster.start();
         client = Jangada.connect(cluster.masterAddresses());
         Random random = new Random(29);

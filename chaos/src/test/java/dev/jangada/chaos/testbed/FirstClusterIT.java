@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/first-cluster.md on empty hosts. Then it makes typical mistakes, which {@code jangada doctor} must name. */
+/** Follows docs/tutorials/first-cluster.md on empty hosts. Then it makes typical mistakes, which {@code jangada doctor} must name. */
 @Tag("nightly")
 class FirstClusterIT {
     private static final List<String> HOSTS = List.of("m1", "m2", "m3", "w1", "w2", "admin");
@@ -30,8 +30,8 @@ class FirstClusterIT {
 
     @Test
     void pageLeadsToAFirstJobAndDoctorNamesMistakes() throws IOException {
-        TestBed.obstacle().ifPresent(why -> abort("SKIPPED: " + why));
-        String whole = Files.readString(Path.of("../docs/first-cluster.md"));
+        TestBed.unavailableReason().ifPresent(why -> abort("SKIPPED: " + why));
+        String whole = Files.readString(Path.of("../docs/tutorials/first-cluster.md"));
         String page = whole.substring(0, whole.indexOf("## S3 instead of NFS"));
         try (TestBed bed = TestBed.create(directory, directory.resolve("shared"), HOSTS)) {
             prepare(bed, page);

@@ -34,14 +34,14 @@ class PageRankOnHostsIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private static Path directory;
 
-    private static BedCluster cluster;
+    private static TestBedCluster cluster;
     private static PageRankTrial trial;
     private static Outcome undisturbed;
 
     @BeforeAll
     static void runUndisturbed() throws Exception {
-        TestBed.obstacle().ifPresent(why -> abort("SKIPPED: " + why));
-        cluster = BedCluster.create(directory, new LocalCluster.Size(MASTERS.size(), 2, 2, "process"));
+        TestBed.unavailableReason().ifPresent(why -> abort("SKIPPED: " + why));
+        cluster = TestBedCluster.create(directory, new LocalCluster.Size(MASTERS.size(), 2, 2, "process"));
         trial = new PageRankTrial(cluster, 20_000, 6);
         cluster.start();
         undisturbed = trial.run((faults, roles) -> new ActiveFault("nothing happens", Impact.NONE, () -> {}));
@@ -69,8 +69,12 @@ class PageRankOnHostsIT {
                 named("leader stopped", (on, now) -> on.stop(leader(now))),
                 named("leader unplugged", (on, now) -> on.unplug(leader(now))),
                 named("leader cut from the other masters", (on, now) -> on.cut(leader(now), now.followers())),
-                named("leader cannot send to the other masters", (on, now) -> on.mute(leader(now), now.followers())),
-                named("leader cannot hear the other masters", (on, now) -> on.deafen(leader(now), now.followers())),
+                named(
+                        "leader cannot send to the other masters",
+                        (on, now) -> on.dropOutgoing(leader(now), now.followers())),
+                named(
+                        "leader cannot hear the other masters",
+                        (on, now) -> on.dropIncoming(leader(now), now.followers())),
                 named(
                         "leader cut from one follower",
                         (on, now) -> on.cut(leader(now), now.followers().subList(0, 1))),
@@ -78,8 +82,8 @@ class PageRankOnHostsIT {
                 named(
                         "follower cut from all workers",
                         (on, now) -> on.cut(now.followers().get(0), now.workers())),
-                named("worker cannot send to the masters", (on, now) -> on.mute("w1", MASTERS)),
-                named("worker cannot hear the masters", (on, now) -> on.deafen("w1", MASTERS)),
+                named("worker cannot send to the masters", (on, now) -> on.dropOutgoing("w1", MASTERS)),
+                named("worker cannot hear the masters", (on, now) -> on.dropIncoming("w1", MASTERS)),
                 named("worker cut from the other worker", (on, now) -> on.cut("w1", List.of("w2"))),
                 named("slow link of the leader, 1 Mbit/s", (on, now) -> on.slowLink(leader(now), 1_000)),
                 named("slow link of a worker, 2 Mbit/s", (on, now) -> on.slowLink("w1", 2_000)),

@@ -15,8 +15,8 @@ import dev.jangada.client.JangadaException;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobStatus;
 import dev.jangada.client.StageProgress;
-import dev.jangada.client.rpc.MasterAddresses;
-import dev.jangada.client.rpc.MasterClient;
+import dev.jangada.client.address.MasterAddresses;
+import dev.jangada.client.internal.rpc.MasterClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ final class PageRankTrial implements AutoCloseable {
     /** A fault that no job can outlast is healed after this time. Any other one lasts until the job has ended. */
     private static final Duration OUTAGE = Duration.ofSeconds(20);
 
-    private final BedCluster cluster;
+    private final TestBedCluster cluster;
     private final int rounds;
     private final Path input;
     private final LinkGraph graph;
@@ -49,7 +49,7 @@ final class PageRankTrial implements AutoCloseable {
     /** Begins a fault. */
     @FunctionalInterface
     interface Fault {
-        Injection begin(BedFaults faults, Roles roles) throws IOException;
+        Injection begin(TestBedFaults faults, Roles roles) throws IOException;
     }
 
     /**
@@ -66,7 +66,7 @@ final class PageRankTrial implements AutoCloseable {
             FaultCost cost,
             List<CheckResults.Violation> violations) {}
 
-    PageRankTrial(BedCluster cluster, int pages, int rounds) throws IOException {
+    PageRankTrial(TestBedCluster cluster, int pages, int rounds) throws IOException {
         this.cluster = cluster;
         this.rounds = rounds;
         this.input = cluster.data().resolve("links");
@@ -77,7 +77,7 @@ final class PageRankTrial implements AutoCloseable {
 
     /** Fails unless the job succeeds with the right ranks. */
     Outcome run(Fault fault) throws Exception {
-        assertThat(cluster.health().awaitWhole(TIMEOUT)).isEmpty();
+        assertThat(cluster.health().awaitHealthy(TIMEOUT)).isEmpty();
         CheckResults findings = new CheckResults(violation -> {});
         CostLedger ledger = new CostLedger(findings);
         CostMeter meter = new CostMeter(masters, cluster.workers(), ledger, () -> Duration.ZERO);
@@ -87,7 +87,7 @@ final class PageRankTrial implements AutoCloseable {
                 LinkGraph.pageRank(rounds, 4).withoutSpeculation().input(input).output(output));
         poll("the second round begins", () -> isPastFirstRound(job.status()));
 
-        Injection injection = fault.begin(new BedFaults(cluster), roles);
+        Injection injection = fault.begin(new TestBedFaults(cluster), roles);
         Set<String> touched = injection.impact().touched();
         ledger.began(
                 injection.description(),
@@ -95,7 +95,7 @@ final class PageRankTrial implements AutoCloseable {
         Duration recovery = awaitEnd(job, injection);
         JobStatus end = job.await(TIMEOUT);
         assertThat(graph.ranksAfter(rounds).problem(output)).isEmpty();
-        assertThat(cluster.health().awaitWhole(TIMEOUT)).isEmpty();
+        assertThat(cluster.health().awaitHealthy(TIMEOUT)).isEmpty();
         meter.read(List.of(job.id()));
         return new Outcome(end, parts(output), recovery, ledger.costs().get(0), findings.violations());
     }
@@ -130,7 +130,7 @@ final class PageRankTrial implements AutoCloseable {
     }
 
     /** On a busy machine, no master may answer a single question in time. */
-    static Roles awaitLeader(BedCluster cluster) {
+    static Roles awaitLeader(TestBedCluster cluster) {
         return polling("a master leads")
                 .until(cluster.health()::roles, roles -> roles.leader().isPresent());
     }

@@ -24,13 +24,13 @@ class SharedPathsIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private static Path directory;
 
-    private static BedCluster cluster;
+    private static TestBedCluster cluster;
     private static String sharedInput;
 
     @BeforeAll
     static void start() throws IOException {
-        TestBed.obstacle().ifPresent(why -> abort("SKIPPED: " + why));
-        cluster = BedCluster.create(directory.resolve("a"), new LocalCluster.Size(1, 2, 2, "process"));
+        TestBed.unavailableReason().ifPresent(why -> abort("SKIPPED: " + why));
+        cluster = TestBedCluster.create(directory.resolve("a"), new LocalCluster.Size(1, 2, 2, "process"));
         cluster.start();
         sharedInput = Files.writeString(cluster.data().resolve("in"), "to be or not to be\n")
                 .toString();
@@ -48,7 +48,7 @@ class SharedPathsIT {
     }
 
     private static Host client() {
-        return cluster.host(BedCluster.CLIENT);
+        return cluster.host(TestBedCluster.CLIENT);
     }
 
     private static String succeeds(String... words) throws IOException {
@@ -92,9 +92,10 @@ class SharedPathsIT {
     void clientWithoutTheStoragePutsAndGetsObjects() throws IOException {
         // Random, so that the table takes several reads.
         client().shell("head -c 600000 /dev/urandom | base64 | cat -n | tr -d ' ' > /tmp/rows");
-        String script = "umount " + cluster.data() + " && cd /tmp && export JANGADA_MASTERS=" + BedCluster.CREDENTIALS
-                + " && jangada data put rows rows --key 1 && jangada data get rows | sort -n | cmp - rows"
-                + " && test \"$(jangada data get rows 7)\" = \"$(sed -n 7p rows | cut -f 2)\" && jangada data ls && jangada data rm rows";
+        String script =
+                "umount " + cluster.data() + " && cd /tmp && export JANGADA_MASTERS=" + TestBedCluster.CREDENTIALS
+                        + " && jangada data put rows rows --key 1 && jangada data get rows | sort -n | cmp - rows"
+                        + " && test \"$(jangada data get rows 7)\" = \"$(sed -n 7p rows | cut -f 2)\" && jangada data ls && jangada data rm rows";
 
         CommandResult result = client().run("unshare", "-m", "sh", "-c", script);
 
@@ -146,7 +147,7 @@ class SharedPathsIT {
     @Test
     @Tag("nightly")
     void clientWithoutTheStorageSaysThatItMeansThatOfTheWorkers() throws IOException {
-        String run = "umount " + cluster.data() + " && JANGADA_MASTERS=" + BedCluster.CREDENTIALS
+        String run = "umount " + cluster.data() + " && JANGADA_MASTERS=" + TestBedCluster.CREDENTIALS
                 + " jangada run wordcount " + sharedInput + " --output " + shared("remote");
 
         CommandResult refused = client().run("unshare", "-m", "sh", "-c", run);
@@ -173,7 +174,8 @@ class SharedPathsIT {
     @Test
     @Tag("nightly")
     void outputOnAWorkerThatJoinedAfterTheSubmitIsReported() throws Exception {
-        try (BedCluster late = BedCluster.create(directory.resolve("b"), new LocalCluster.Size(1, 1, 2, "process"));
+        try (TestBedCluster late =
+                        TestBedCluster.create(directory.resolve("b"), new LocalCluster.Size(1, 1, 2, "process"));
                 Jangada jangada = Jangada.connect(late.masterAddresses())) {
             late.launch("m1");
             await().atMost(Duration.ofMinutes(2))

@@ -32,16 +32,16 @@ class SilentLeaderIT {
 
     @BeforeAll
     static void requireBed() {
-        TestBed.obstacle().ifPresent(why -> abort("SKIPPED: " + why));
+        TestBed.unavailableReason().ifPresent(why -> abort("SKIPPED: " + why));
     }
 
-    private BedCluster cluster() throws IOException {
-        return BedCluster.create(directory, new LocalCluster.Size(3, 2, 2, "process"));
+    private TestBedCluster cluster() throws IOException {
+        return TestBedCluster.create(directory, new LocalCluster.Size(3, 2, 2, "process"));
     }
 
     @Test
     void unpluggedLeaderCostsNoFenceAndNoWork() throws Exception {
-        try (BedCluster cluster = cluster();
+        try (TestBedCluster cluster = cluster();
                 PageRankTrial trial = new PageRankTrial(cluster, 500, 4)) {
             cluster.start();
             PageRankTrial.Outcome outcome =
@@ -57,7 +57,7 @@ class SilentLeaderIT {
     @Test
     @Tag("nightly")
     void measuresTheTimeUntilTheNextAssignment() throws Exception {
-        try (BedCluster cluster = cluster();
+        try (TestBedCluster cluster = cluster();
                 Jangada client = Jangada.connect(cluster.masterAddresses())) {
             cluster.start();
             List<Duration> times = new ArrayList<>();
@@ -72,8 +72,8 @@ class SilentLeaderIT {
         }
     }
 
-    private static Duration timeToNextAssignment(BedCluster cluster, Jangada client, int number) throws Exception {
-        assertThat(cluster.health().awaitWhole(Duration.ofMinutes(2))).isEmpty();
+    private static Duration timeToNextAssignment(TestBedCluster cluster, Jangada client, int number) throws Exception {
+        assertThat(cluster.health().awaitHealthy(Duration.ofMinutes(2))).isEmpty();
         JobHandle job = client.submit(Job.builtIn("pause")
                 .arg("tasks", "1000")
                 .arg("millis", "200")
@@ -81,7 +81,7 @@ class SilentLeaderIT {
         PageRankTrial.poll(
                 "tasks finish", () -> job.status().stages().stream().anyMatch(stage -> stage.committed() > 8));
         String leader = PageRankTrial.awaitLeader(cluster).leader().orElseThrow();
-        BedFaults faults = new BedFaults(cluster);
+        TestBedFaults faults = new TestBedFaults(cluster);
         Instant failed = Instant.now();
         Injection fault = number % 2 == 0 ? faults.stop(leader) : faults.unplug(leader);
         Instant assigned = PageRankTrial.polling("a new leader assigns a task")

@@ -24,7 +24,7 @@ class TestBedIT {
 
     @BeforeAll
     static void requireBed() {
-        TestBed.obstacle().ifPresent(why -> abort("SKIPPED: " + why));
+        TestBed.unavailableReason().ifPresent(why -> abort("SKIPPED: " + why));
     }
 
     private static TestBed bed(Path directory, String... hosts) throws IOException {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.jangada.cli.cluster.ClusterPlan.MasterNode;
+import dev.jangada.cli.cluster.ClusterLayout.MasterNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -22,7 +22,7 @@ final class ClusterFile {
     private ClusterFile() {}
 
     /** The plan in a directory; empty if there is none. */
-    static Optional<ClusterPlan> read(Path directory) {
+    static Optional<ClusterLayout> read(Path directory) {
         Path file = directory.resolve(NAME);
         try {
             JsonNode root = JSON.readTree(Files.readAllBytes(file));
@@ -33,7 +33,7 @@ final class ClusterFile {
             }
             List<String> workers = new ArrayList<>();
             root.required("workers").forEach(worker -> workers.add(worker.asText()));
-            return Optional.of(new ClusterPlan(
+            return Optional.of(new ClusterLayout(
                     text(root, "clusterId"),
                     masters,
                     workers,
@@ -54,7 +54,7 @@ final class ClusterFile {
     }
 
     /** Writes the plan, all or nothing. */
-    static void write(Path directory, ClusterPlan plan) {
+    static void write(Path directory, ClusterLayout plan) {
         ObjectNode root = JSON.createObjectNode();
         root.put("clusterId", plan.clusterId());
         ArrayNode masters = root.putArray("masters");

@@ -10,19 +10,19 @@ import java.util.Map;
  * Builds the command line that starts another process of this program: by the launcher that started this one, or else
  * as this JVM was.
  */
-final class LaunchCommand {
+public final class LaunchCommand {
     private static final String MAIN = "dev.jangada.cli.JangadaCommand";
     private static final String LAUNCHER_JVM_OPTIONS = "JANGADA_JAVA_OPTS";
 
     private LaunchCommand() {}
 
     /** The command line for these arguments of {@code jangada}, as usual. */
-    static List<String> with(List<String> arguments) {
+    public static List<String> with(List<String> arguments) {
         return with(arguments, NodeOptions.NONE);
     }
 
     /** The command line for these arguments of {@code jangada}. */
-    static List<String> with(List<String> arguments, NodeOptions options) {
+    public static List<String> with(List<String> arguments, NodeOptions options) {
         List<String> command = new ArrayList<>(options.wrapper());
         String launcher = launcher();
         if (launcher.isEmpty()) {

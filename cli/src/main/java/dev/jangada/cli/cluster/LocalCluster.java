@@ -1,16 +1,16 @@
 package dev.jangada.cli.cluster;
 
-import dev.jangada.cli.cluster.ClusterPlan.MasterNode;
+import dev.jangada.cli.cluster.ClusterLayout.MasterNode;
 import dev.jangada.client.JangadaException;
-import dev.jangada.client.rpc.MasterAddresses;
-import dev.jangada.client.rpc.MasterClient;
+import dev.jangada.client.address.MasterAddresses;
+import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.master.FreePorts;
 import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.GetStatusRequest;
 import dev.jangada.protocol.v1.ListMastersResponse;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.WorkerInfo;
-import dev.jangada.worker.local.OwnDirectories;
+import dev.jangada.worker.local.PrivateDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,19 +33,19 @@ import java.util.stream.Stream;
  * directory at the same time are not guarded against each other.
  */
 public final class LocalCluster {
-    private static final Duration START_PATIENCE = Duration.ofMinutes(2);
-    private static final Duration STOP_PATIENCE = Duration.ofSeconds(10);
-    private static final Duration ASK_PATIENCE = Duration.ofMillis(1500);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration ASK_TIMEOUT = Duration.ofMillis(1500);
     private static final long POLL_MILLIS = 50;
     private static final int SHOWN_LOG_LINES = 2;
     private static final Set<String> ROLES = Set.of("LEADER", "FOLLOWER");
 
     private final Path directory;
     private final Consumer<String> progress;
-    private ClusterPlan plan;
+    private ClusterLayout plan;
     private Function<String, NodeOptions> options = name -> NodeOptions.NONE;
 
-    private LocalCluster(Path directory, ClusterPlan plan, Consumer<String> progress) {
+    private LocalCluster(Path directory, ClusterLayout plan, Consumer<String> progress) {
         this.directory = directory;
         this.plan = plan;
         this.progress = progress;
@@ -79,11 +79,11 @@ public final class LocalCluster {
     /** The cluster in a directory, or a new one of a given size if there is none. A cluster does not change its size. */
     public static LocalCluster openOrCreate(Path directory, Size size, boolean sizeIsGiven, Consumer<String> progress) {
         Path absolute = directory.toAbsolutePath().normalize();
-        Optional<ClusterPlan> existing = ClusterFile.read(absolute);
+        Optional<ClusterLayout> existing = ClusterFile.read(absolute);
         if (existing.isEmpty()) {
             return create(absolute, size, progress);
         }
-        ClusterPlan plan = existing.get();
+        ClusterLayout plan = existing.get();
         Size actual = new Size(plan.masters().size(), plan.workers().size(), plan.slots(), plan.executor());
         if (sizeIsGiven && !actual.equals(size)) {
             throw new LocalClusterException("the cluster in " + absolute + " has " + describe(actual) + ", not "
@@ -99,7 +99,7 @@ public final class LocalCluster {
 
     private static LocalCluster create(Path directory, Size size, Consumer<String> progress) {
         try {
-            OwnDirectories.create(directory);
+            PrivateDirectories.create(directory);
             try (Stream<Path> files = Files.list(directory)) {
                 if (files.findAny().isPresent()) {
                     throw new LocalClusterException(directory
@@ -128,9 +128,9 @@ public final class LocalCluster {
             workers.add("w" + number);
         }
         String id = "local-" + UUID.randomUUID().toString().substring(0, 8);
-        ClusterPlan plan = new ClusterPlan(id, masters, workers, size.slots(), size.executor(), false, "");
+        ClusterLayout plan = new ClusterLayout(id, masters, workers, size.slots(), size.executor(), false, "");
         ClusterFile.write(directory, plan);
-        new LocalSecurity(directory).choose(LocalSecurity.isUsual(), plan);
+        new LocalSecurity(directory).choose(LocalSecurity.isSecureByDefault(), plan);
         return new LocalCluster(directory, plan, progress);
     }
 
@@ -148,12 +148,12 @@ public final class LocalCluster {
             throw new LocalClusterException("the cluster in " + directory + " runs with the home " + plan.home()
                     + ": stop it before you start it with another one");
         }
-        plan = plan.withHome(place);
+        plan = plan.withWarehouse(place);
         ClusterFile.write(directory, plan);
     }
 
     /** What it consists of. */
-    public ClusterPlan plan() {
+    public ClusterLayout plan() {
         return plan;
     }
 
@@ -177,7 +177,7 @@ public final class LocalCluster {
 
     /** How it is open to strangers or to its jobs, in sentences. */
     public List<String> warnings() {
-        try (MasterClient client = new MasterClient(MasterAddresses.parse(masters()), ASK_PATIENCE)) {
+        try (MasterClient client = new MasterClient(MasterAddresses.parse(masters()), ASK_TIMEOUT)) {
             return client.ask(ClientGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance())
                     .getWarningsList();
         } catch (JangadaException e) {
@@ -196,15 +196,15 @@ public final class LocalCluster {
      * @return the names of those that were started
      */
     public List<String> start() {
-        return start(START_PATIENCE);
+        return start(START_TIMEOUT);
     }
 
     /** {@link #start()} with patience of one's own choice, such as on a busy machine. */
-    public List<String> start(Duration patience) {
-        return startAndWait(plan.names(), patience);
+    public List<String> start(Duration timeout) {
+        return startAndWait(plan.names(), timeout);
     }
 
-    private List<String> startAndWait(List<String> names, Duration patience) {
+    private List<String> startAndWait(List<String> names, Duration timeout) {
         List<String> started = new ArrayList<>();
         for (String name : names) {
             if (launch(name)) {
@@ -214,7 +214,7 @@ public final class LocalCluster {
         if (!started.isEmpty()) {
             progress.accept("started " + String.join(", ", started) + "; waiting for a leader with all workers");
         }
-        awaitReady(names, patience);
+        awaitReady(names, timeout);
         if (!plan.founded()) {
             plan = plan.asFounded();
             ClusterFile.write(directory, plan);
@@ -278,14 +278,14 @@ public final class LocalCluster {
      * Waits until a leader answers, all running workers are with it, and all running masters see these; fails at once if one of these
      * processes ends.
      */
-    private void awaitReady(List<String> expected, Duration patience) {
+    private void awaitReady(List<String> expected, Duration timeout) {
         expected.forEach(name -> checkRuns(process(name))); // which knows why a process has ended
         requireMajority();
         Set<String> workers = plan.workers().stream()
                 .filter(name -> process(name).running().isPresent())
                 .collect(Collectors.toSet());
-        long deadline = System.nanoTime() + patience.toNanos();
-        try (MasterClient client = new MasterClient(MasterAddresses.parse(masters()), ASK_PATIENCE)) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        try (MasterClient client = new MasterClient(MasterAddresses.parse(masters()), ASK_TIMEOUT)) {
             for (Optional<String> lack = lack(client, workers, expected);
                     lack.isPresent();
                     lack = lack(client, workers, expected)) {
@@ -293,7 +293,7 @@ public final class LocalCluster {
                     checkRuns(process(name));
                 }
                 if (System.nanoTime() > deadline) {
-                    throw new LocalClusterException("the cluster is not ready after " + patience.toSeconds() + " s: "
+                    throw new LocalClusterException("the cluster is not ready after " + timeout.toSeconds() + " s: "
                             + lack.get() + "; see the logs in " + directory.resolve("logs"));
                 }
                 TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
@@ -354,7 +354,7 @@ public final class LocalCluster {
     }
 
     private static Set<String> working(String address) {
-        try (MasterClient client = new MasterClient(MasterAddresses.parse(address), ASK_PATIENCE)) {
+        try (MasterClient client = new MasterClient(MasterAddresses.parse(address), ASK_TIMEOUT)) {
             return client.masterList().getMastersList().stream()
                     .filter(master -> ROLES.contains(master.getRole()) && master.getAppliedIndex() >= 0)
                     .map(MasterInfo::getId)
@@ -385,19 +385,19 @@ public final class LocalCluster {
     }
 
     /** A way to end a process. */
-    private interface Ending {
+    private interface Termination {
         /** Returns whether it had to be killed. */
-        boolean end(ProcessHandle process, Duration patience);
+        boolean end(ProcessHandle process, Duration timeout);
     }
 
-    private List<String> stop(List<String> names, Ending ending) {
+    private List<String> stop(List<String> names, Termination ending) {
         return names.parallelStream()
                 .filter(name -> process(name)
                         .running()
                         .map(process -> {
-                            if (ending.end(process, STOP_PATIENCE)) {
-                                progress.accept(name + " did not end within " + STOP_PATIENCE.toSeconds()
-                                        + " s and was killed");
+                            if (ending.end(process, STOP_TIMEOUT)) {
+                                progress.accept(
+                                        name + " did not end within " + STOP_TIMEOUT.toSeconds() + " s and was killed");
                             }
                             return true;
                         })
@@ -415,7 +415,7 @@ public final class LocalCluster {
     /** Ends one process and starts it again with the data it has. */
     public void restart(String name) {
         stop(List.of(checked(name)), ServerProcess::stop);
-        startAndWait(List.of(name), START_PATIENCE);
+        startAndWait(List.of(name), START_TIMEOUT);
     }
 
     /**
@@ -464,7 +464,7 @@ public final class LocalCluster {
 
     /** The masters as one of them sees them; empty if none answers. */
     public Optional<ListMastersResponse> askMasters() {
-        try (MasterClient client = new MasterClient(MasterAddresses.parse(masters()), ASK_PATIENCE)) {
+        try (MasterClient client = new MasterClient(MasterAddresses.parse(masters()), ASK_TIMEOUT)) {
             return Optional.of(client.masterList());
         } catch (JangadaException e) {
             return Optional.empty();
@@ -473,7 +473,7 @@ public final class LocalCluster {
 
     /** The workers as the leader sees them; empty if there is none. */
     public List<WorkerInfo> askWorkers() {
-        try (MasterClient client = new MasterClient(MasterAddresses.parse(masters()), ASK_PATIENCE)) {
+        try (MasterClient client = new MasterClient(MasterAddresses.parse(masters()), ASK_TIMEOUT)) {
             return client.workers();
         } catch (JangadaException e) {
             return List.of();

@@ -1,15 +1,15 @@
 package dev.jangada.cli.cluster;
 
-import dev.jangada.client.rpc.MasterAddresses;
+import dev.jangada.client.address.MasterAddresses;
 import dev.jangada.security.CertificateAuthority;
 import dev.jangada.security.Credentials;
 import dev.jangada.security.CredentialsException;
 import dev.jangada.security.Identity;
 import dev.jangada.security.LoginToken;
 import dev.jangada.security.PemFiles;
-import dev.jangada.storage.MountView;
-import dev.jangada.worker.executor.Sandbox;
-import dev.jangada.worker.local.OwnDirectories;
+import dev.jangada.storage.MountNamespace;
+import dev.jangada.worker.executor.process.Sandbox;
+import dev.jangada.worker.local.PrivateDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -50,12 +50,12 @@ public record LocalSecurity(Path cluster) {
     }
 
     /** Whether a new cluster gets certificates, unless the command line says otherwise. */
-    public static boolean isUsual() {
+    public static boolean isSecureByDefault() {
         return !"none".equals(System.getenv("JANGADA_SECURITY"));
     }
 
     /** Issues what is missing or ends soon; or turns security off. */
-    void choose(boolean isSecure, ClusterPlan plan) {
+    void choose(boolean isSecure, ClusterLayout plan) {
         try {
             if (!isSecure) {
                 Files.deleteIfExists(owner());
@@ -72,7 +72,7 @@ public record LocalSecurity(Path cluster) {
         }
     }
 
-    private static String kind(String name, ClusterPlan plan) {
+    private static String kind(String name, ClusterLayout plan) {
         return plan.workers().contains(name) ? "worker" : "master";
     }
 
@@ -80,7 +80,7 @@ public record LocalSecurity(Path cluster) {
         Path place = authority().place(kind, name);
         if (!Files.exists(place.resolve("tls.crt"))
                 || Credentials.in(place).warning().isPresent()) {
-            authority().issue(kind + "/" + name + role, List.of(), CertificateAuthority.LIFE, place);
+            authority().issue(kind + "/" + name + role, List.of(), CertificateAuthority.VALIDITY, place);
         }
     }
 
@@ -92,7 +92,7 @@ public record LocalSecurity(Path cluster) {
     }
 
     /** The options of a process. */
-    List<String> arguments(String name, ClusterPlan plan) {
+    List<String> arguments(String name, ClusterLayout plan) {
         if (profile().isEmpty()) {
             return List.of("--security", "none");
         }
@@ -124,12 +124,12 @@ public record LocalSecurity(Path cluster) {
     }
 
     /** {@code how} a process is started, and for a worker with a sandbox so that it can't change the files of the others. */
-    NodeOptions confine(String name, ClusterPlan plan, NodeOptions how) {
-        String wish = how.environment().getOrDefault("JANGADA_SANDBOX", System.getenv("JANGADA_SANDBOX"));
+    NodeOptions confine(String name, ClusterLayout plan, NodeOptions how) {
+        String sandboxMode = how.environment().getOrDefault("JANGADA_SANDBOX", System.getenv("JANGADA_SANDBOX"));
         if (profile().isEmpty()
                 || !plan.workers().contains(name)
                 || !plan.executor().equals("process")
-                || "none".equals(wish)) {
+                || "none".equals(sandboxMode)) {
             return how;
         }
         Sandbox around = Sandbox.aroundWorker(
@@ -137,12 +137,12 @@ public record LocalSecurity(Path cluster) {
                 made(cluster.resolve("nodes").resolve(name)),
                 authority().directory(),
                 authority().place("worker", name));
-        return how.withWrapper(around.wrapper()).withJvm("-D" + MountView.PROPERTY + "=" + MountView.name());
+        return how.withWrapper(around.wrapper()).withJvm("-D" + MountNamespace.PROPERTY + "=" + MountNamespace.name());
     }
 
     private static Path made(Path directory) {
         try {
-            OwnDirectories.create(directory);
+            PrivateDirectories.create(directory);
             return directory;
         } catch (IOException e) {
             throw new LocalClusterException("cannot make " + directory + ": " + e.getMessage(), e);

@@ -60,7 +60,7 @@ final class ServerProcess {
             return ProcessHandle.of(pid)
                     .filter(ServerProcess::isAlive)
                     .filter(process -> startOf(process).equals(start))
-                    .or(this::startedAgainByOthers)
+                    .or(this::findExternallyRestarted)
                     .map(ServerProcess::unwrapped);
         } catch (NoSuchFileException e) {
             return Optional.empty();
@@ -70,7 +70,7 @@ final class ServerProcess {
         }
     }
 
-    private Optional<ProcessHandle> startedAgainByOthers() {
+    private Optional<ProcessHandle> findExternallyRestarted() {
         return ProcessHandle.allProcesses()
                 .filter(process -> isOnDirectory(process, home))
                 .findFirst();
@@ -146,10 +146,10 @@ final class ServerProcess {
     }
 
     /** Asks the process to end, and makes it end when it has not done so in time. Returns whether it had to. */
-    static boolean stop(ProcessHandle process, Duration patience) {
+    static boolean stop(ProcessHandle process, Duration timeout) {
         ProcessHandle last = wrapperOf(process);
         process.destroy();
-        if (hasEnded(last, patience)) {
+        if (hasEnded(last, timeout)) {
             return false;
         }
         kill(process);
@@ -160,9 +160,9 @@ final class ServerProcess {
      * Asks the process to end, and again until it does so at once; makes it end when it has not done so in time. Returns
      * whether it had to.
      */
-    static boolean stopAtOnce(ProcessHandle process, Duration patience) {
+    static boolean stopAtOnce(ProcessHandle process, Duration timeout) {
         ProcessHandle last = wrapperOf(process);
-        long deadline = System.nanoTime() + patience.toNanos();
+        long deadline = System.nanoTime() + timeout.toNanos();
         do {
             process.destroy();
             if (hasEnded(last, ASK_AGAIN)) {
@@ -180,8 +180,8 @@ final class ServerProcess {
         hasEnded(last, Duration.ofSeconds(10));
     }
 
-    private static boolean hasEnded(ProcessHandle process, Duration patience) {
-        long deadline = System.nanoTime() + patience.toNanos();
+    private static boolean hasEnded(ProcessHandle process, Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
         try {
             while (isAlive(process)) {
                 if (System.nanoTime() > deadline) {

@@ -8,10 +8,10 @@ import java.util.Locale;
  *
  * @param key words joined by hyphens
  * @param label what a value looks like, for help; empty for a switch, which is {@code true} or {@code false}
- * @param otherwise the default; empty means that there is none
- * @param about what it is for
+ * @param defaultValue the default; empty means that there is none
+ * @param description what it is for
  */
-public record Setting(String key, String label, String otherwise, String about) {
+public record Setting(String key, String label, String defaultValue, String description) {
 
     /** A setting with a value. */
     public static Setting of(String key, String label, String otherwise, String about) {

@@ -1,6 +1,6 @@
 package dev.jangada.cli.config;
 
-import dev.jangada.client.rpc.HostPort;
+import dev.jangada.client.address.HostPort;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
@@ -72,7 +72,7 @@ public final class Settings {
         if (property != null) {
             return new Value(property.strip(), file.map(Path::toString).orElse(""));
         }
-        return new Value(setting.otherwise(), "default");
+        return new Value(setting.defaultValue(), "default");
     }
 
     private Properties load(Path file) {

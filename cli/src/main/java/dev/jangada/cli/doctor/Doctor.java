@@ -1,11 +1,11 @@
 package dev.jangada.cli.doctor;
 
-import dev.jangada.cli.doctor.Connections.Port;
+import dev.jangada.cli.doctor.ConnectionChecks.Port;
 import dev.jangada.cli.doctor.Finding.Check;
-import dev.jangada.cli.doctor.Node.ClockOffset;
+import dev.jangada.cli.doctor.NodeReport.ClockOffset;
 import dev.jangada.client.JangadaException;
-import dev.jangada.client.rpc.HostPort;
-import dev.jangada.client.rpc.MasterClient;
+import dev.jangada.client.address.HostPort;
+import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.protocol.PortCheck;
 import dev.jangada.protocol.v1.ClientGrpc;
 import dev.jangada.protocol.v1.GetStatusRequest;
@@ -50,8 +50,8 @@ public final class Doctor {
 
     private final MasterClient client;
     private final List<Finding> findings = new ArrayList<>();
-    private final Connections connections = new Connections();
-    private final List<Node> nodes = new ArrayList<>();
+    private final ConnectionChecks connections = new ConnectionChecks();
+    private final List<NodeReport> nodes = new ArrayList<>();
     private final Set<HostPort> asked = new HashSet<>();
     private final Set<String> answered = new TreeSet<>();
     private final Map<String, MasterInfo> members = new LinkedHashMap<>();
@@ -77,7 +77,7 @@ public final class Doctor {
             }
             if (!member.getHttpAddress().isEmpty()) {
                 HostPort console = HostPort.parse(member.getHttpAddress());
-                connections.add(Connections.THIS_HOST, Port.HTTP, console, connect(console));
+                connections.add(ConnectionChecks.THIS_HOST, Port.HTTP, console, connect(console));
             }
         }
         findings.addAll(connections.findings());
@@ -133,7 +133,7 @@ public final class Doctor {
                 result = classify(address, e);
             }
         }
-        connections.add(Connections.THIS_HOST, Port.API, address, result);
+        connections.add(ConnectionChecks.THIS_HOST, Port.API, address, result);
     }
 
     /** A master that refuses the role of a certificate, such as a worker's, has verified that certificate. */
@@ -156,7 +156,7 @@ public final class Doctor {
         }
         group.forEach(members::putIfAbsent);
         homes.add(self.getHome());
-        nodes.add(new Node(
+        nodes.add(new NodeReport(
                 "master " + id,
                 self.getResources(),
                 self.getCertificate(),
@@ -242,7 +242,7 @@ public final class Doctor {
         long after = System.currentTimeMillis();
         for (WorkerInfo worker : workers) {
             long earliest = before - worker.getLastHeardMillisAgo() - MAX_METRICS_AGE_MILLIS;
-            nodes.add(new Node(
+            nodes.add(new NodeReport(
                     "worker " + worker.getId(),
                     worker.getMetrics().getResources(),
                     worker.getMetrics().getCertificate(),

@@ -1,7 +1,7 @@
 package dev.jangada.cli.doctor;
 
 import dev.jangada.cli.doctor.Finding.Check;
-import dev.jangada.cli.doctor.Node.ClockOffset;
+import dev.jangada.cli.doctor.NodeReport.ClockOffset;
 import dev.jangada.protocol.ResourceUse;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -20,13 +20,13 @@ final class NodeChecks {
     private NodeChecks() {}
 
     /** Compares each clock with the median, so that one wrong clock is not blamed on the others. */
-    static List<Finding> clocks(List<Node> nodes) {
+    static List<Finding> clocks(List<NodeReport> nodes) {
         Map<String, ClockOffset> clocks = new LinkedHashMap<>();
         nodes.forEach(node -> node.clock().ifPresent(clock -> clocks.put(node.name(), clock)));
         if (clocks.isEmpty()) {
             return List.of(Finding.skipped(Check.CLOCKS, "No master or worker has reported its time."));
         }
-        clocks.put(Connections.THIS_HOST, new ClockOffset(0, 0));
+        clocks.put(ConnectionChecks.THIS_HOST, new ClockOffset(0, 0));
         Map.Entry<String, ClockOffset> median = clocks.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue(Comparator.comparingLong(ClockOffset::middleMillis)))
                 .toList()
@@ -49,8 +49,8 @@ final class NodeChecks {
                 : findings;
     }
 
-    static List<Finding> disks(List<Node> nodes) {
-        List<Node> measured = nodes.stream()
+    static List<Finding> disks(List<NodeReport> nodes) {
+        List<NodeReport> measured = nodes.stream()
                 .filter(node -> node.resources().getDiskBytes() > 0)
                 .toList();
         List<Finding> full = measured.stream()
@@ -72,7 +72,7 @@ final class NodeChecks {
                         .orElse(Finding.skipped(Check.DISKS, "No master or worker has reported its disk.")));
     }
 
-    private static String free(Node node) {
+    private static String free(NodeReport node) {
         return String.format(
                 Locale.ROOT,
                 "%,d of %,d MB are free",
@@ -80,8 +80,8 @@ final class NodeChecks {
                 node.resources().getDiskBytes() / 1_000_000);
     }
 
-    static List<Finding> certificates(List<Node> nodes) {
-        List<Node> holders = nodes.stream()
+    static List<Finding> certificates(List<NodeReport> nodes) {
+        List<NodeReport> holders = nodes.stream()
                 .filter(node -> node.certificate().getEndsAtMillis() > 0)
                 .toList();
         List<Finding> ending = holders.stream()

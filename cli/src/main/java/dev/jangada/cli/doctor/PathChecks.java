@@ -8,9 +8,9 @@ import dev.jangada.protocol.v1.QueryStorageResponse;
 import dev.jangada.protocol.v1.StorageAnswer;
 import dev.jangada.protocol.v1.StorageQuery;
 import dev.jangada.storage.AbsolutePaths;
-import dev.jangada.storage.DirectoryView;
 import dev.jangada.storage.StorageException;
-import dev.jangada.storage.Storages;
+import dev.jangada.storage.fingerprint.DirectoryFingerprint;
+import dev.jangada.storage.routing.Storages;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,7 +37,9 @@ final class PathChecks {
 
     /** What the workers that answered see at a path, and what this host sees. */
     private record Look(
-            Map<DirectoryView, List<String>> views, List<StorageAnswer> answers, Optional<DirectoryView> here) {
+            Map<DirectoryFingerprint, List<String>> views,
+            List<StorageAnswer> answers,
+            Optional<DirectoryFingerprint> here) {
         boolean allAgree() {
             return views.size() == 1 && here.filter(views::containsKey).isPresent();
         }
@@ -126,7 +128,7 @@ final class PathChecks {
                     "Mount one shared file system at this path on all workers. Compare 'findmnt -T " + path
                             + "' on their hosts."));
         }
-        DirectoryView shared = look.views.keySet().iterator().next();
+        DirectoryFingerprint shared = look.views.keySet().iterator().next();
         List<String> readOnly = workers(look, answer -> answer.getWritableList().contains(false));
         List<Finding> findings = new ArrayList<>();
         if (!readOnly.isEmpty()) {
@@ -168,15 +170,17 @@ final class PathChecks {
                                 .setDirectories(PathList.newBuilder().addPaths(path)))
                         .build())
                 .getAnswersList();
-        Map<DirectoryView, List<String>> views = new LinkedHashMap<>();
+        Map<DirectoryFingerprint, List<String>> views = new LinkedHashMap<>();
         for (StorageAnswer answer : answers) {
             if (answer.getViewsCount() == 1) {
-                views.computeIfAbsent(DirectoryView.decode(answer.getViews(0).toByteArray()), view -> new ArrayList<>())
+                views.computeIfAbsent(
+                                DirectoryFingerprint.decode(answer.getViews(0).toByteArray()),
+                                view -> new ArrayList<>())
                         .add(answer.getWorker());
             }
         }
         try {
-            return new Look(views, answers, Optional.of(DirectoryView.of(path)));
+            return new Look(views, answers, Optional.of(DirectoryFingerprint.of(path)));
         } catch (StorageException e) {
             return new Look(views, answers, Optional.empty()); // This host need not have access to the storage.
         }

@@ -3,17 +3,17 @@ package dev.jangada.cli.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.jangada.cli.doctor.Connections.Port;
+import dev.jangada.cli.doctor.ConnectionChecks.Port;
 import dev.jangada.cli.doctor.Finding.Check;
 import dev.jangada.cli.doctor.Finding.Result;
-import dev.jangada.cli.doctor.Node.ClockOffset;
-import dev.jangada.client.rpc.HostPort;
+import dev.jangada.cli.doctor.NodeReport.ClockOffset;
+import dev.jangada.client.address.HostPort;
 import dev.jangada.protocol.v1.CertificateInfo;
 import dev.jangada.protocol.v1.QueryStorageResponse;
 import dev.jangada.protocol.v1.Reachability;
 import dev.jangada.protocol.v1.Resources;
 import dev.jangada.protocol.v1.StorageAnswer;
-import dev.jangada.storage.DirectoryView;
+import dev.jangada.storage.fingerprint.DirectoryFingerprint;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,7 +42,7 @@ class ChecksTest {
     @ParameterizedTest
     @EnumSource(value = Reachability.class, names = "REACHED", mode = EnumSource.Mode.EXCLUDE)
     void hostThatFailsEverybodyIsOneFailure(Reachability result) {
-        Connections connections = new Connections();
+        ConnectionChecks connections = new ConnectionChecks();
         connections.add("m1", Port.RAFT, HostPort.parse("m3:7101"), result);
         connections.add("m2", Port.API, HostPort.parse("m3:7102"), result);
         connections.add("m1", Port.API, HostPort.parse("m2:7102"), Reachability.REACHED);
@@ -54,14 +54,14 @@ class ChecksTest {
 
     @Test
     void closedConsolePortIsOnlyAWarning() {
-        Connections connections = new Connections();
-        connections.add(Connections.THIS_HOST, Port.HTTP, HostPort.parse("m1:7103"), Reachability.NO_ANSWER);
+        ConnectionChecks connections = new ConnectionChecks();
+        connections.add(ConnectionChecks.THIS_HOST, Port.HTTP, HostPort.parse("m1:7103"), Reachability.NO_ANSWER);
 
         assertThat(connections.findings()).extracting(Finding::result).containsExactly(Result.WARN, Result.OK);
     }
 
-    private static Node clock(String name, long minMillis, long maxMillis) {
-        return new Node(
+    private static NodeReport clock(String name, long minMillis, long maxMillis) {
+        return new NodeReport(
                 name,
                 Resources.getDefaultInstance(),
                 CertificateInfo.getDefaultInstance(),
@@ -87,9 +87,9 @@ class ChecksTest {
 
     @Test
     void fullDiskAndExpiringCertificateAreNamed() {
-        List<Node> nodes = List.of(
+        List<NodeReport> nodes = List.of(
                 clock("master m1", 0, 0),
-                new Node(
+                new NodeReport(
                         "worker w1",
                         Resources.newBuilder().setDiskBytes(100_000_000).build(),
                         CertificateInfo.newBuilder()
@@ -108,7 +108,7 @@ class ChecksTest {
     private static StorageAnswer sees(String worker, long inode, boolean isWritable) {
         return StorageAnswer.newBuilder()
                 .setWorker(worker)
-                .addViews(ByteString.copyFrom(new DirectoryView(0, inode, 1).encode()))
+                .addViews(ByteString.copyFrom(new DirectoryFingerprint(0, inode, 1).encode()))
                 .addWritable(isWritable)
                 .build();
     }

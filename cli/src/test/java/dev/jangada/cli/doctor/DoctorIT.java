@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.jangada.cli.doctor.Finding.Check;
 import dev.jangada.cli.doctor.Finding.Result;
-import dev.jangada.client.rpc.MasterAddresses;
-import dev.jangada.client.rpc.MasterClient;
+import dev.jangada.client.address.MasterAddresses;
+import dev.jangada.client.internal.rpc.MasterClient;
 import dev.jangada.embedded.EmbeddedCluster;
 import java.nio.file.Path;
 import java.time.Duration;

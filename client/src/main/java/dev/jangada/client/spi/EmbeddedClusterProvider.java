@@ -1,6 +1,6 @@
 package dev.jangada.client.spi;
 
-import dev.jangada.client.rpc.MasterAddresses;
+import dev.jangada.client.address.MasterAddresses;
 import java.util.ServiceLoader;
 
 /** Starts a cluster within this JVM. Found by {@link ServiceLoader} in {@code jangada-embedded}. Thread-safe. */

@@ -1,7 +1,5 @@
 package dev.jangada.master.artifact;
 
-import dev.jangada.master.grpc.ArtifactDisk;
-
 /**
  * Bounds the artifacts that a master keeps.
  *
@@ -10,5 +8,5 @@ import dev.jangada.master.grpc.ArtifactDisk;
  */
 public record ArtifactLimits(long artifactBytes, long totalBytes) {
     /** 256 MiB for each, 4 GiB for all. */
-    public static final ArtifactLimits DEFAULT = new ArtifactLimits(ArtifactDisk.LENGTH_MAX, 4L << 30);
+    public static final ArtifactLimits DEFAULT = new ArtifactLimits(ArtifactRepository.LENGTH_MAX, 4L << 30);
 }

@@ -1,6 +1,5 @@
 package dev.jangada.master.artifact;
 
-import dev.jangada.master.grpc.ArtifactDisk;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
@@ -24,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Artifacts in a directory: {@code DIR/DIGEST} for each, and {@code DIR/incoming/} for what is not complete. Thread-safe:
  * the index is guarded by this object, files are written and read outside of its lock.
  */
-public final class ArtifactStore implements ArtifactDisk {
+public final class ArtifactStore implements ArtifactRepository {
     private static final Logger LOG = LoggerFactory.getLogger(ArtifactStore.class);
     private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{64}");
 
@@ -52,7 +51,7 @@ public final class ArtifactStore implements ArtifactDisk {
         return open(directory, limits, System::nanoTime);
     }
 
-    static ArtifactStore open(Path directory, ArtifactLimits limits, LongSupplier nanoTime) throws IOException {
+    public static ArtifactStore open(Path directory, ArtifactLimits limits, LongSupplier nanoTime) throws IOException {
         ArtifactStore store = new ArtifactStore(directory.toAbsolutePath(), limits, nanoTime);
         store.scan();
         return store;

@@ -1,6 +1,5 @@
 package dev.jangada.master.artifact;
 
-import dev.jangada.master.grpc.ArtifactDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -13,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** An artifact on its way to the disk, under a name of its own until it is known to be what it claims to be. */
-final class IncomingArtifact implements ArtifactDisk.Incoming {
+final class IncomingArtifact implements ArtifactRepository.Incoming {
     private static final Logger LOG = LoggerFactory.getLogger(IncomingArtifact.class);
 
     private final ArtifactStore store;

@@ -1,13 +1,13 @@
 package dev.jangada.master.codec;
 
-import dev.jangada.core.AttemptResult;
 import dev.jangada.core.CounterSet;
-import dev.jangada.core.Failure;
-import dev.jangada.core.FetchErrorKind;
-import dev.jangada.core.LogTail;
-import dev.jangada.core.PartMetadata;
-import dev.jangada.core.PlanSummary;
-import dev.jangada.core.PoisonRecord;
+import dev.jangada.core.command.AttemptResult;
+import dev.jangada.core.command.Failure;
+import dev.jangada.core.command.FetchErrorKind;
+import dev.jangada.core.command.LogTail;
+import dev.jangada.core.command.PartMetadata;
+import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.PoisonRecord;
 import dev.jangada.protocol.v1.AttemptFailure;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.FailureKind;
@@ -128,17 +128,17 @@ public final class AttemptCodec {
         return encoded.build();
     }
 
-    public static StepLabel encode(dev.jangada.core.StepLabel label) {
+    public static StepLabel encode(dev.jangada.core.command.StepLabel label) {
         StepLabel.Builder encoded = StepLabel.newBuilder()
                 .setCall(label.call())
                 .setRound(label.round())
-                .setMostRounds(label.mostRounds());
+                .setMostRounds(label.maxRounds());
         label.left().ifPresent(encoded::setLeft);
         return encoded.build();
     }
 
-    static dev.jangada.core.StepLabel decode(StepLabel label) {
-        return new dev.jangada.core.StepLabel(
+    static dev.jangada.core.command.StepLabel decode(StepLabel label) {
+        return new dev.jangada.core.command.StepLabel(
                 label.getCall(),
                 label.hasLeft() ? Optional.of(label.getLeft()) : Optional.empty(),
                 label.getRound(),

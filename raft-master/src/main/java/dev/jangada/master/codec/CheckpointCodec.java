@@ -1,8 +1,8 @@
 package dev.jangada.master.codec;
 
 import dev.jangada.core.CounterSet;
-import dev.jangada.core.state.Checkpoint;
-import dev.jangada.core.state.Checkpoints;
+import dev.jangada.core.value.Checkpoint;
+import dev.jangada.core.value.Checkpoints;
 import dev.jangada.protocol.v1.SavedCheckpoint;
 import dev.jangada.protocol.v1.SavedCheckpoints;
 import dev.jangada.protocol.v1.StoredResult;

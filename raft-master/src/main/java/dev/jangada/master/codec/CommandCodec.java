@@ -2,8 +2,8 @@ package dev.jangada.master.codec;
 
 import com.google.protobuf.ByteString;
 import dev.jangada.core.Blob;
-import dev.jangada.core.Command;
 import dev.jangada.core.TaskId;
+import dev.jangada.core.command.Command;
 import dev.jangada.protocol.v1.AddSplitsCommand;
 import dev.jangada.protocol.v1.AssignAttemptCommand;
 import dev.jangada.protocol.v1.LoggedCommand;
@@ -42,7 +42,7 @@ public final class CommandCodec {
             case REVOKE ->
                 new Command.Revoke(
                         logged.getRevoke().getSubject(), logged.getRevoke().getIssuedBeforeMillis());
-            case RECORD_EVENT -> new Command.RecordEvent(AccountsCodec.decode(logged.getRecordEvent()));
+            case RECORD_EVENT -> new Command.RecordEvent(AccountingCodec.decode(logged.getRecordEvent()));
             case FENCE_WORKER ->
                 new Command.FenceWorker(
                         IdCodec.decode(logged.getFenceWorker().getWorker()),
@@ -88,7 +88,7 @@ public final class CommandCodec {
                         IdCodec.decode(logged.getCommitAttempt().getAttempt()),
                         IdCodec.decode(logged.getCommitAttempt().getWorker()),
                         AttemptCodec.decode(logged.getCommitAttempt().getOutcome()),
-                        AccountsCodec.statistics(
+                        AccountingCodec.statistics(
                                 logged.getCommitAttempt().getRunMillis(),
                                 logged.getCommitAttempt().getOutcome().getHotKey()));
             case FAIL_ATTEMPT ->

@@ -1,7 +1,7 @@
 package dev.jangada.master.codec;
 
 import dev.jangada.core.Blob;
-import dev.jangada.core.Command;
+import dev.jangada.core.command.Command;
 import dev.jangada.protocol.v1.AddSplitsCommand;
 import dev.jangada.protocol.v1.AssignAttemptCommand;
 import dev.jangada.protocol.v1.AttemptOutcome;
@@ -102,7 +102,7 @@ final class CommandEncoder implements Command.Visitor<LoggedCommand> {
                         .setIndex(command.task().index())
                         .setWorker(IdCodec.encode(command.worker()))
                         .setReason(command.reason())
-                        .setBackup(command.isBackup()))
+                        .setBackup(command.isSpeculative()))
                 .build();
     }
 
@@ -130,7 +130,7 @@ final class CommandEncoder implements Command.Visitor<LoggedCommand> {
     @Override
     public LoggedCommand commitAttempt(Command.CommitAttempt command) {
         AttemptOutcome.Builder outcome = AttemptCodec.encode(command.result()).toBuilder();
-        AccountsCodec.hotKey(command.statistics()).ifPresent(outcome::setHotKey);
+        AccountingCodec.hotKey(command.statistics()).ifPresent(outcome::setHotKey);
         return LoggedCommand.newBuilder()
                 .setCommitAttempt(CommitAttemptCommand.newBuilder()
                         .setAttempt(IdCodec.encode(command.attempt()))
@@ -185,7 +185,7 @@ final class CommandEncoder implements Command.Visitor<LoggedCommand> {
                         .setReader(IdCodec.encode(command.reader()))
                         .setWorker(IdCodec.encode(command.worker()))
                         .setLost(IdCodec.encode(command.lost()))
-                        .setTrouble(AttemptCodec.encode(command.trouble()))
+                        .setTrouble(AttemptCodec.encode(command.errorKind()))
                         .setCause(command.cause()))
                 .build();
     }
@@ -231,7 +231,7 @@ final class CommandEncoder implements Command.Visitor<LoggedCommand> {
     @Override
     public LoggedCommand recordEvent(Command.RecordEvent command) {
         return LoggedCommand.newBuilder()
-                .setRecordEvent(AccountsCodec.encode(command.event()))
+                .setRecordEvent(AccountingCodec.encode(command.event()))
                 .build();
     }
 

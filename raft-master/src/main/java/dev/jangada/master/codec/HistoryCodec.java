@@ -1,7 +1,7 @@
 package dev.jangada.master.codec;
 
-import dev.jangada.core.state.HistoryEntry;
-import dev.jangada.core.state.JobHistoryEvent;
+import dev.jangada.core.event.HistoryEntry;
+import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.protocol.v1.SavedAttemptEnded;
 import dev.jangada.protocol.v1.SavedBackupStarted;
 import dev.jangada.protocol.v1.SavedCheckpointWritten;
@@ -24,106 +24,104 @@ final class HistoryCodec {
                 .setTimeMillis(entry.timeMillis())
                 .setTerm(entry.term())
                 .setIndex(entry.index());
-        return entry.what().accept(new Encoder(saved)).build();
+        return entry.event().accept(new Encoder(saved)).build();
     }
 
     private record Encoder(SavedHistoryEntry.Builder saved)
             implements JobHistoryEvent.Visitor<SavedHistoryEntry.Builder> {
         @Override
-        public SavedHistoryEntry.Builder jobMoved(JobHistoryEvent.JobMoved happening) {
+        public SavedHistoryEntry.Builder jobStateChanged(JobHistoryEvent.JobStateChanged event) {
             return saved.setJobMoved(SavedJobMoved.newBuilder()
-                    .setTo(StateConstants.JOB.encode(happening.to()))
-                    .setBecause(happening.because()));
+                    .setTo(StateEnums.JOB.encode(event.to()))
+                    .setBecause(event.reason()));
         }
 
         @Override
-        public SavedHistoryEntry.Builder leaderChanged(JobHistoryEvent.LeaderChanged happening) {
-            return saved.setLeaderChanged(SavedLeaderChanged.newBuilder()
-                    .setLeader(happening.leader())
-                    .setOutageMillis(happening.outageMillis()));
+        public SavedHistoryEntry.Builder leaderChanged(JobHistoryEvent.LeaderChanged event) {
+            return saved.setLeaderChanged(
+                    SavedLeaderChanged.newBuilder().setLeader(event.leader()).setOutageMillis(event.outageMillis()));
         }
 
         @Override
-        public SavedHistoryEntry.Builder backupStarted(JobHistoryEvent.BackupStarted happening) {
+        public SavedHistoryEntry.Builder speculationStarted(JobHistoryEvent.SpeculationStarted event) {
             return saved.setBackupStarted(SavedBackupStarted.newBuilder()
-                    .setAttempt(IdCodec.encode(happening.attempt()))
-                    .setWorker(IdCodec.encode(happening.worker()))
-                    .setWhy(happening.why()));
+                    .setAttempt(IdCodec.encode(event.attempt()))
+                    .setWorker(IdCodec.encode(event.worker()))
+                    .setWhy(event.reason()));
         }
 
         @Override
-        public SavedHistoryEntry.Builder attemptEnded(JobHistoryEvent.AttemptEnded happening) {
+        public SavedHistoryEntry.Builder attemptEnded(JobHistoryEvent.AttemptEnded event) {
             SavedAttemptEnded.Builder ended = SavedAttemptEnded.newBuilder()
-                    .setAttempt(IdCodec.encode(happening.attempt()))
-                    .setWorker(IdCodec.encode(happening.worker()))
-                    .setState(StateConstants.ATTEMPT.encode(happening.state()))
-                    .setWhy(happening.why());
-            happening.failure().map(AttemptCodec::encode).ifPresent(ended::setFailure);
+                    .setAttempt(IdCodec.encode(event.attempt()))
+                    .setWorker(IdCodec.encode(event.worker()))
+                    .setState(StateEnums.ATTEMPT.encode(event.state()))
+                    .setWhy(event.reason());
+            event.failure().map(AttemptCodec::encode).ifPresent(ended::setFailure);
             return saved.setAttemptEnded(ended);
         }
 
         @Override
-        public SavedHistoryEntry.Builder outputsLost(JobHistoryEvent.OutputsLost happening) {
+        public SavedHistoryEntry.Builder outputsLost(JobHistoryEvent.OutputsLost event) {
             SavedOutputsLost.Builder lost = SavedOutputsLost.newBuilder()
-                    .setHolder(IdCodec.encode(happening.holder()))
-                    .setCount(happening.count())
-                    .addAllMaps(happening.maps())
-                    .setCause(happening.cause());
-            happening.step().ifPresent(step -> lost.setStep(step.value()));
+                    .setHolder(IdCodec.encode(event.holder()))
+                    .setCount(event.count())
+                    .addAllMaps(event.maps())
+                    .setCause(event.cause());
+            event.step().ifPresent(step -> lost.setStep(step.value()));
             return saved.setOutputsLost(lost);
         }
 
         @Override
-        public SavedHistoryEntry.Builder taskAgain(JobHistoryEvent.TaskAgain happening) {
+        public SavedHistoryEntry.Builder taskRequeued(JobHistoryEvent.TaskRequeued event) {
             return saved.setTaskAgain(SavedTaskAgain.newBuilder()
-                    .setJob(happening.task().job().value())
-                    .setStage(IdCodec.encode(happening.task().kind()))
-                    .setIndex(happening.task().index())
-                    .setWhy(StateConstants.AGAIN.encode(happening.why())));
+                    .setJob(event.task().job().value())
+                    .setStage(IdCodec.encode(event.task().kind()))
+                    .setIndex(event.task().index())
+                    .setWhy(StateEnums.AGAIN.encode(event.reason())));
         }
 
         @Override
-        public SavedHistoryEntry.Builder recordSkipped(JobHistoryEvent.RecordSkipped happening) {
+        public SavedHistoryEntry.Builder recordSkipped(JobHistoryEvent.RecordSkipped event) {
             return saved.setRecordSkipped(SavedRecordSkipped.newBuilder()
-                    .setJob(happening.task().job().value())
-                    .setStage(IdCodec.encode(happening.task().kind()))
-                    .setIndex(happening.task().index())
-                    .setWhere(happening.where()));
+                    .setJob(event.task().job().value())
+                    .setStage(IdCodec.encode(event.task().kind()))
+                    .setIndex(event.task().index())
+                    .setWhere(event.where()));
         }
 
         @Override
-        public SavedHistoryEntry.Builder cleanupSkipped(JobHistoryEvent.CleanupSkipped happening) {
-            return saved.setCleanupSkipped(SavedCleanupSkipped.newBuilder().setWhy(happening.why()));
+        public SavedHistoryEntry.Builder cleanupSkipped(JobHistoryEvent.CleanupSkipped event) {
+            return saved.setCleanupSkipped(SavedCleanupSkipped.newBuilder().setWhy(event.reason()));
         }
 
         @Override
-        public SavedHistoryEntry.Builder stepBegan(JobHistoryEvent.StepBegan happening) {
-            happening.done().map(AttemptCodec::encode).ifPresent(saved::setStepDone);
-            return saved.setStepBegun(happening.step().value());
+        public SavedHistoryEntry.Builder stepBegan(JobHistoryEvent.StepBegan event) {
+            event.done().map(AttemptCodec::encode).ifPresent(saved::setStepDone);
+            return saved.setStepBegun(event.step().value());
         }
 
         @Override
-        public SavedHistoryEntry.Builder stepsUndone(JobHistoryEvent.StepsUndone happening) {
-            happening
-                    .rollback()
+        public SavedHistoryEntry.Builder stepsUndone(JobHistoryEvent.StepsUndone event) {
+            event.rollback()
                     .ifPresent(to -> saved.setRollback(SavedRollback.newBuilder()
                             .setSteps(to.steps())
                             .setRound(to.round())
                             .setUndoneSteps(to.undoneSteps())));
-            return saved.setStepsUndone(happening.cause());
+            return saved.setStepsUndone(event.cause());
         }
 
         @Override
-        public SavedHistoryEntry.Builder checkpointWritten(JobHistoryEvent.CheckpointWritten happening) {
+        public SavedHistoryEntry.Builder checkpointWritten(JobHistoryEvent.CheckpointWritten event) {
             return saved.setCheckpointWritten(SavedCheckpointWritten.newBuilder()
-                    .setSteps(happening.steps())
-                    .setRound(happening.round())
-                    .setTookMillis(happening.tookMillis()));
+                    .setSteps(event.steps())
+                    .setRound(event.round())
+                    .setTookMillis(event.tookMillis()));
         }
 
         @Override
-        public SavedHistoryEntry.Builder checkpointAbandoned(JobHistoryEvent.CheckpointAbandoned happening) {
-            return saved.setCheckpointAbandoned(happening.why());
+        public SavedHistoryEntry.Builder checkpointAbandoned(JobHistoryEvent.CheckpointAbandoned event) {
+            return saved.setCheckpointAbandoned(event.reason());
         }
     }
 
@@ -134,15 +132,15 @@ final class HistoryCodec {
     private static JobHistoryEvent decodeWhat(SavedHistoryEntry entry) throws MalformedMessageException {
         return switch (entry.getWhatCase()) {
             case JOB_MOVED ->
-                new JobHistoryEvent.JobMoved(
-                        StateConstants.JOB.decode(entry.getJobMoved().getTo()),
+                new JobHistoryEvent.JobStateChanged(
+                        StateEnums.JOB.decode(entry.getJobMoved().getTo()),
                         entry.getJobMoved().getBecause());
             case LEADER_CHANGED ->
                 new JobHistoryEvent.LeaderChanged(
                         entry.getLeaderChanged().getLeader(),
                         entry.getLeaderChanged().getOutageMillis());
             case BACKUP_STARTED ->
-                new JobHistoryEvent.BackupStarted(
+                new JobHistoryEvent.SpeculationStarted(
                         IdCodec.decode(entry.getBackupStarted().getAttempt()),
                         IdCodec.decode(entry.getBackupStarted().getWorker()),
                         entry.getBackupStarted().getWhy());
@@ -179,7 +177,7 @@ final class HistoryCodec {
         return new JobHistoryEvent.AttemptEnded(
                 IdCodec.decode(ended.getAttempt()),
                 IdCodec.decode(ended.getWorker()),
-                StateConstants.ATTEMPT.decode(ended.getState()),
+                StateEnums.ATTEMPT.decode(ended.getState()),
                 StateDecoder.decodeFailure(ended.getFailure()),
                 ended.getWhy());
     }
@@ -190,9 +188,9 @@ final class HistoryCodec {
     }
 
     private static JobHistoryEvent decode(SavedTaskAgain again) throws MalformedMessageException {
-        return new JobHistoryEvent.TaskAgain(
+        return new JobHistoryEvent.TaskRequeued(
                 IdCodec.task(again.getJob(), again.getStage(), again.getIndex()),
-                StateConstants.AGAIN.decode(again.getWhy()));
+                StateEnums.AGAIN.decode(again.getWhy()));
     }
 
     private static JobHistoryEvent decode(SavedCheckpointWritten written) {

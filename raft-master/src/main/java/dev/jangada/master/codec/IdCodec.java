@@ -1,6 +1,6 @@
 package dev.jangada.master.codec;
 
-import dev.jangada.api.JobId;
+import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;

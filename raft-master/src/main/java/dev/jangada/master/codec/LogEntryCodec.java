@@ -1,8 +1,8 @@
 package dev.jangada.master.codec;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.jangada.core.Command;
 import dev.jangada.core.LogFormat;
+import dev.jangada.core.command.Command;
 import dev.jangada.protocol.v1.LogEntry;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.jangada.master.codec;
 
-import dev.jangada.core.JobOrigin;
-import dev.jangada.core.JobSpec;
-import dev.jangada.core.state.Limits;
+import dev.jangada.core.Limits;
+import dev.jangada.core.command.JobOrigin;
+import dev.jangada.core.command.JobSpec;
 import dev.jangada.protocol.v1.Argument;
 import dev.jangada.protocol.v1.InputPath;
 import dev.jangada.protocol.v1.JobOptions;
@@ -69,7 +69,7 @@ public final class SpecCodec {
                 .setOverwrite(options.overwrite())
                 .setFailureBudget(options.failureBudget())
                 .setLossBudget(options.lossBudget())
-                .setBackups(options.backups())
+                .setBackups(options.speculation())
                 .setAttemptTimeoutMillis(options.attemptTimeoutMillis())
                 .setDeadlineMillis(options.deadlineMillis())
                 .setSkippableRecords(options.skippableRecords());
@@ -80,10 +80,10 @@ public final class SpecCodec {
     }
 
     /** Numbers that Java takes for negative are beyond what the core can see, so they are refused here. */
-    private static void number(String what, int unsigned, int most) throws MalformedMessageException {
+    private static void number(String what, int unsigned, int limit) throws MalformedMessageException {
         if (unsigned < 0) {
             throw new MalformedMessageException(
-                    what + " is " + Integer.toUnsignedString(unsigned) + ": it must be 0 to " + most);
+                    what + " is " + Integer.toUnsignedString(unsigned) + ": it must be 0 to " + limit);
         }
     }
 
@@ -110,7 +110,7 @@ public final class SpecCodec {
                         options.getOverwrite(),
                         options.getFailureBudget() == 0 ? fallback.failureBudget() : options.getFailureBudget(),
                         options.getLossBudget() == 0 ? fallback.lossBudget() : options.getLossBudget(),
-                        options.hasBackups() ? options.getBackups() : fallback.backups(),
+                        options.hasBackups() ? options.getBackups() : fallback.speculation(),
                         options.hasAttemptTimeoutMillis()
                                 ? options.getAttemptTimeoutMillis()
                                 : fallback.attemptTimeoutMillis(),

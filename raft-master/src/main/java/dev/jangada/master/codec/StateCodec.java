@@ -1,22 +1,22 @@
 package dev.jangada.master.codec;
 
-import dev.jangada.api.JobId;
+import dev.jangada.api.internal.JobId;
 import dev.jangada.core.Blob;
-import dev.jangada.core.JobSpec;
+import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.event.HistoryEntry;
+import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.state.ClusterImage;
 import dev.jangada.core.state.ClusterImage.AttemptImage;
 import dev.jangada.core.state.ClusterImage.JobImage;
 import dev.jangada.core.state.ClusterImage.StageImage;
 import dev.jangada.core.state.ClusterImage.TaskImage;
 import dev.jangada.core.state.ClusterImage.WorkerImage;
-import dev.jangada.core.state.FailedAttempt;
-import dev.jangada.core.state.FailureCause;
-import dev.jangada.core.state.FetchFailure;
-import dev.jangada.core.state.ForgottenJob;
-import dev.jangada.core.state.HistoryEntry;
-import dev.jangada.core.state.Revocation;
-import dev.jangada.core.state.TaskState;
-import dev.jangada.core.state.TermRecord;
+import dev.jangada.core.value.FailedAttempt;
+import dev.jangada.core.value.FailureCause;
+import dev.jangada.core.value.FetchFailure;
+import dev.jangada.core.value.ForgottenJob;
+import dev.jangada.core.value.Revocation;
+import dev.jangada.core.value.TermRecord;
 import dev.jangada.protocol.v1.SavedAttempt;
 import dev.jangada.protocol.v1.SavedFailedAttempt;
 import dev.jangada.protocol.v1.SavedForgottenJob;
@@ -56,7 +56,7 @@ public final class StateCodec {
         for (JobImage job : image.jobs()) {
             SavedJob.Builder saved = encode(job);
             JobSpec ofFirst =
-                    job.steps().place().map(place -> specs.get(place.first())).orElse(null);
+                    job.steps().step().map(place -> specs.get(place.first())).orElse(null);
             if (job.spec().equals(ofFirst)) {
                 saved.clearSpec(); // a large one, with each result that is kept, would fill the snapshot
             }
@@ -72,7 +72,7 @@ public final class StateCodec {
         for (WorkerImage worker : image.workers()) {
             state.addWorkers(encode(worker));
         }
-        AccountsCodec.encode(image, state);
+        AccountingCodec.encode(image, state);
         for (Revocation each : image.revocations()) {
             state.addRevocations(SavedRevocation.newBuilder()
                     .setSubject(each.subject())
@@ -90,7 +90,7 @@ public final class StateCodec {
                 .setRef(IdCodec.encode(worker.ref()))
                 .setIncarnation(worker.incarnation())
                 .setDetails(WorkerCodec.encode(worker.profile()))
-                .setState(StateConstants.WORKER.encode(worker.state()))
+                .setState(StateEnums.WORKER.encode(worker.state()))
                 .setSinceMillis(worker.sinceMillis())
                 .setReason(worker.reason())
                 .addAllSuperseded(worker.superseded())
@@ -103,7 +103,7 @@ public final class StateCodec {
                 .setId(job.id().value())
                 .setToken(job.token())
                 .setSpec(SpecCodec.encode(job.spec()))
-                .setState(StateConstants.JOB.encode(job.state()))
+                .setState(StateEnums.JOB.encode(job.state()))
                 .setSubmittedMillis(job.submittedMillis())
                 .setIncarnation(job.incarnation())
                 .setStartedMillis(job.startedMillis())
@@ -116,7 +116,7 @@ public final class StateCodec {
                 .setAttemptsLost(job.counts().lost())
                 .setAttemptsLive(job.counts().live())
                 .setHistoryDropped(job.historyDropped());
-        job.verdict().map(StateCodec::encode).ifPresent(saved::setVerdict);
+        job.failureCause().map(StateCodec::encode).ifPresent(saved::setVerdict);
         job.plan().map(AttemptCodec::encode).ifPresent(saved::setPlan);
         for (Blob split : job.splits()) {
             saved.addSplits(BlobCodec.encode(split));
@@ -133,7 +133,7 @@ public final class StateCodec {
         for (HistoryEntry entry : job.history()) {
             saved.addHistory(HistoryCodec.encode(entry));
         }
-        for (FetchFailure failure : job.unreached()) {
+        for (FetchFailure failure : job.fetchFailures()) {
             saved.addUnreached(SavedUnreached.newBuilder()
                     .setReader(IdCodec.encode(failure.reader()))
                     .setHolder(IdCodec.encode(failure.holder())));
@@ -144,7 +144,7 @@ public final class StateCodec {
 
     private static SavedVerdict encode(FailureCause verdict) {
         SavedVerdict.Builder saved = SavedVerdict.newBuilder()
-                .setKind(StateConstants.VERDICT.encode(verdict.kind()))
+                .setKind(StateEnums.VERDICT.encode(verdict.kind()))
                 .setCount(verdict.count())
                 .setMessage(verdict.message())
                 .setLogTail(verdict.logTail());
@@ -156,7 +156,7 @@ public final class StateCodec {
     private static SavedStage encode(StageImage stage) {
         SavedStage.Builder saved = SavedStage.newBuilder().setKind(IdCodec.encode(stage.kind()));
         for (TaskState state : stage.states()) {
-            saved.addStates(StateConstants.TASK.encode(state));
+            saved.addStates(StateEnums.TASK.encode(state));
         }
         for (TaskImage task : stage.tasks()) {
             saved.addTasks(encode(task));
@@ -172,10 +172,10 @@ public final class StateCodec {
                 .setLosses(task.losses())
                 .setReleases(task.releases())
                 .setLastChange(task.lastChange())
-                .setRunsAlone(task.caution().runsAlone())
-                .setFailuresThere(task.caution().failuresThere());
-        task.caution().skips().forEach(record -> saved.addSkips(AttemptCodec.encode(record)));
-        task.caution().failedAt().map(AttemptCodec::encode).ifPresent(saved::setFailedAt);
+                .setRunsAlone(task.restrictions().runsAlone())
+                .setFailuresThere(task.restrictions().consecutiveFailures());
+        task.restrictions().skips().forEach(record -> saved.addSkips(AttemptCodec.encode(record)));
+        task.restrictions().failedAt().map(AttemptCodec::encode).ifPresent(saved::setFailedAt);
         for (AttemptImage attempt : task.attempts()) {
             saved.addAttempts(encode(attempt));
         }
@@ -185,20 +185,20 @@ public final class StateCodec {
     private static SavedAttempt encode(AttemptImage attempt) {
         SavedAttempt.Builder saved = SavedAttempt.newBuilder()
                 .setNumber(attempt.number())
-                .setState(StateConstants.ATTEMPT.encode(attempt.state()))
+                .setState(StateEnums.ATTEMPT.encode(attempt.state()))
                 .setWorker(IdCodec.encode(attempt.worker()))
                 .setTerm(attempt.term())
                 .setAssignedMillis(attempt.assignedMillis())
                 .setStartedMillis(attempt.startedMillis())
                 .setEndedMillis(attempt.endedMillis())
                 .setReason(attempt.reason())
-                .setBackup(attempt.isBackup())
+                .setBackup(attempt.isSpeculative())
                 .setEndReason(attempt.endReason())
                 .setOutputBytes(attempt.outputBytes())
                 .setConsumedVersion(attempt.consumedVersion())
                 .setRunMillis(attempt.statistics().runMillis())
                 .addAllCounters(attempt.counters());
-        AccountsCodec.hotKey(attempt.statistics()).ifPresent(saved::setHotKey);
+        AccountingCodec.hotKey(attempt.statistics()).ifPresent(saved::setHotKey);
         attempt.failure().map(AttemptCodec::encode).ifPresent(saved::setFailure);
         attempt.part().map(AttemptCodec::encode).ifPresent(saved::setPart);
         return saved.build();

@@ -2,29 +2,29 @@ package dev.jangada.master.codec;
 
 import com.google.protobuf.ByteString;
 import dev.jangada.core.Blob;
-import dev.jangada.core.Failure;
-import dev.jangada.core.JobSpec;
 import dev.jangada.core.LogFormat;
-import dev.jangada.core.PoisonRecord;
+import dev.jangada.core.command.Failure;
+import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.PoisonRecord;
+import dev.jangada.core.event.HistoryEntry;
+import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.state.ClusterImage;
 import dev.jangada.core.state.ClusterImage.AttemptImage;
 import dev.jangada.core.state.ClusterImage.JobImage;
 import dev.jangada.core.state.ClusterImage.StageImage;
 import dev.jangada.core.state.ClusterImage.TaskImage;
 import dev.jangada.core.state.ClusterImage.WorkerImage;
-import dev.jangada.core.state.FailedAttempt;
-import dev.jangada.core.state.FailureCause;
-import dev.jangada.core.state.FetchFailure;
-import dev.jangada.core.state.ForgottenJob;
-import dev.jangada.core.state.HistoryEntry;
-import dev.jangada.core.state.Incarnation;
-import dev.jangada.core.state.JobCounts;
 import dev.jangada.core.state.Journal;
-import dev.jangada.core.state.RetryRestrictions;
-import dev.jangada.core.state.Revocation;
 import dev.jangada.core.state.SlotUsage;
-import dev.jangada.core.state.TaskState;
-import dev.jangada.core.state.TermRecord;
+import dev.jangada.core.value.FailedAttempt;
+import dev.jangada.core.value.FailureCause;
+import dev.jangada.core.value.FetchFailure;
+import dev.jangada.core.value.ForgottenJob;
+import dev.jangada.core.value.Incarnation;
+import dev.jangada.core.value.JobCounts;
+import dev.jangada.core.value.RetryRestrictions;
+import dev.jangada.core.value.Revocation;
+import dev.jangada.core.value.TermRecord;
 import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.SavedAttempt;
 import dev.jangada.protocol.v1.SavedFailedAttempt;
@@ -75,8 +75,8 @@ final class StateDecoder {
         for (SavedWorker worker : state.getWorkersList()) {
             workers.add(decode(worker));
         }
-        List<Journal.Entry> journal = AccountsCodec.journal(state);
-        List<SlotUsage.Row> usage = AccountsCodec.usage(state);
+        List<Journal.Entry> journal = AccountingCodec.journal(state);
+        List<SlotUsage.Row> usage = AccountingCodec.usage(state);
         return MalformedMessageException.checked(
                 "state",
                 () -> new ClusterImage(
@@ -101,7 +101,7 @@ final class StateDecoder {
                 IdCodec.decode(worker.getRef()),
                 worker.getIncarnation(),
                 WorkerCodec.decode(worker.getDetails()),
-                StateConstants.WORKER.decode(worker.getState()),
+                StateEnums.WORKER.decode(worker.getState()),
                 worker.getSinceMillis(),
                 worker.getReason(),
                 worker.getSupersededList(),
@@ -137,7 +137,7 @@ final class StateDecoder {
                 IdCodec.job(job.getId()),
                 job.getToken(),
                 spec,
-                StateConstants.JOB.decode(job.getState()),
+                StateEnums.JOB.decode(job.getState()),
                 verdict,
                 job.getSubmittedMillis(),
                 job.getIncarnation(),
@@ -163,7 +163,7 @@ final class StateDecoder {
 
     private static FailureCause decode(SavedVerdict verdict) throws MalformedMessageException {
         return new FailureCause(
-                StateConstants.VERDICT.decode(verdict.getKind()),
+                StateEnums.VERDICT.decode(verdict.getKind()),
                 verdict.hasAttempt() ? Optional.of(IdCodec.decode(verdict.getAttempt())) : Optional.empty(),
                 verdict.hasWorker() ? Optional.of(IdCodec.decode(verdict.getWorker())) : Optional.empty(),
                 verdict.getCount(),
@@ -174,7 +174,7 @@ final class StateDecoder {
     private static StageImage decode(SavedStage stage) throws MalformedMessageException {
         List<TaskState> states = new ArrayList<>(stage.getStatesCount());
         for (SavedTaskState state : stage.getStatesList()) {
-            states.add(StateConstants.TASK.decode(state));
+            states.add(StateEnums.TASK.decode(state));
         }
         List<TaskImage> tasks = new ArrayList<>(stage.getTasksCount());
         for (SavedTask task : stage.getTasksList()) {
@@ -208,7 +208,7 @@ final class StateDecoder {
     private static AttemptImage decode(SavedAttempt attempt) throws MalformedMessageException {
         return new AttemptImage(
                 attempt.getNumber(),
-                StateConstants.ATTEMPT.decode(attempt.getState()),
+                StateEnums.ATTEMPT.decode(attempt.getState()),
                 IdCodec.decode(attempt.getWorker()),
                 attempt.getTerm(),
                 attempt.getAssignedMillis(),
@@ -222,7 +222,7 @@ final class StateDecoder {
                 attempt.getConsumedVersion(),
                 attempt.hasPart() ? Optional.of(AttemptCodec.decode(attempt.getPart())) : Optional.empty(),
                 attempt.getCountersList(),
-                AccountsCodec.statistics(attempt.getRunMillis(), attempt.getHotKey()));
+                AccountingCodec.statistics(attempt.getRunMillis(), attempt.getHotKey()));
     }
 
     static Optional<Failure.Kind> decodeFailure(FailureKind kind) throws MalformedMessageException {

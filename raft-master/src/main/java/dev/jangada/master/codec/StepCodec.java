@@ -1,13 +1,13 @@
 package dev.jangada.master.codec;
 
-import dev.jangada.api.JobId;
+import dev.jangada.api.internal.JobId;
 import dev.jangada.core.CounterSet;
-import dev.jangada.core.NextStep;
-import dev.jangada.core.state.Checkpoints;
+import dev.jangada.core.command.NextStep;
 import dev.jangada.core.state.ClusterImage.StepsImage;
-import dev.jangada.core.state.JobCounts;
-import dev.jangada.core.state.Step;
-import dev.jangada.core.state.StepsTaken;
+import dev.jangada.core.value.Checkpoints;
+import dev.jangada.core.value.JobCounts;
+import dev.jangada.core.value.Step;
+import dev.jangada.core.value.StepsTaken;
 import dev.jangada.protocol.v1.FollowingStep;
 import dev.jangada.protocol.v1.SavedJob;
 import dev.jangada.protocol.v1.SavedStep;
@@ -32,7 +32,7 @@ final class StepCodec {
     }
 
     static void encode(StepsImage steps, SavedJob.Builder job) {
-        steps.place().ifPresent(place -> {
+        steps.step().ifPresent(place -> {
             SavedStep.Builder step = SavedStep.newBuilder()
                     .setFirst(place.first().value())
                     .setNumber(place.number())

@@ -1,6 +1,6 @@
 package dev.jangada.master.codec;
 
-import dev.jangada.core.WorkerProfile;
+import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.protocol.v1.WorkerDetails;
 
 /** Converts what a worker says of itself. */

@@ -44,17 +44,17 @@ final class ApiListener extends NioServerSocketChannel {
             return 0;
         }
         NioSocketChannel connection = new NioSocketChannel(this, socket);
-        connection.pipeline().addFirst(new Greeting(from));
+        connection.pipeline().addFirst(new ProtocolDetector(from));
         accepted.add(connection);
         return 1;
     }
 
     /** Looks at the first byte of a connection, and counts its end. */
-    private final class Greeting extends ChannelInboundHandlerAdapter {
+    private final class ProtocolDetector extends ChannelInboundHandlerAdapter {
         private final InetAddress from;
         private boolean isPassed = !wantsTls;
 
-        Greeting(InetAddress from) {
+        ProtocolDetector(InetAddress from) {
             this.from = from;
         }
 

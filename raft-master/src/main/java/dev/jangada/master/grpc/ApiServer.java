@@ -1,5 +1,6 @@
 package dev.jangada.master.grpc;
 
+import dev.jangada.master.grpc.service.WorkerService;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
 import dev.jangada.protocol.RefusalCounter;
@@ -35,13 +36,13 @@ import org.jspecify.annotations.Nullable;
 public final class ApiServer implements AutoCloseable {
     private static final int MESSAGE_BYTES_MAX = 4 << 20;
     private static final int HEADER_BYTES_MAX = 16 << 10;
-    private static final int CALLS_A_CONNECTION_MAX = 200;
+    private static final int MAX_CALLS_PER_CONNECTION = 200;
     private static final int HANDSHAKE_SECONDS = 10;
     private static final int KEEP_ALIVE_SECONDS = 10;
     private static final int KEEP_ALIVE_ANSWER_SECONDS = 5;
     private static final int CLIENTS_KEEP_ALIVE_SECONDS = 2;
     private static final int IDLE_MINUTES = 5;
-    private static final int STOP_WITHIN_MILLIS = 500;
+    private static final int STOP_TIMEOUT_MILLIS = 500;
 
     private final Server server;
     private final Runnable release;
@@ -59,7 +60,7 @@ public final class ApiServer implements AutoCloseable {
             RefusalCounter refusals,
             List<BindableService> services)
             throws MasterStartException {
-        requireRows(services);
+        requireAccessRules(services);
         int cores = Runtime.getRuntime().availableProcessors();
         ExecutorService threads =
                 Executors.newFixedThreadPool(Math.max(4, cores), new DefaultThreadFactory(master + "-api", true));
@@ -73,7 +74,7 @@ public final class ApiServer implements AutoCloseable {
             var unused = network.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         };
         Optional<Credentials> credentials = callers.security().credentials();
-        AnswerBounds answers = new AnswerBounds(unaryMethods(services), timer);
+        UnreadResponseLimiter answers = new UnreadResponseLimiter(unaryMethods(services), timer);
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
                 .executor(threads)
                 .bossEventLoopGroup(network)
@@ -88,7 +89,7 @@ public final class ApiServer implements AutoCloseable {
                 .callExecutor(ApiServer::ownThread)
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX)
                 .maxInboundMetadataSize(HEADER_BYTES_MAX)
-                .maxConcurrentCallsPerConnection(CALLS_A_CONNECTION_MAX)
+                .maxConcurrentCallsPerConnection(MAX_CALLS_PER_CONNECTION)
                 .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(KEEP_ALIVE_ANSWER_SECONDS, TimeUnit.SECONDS)
                 .permitKeepAliveTime(CLIENTS_KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
@@ -107,7 +108,7 @@ public final class ApiServer implements AutoCloseable {
         }
     }
 
-    private static void requireRows(List<BindableService> services) {
+    private static void requireAccessRules(List<BindableService> services) {
         for (BindableService service : services) {
             for (ServerMethodDefinition<?, ?> method : service.bindService().getMethods()) {
                 String row = Authorization.row(method.getMethodDescriptor());
@@ -146,7 +147,7 @@ public final class ApiServer implements AutoCloseable {
     public void close() {
         server.shutdown();
         try {
-            if (!server.awaitTermination(STOP_WITHIN_MILLIS, TimeUnit.MILLISECONDS)) {
+            if (!server.awaitTermination(STOP_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
                 server.shutdownNow();
             }
         } catch (InterruptedException e) {

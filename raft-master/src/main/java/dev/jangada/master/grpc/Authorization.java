@@ -67,12 +67,12 @@ public final class Authorization implements ServerInterceptor {
     }
 
     /** Who makes the call that this thread serves; empty in a cluster without certificates. */
-    static Optional<Identity> caller() {
+    public static Optional<Identity> caller() {
         return Optional.ofNullable(CALLER.get());
     }
 
     /** Refuses {@code caller} unless the job is theirs, or they operate the cluster. */
-    static void requireOwner(Optional<Identity> caller, Job job) {
+    public static void requireOwner(Optional<Identity> caller, Job job) {
         String submitter = job.spec().origin().submitter();
         if (caller.isPresent() && !caller.get().owns(submitter)) {
             throw Errors.exception(
@@ -83,7 +83,7 @@ public final class Authorization implements ServerInterceptor {
     }
 
     /** Refuses a caller who is not an operator. */
-    static void requireOperator(Optional<Identity> caller, String action) {
+    public static void requireOperator(Optional<Identity> caller, String action) {
         if (caller.isPresent() && caller.get().role() != Role.OPERATE) {
             throw Errors.exception(ErrorCode.FORBIDDEN, "only an operator may " + action + ": ask one");
         }

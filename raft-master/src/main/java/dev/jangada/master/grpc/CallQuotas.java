@@ -10,10 +10,10 @@ import java.util.function.LongSupplier;
 /** Bounds the calls of each person at one master: those that are open, and by a token bucket those in a second. Thread-safe. */
 final class CallQuotas {
     /** Half of the watches that a leader serves. */
-    static final int OPEN = 500;
+    static final int MAX_OPEN_CALLS = 500;
 
-    static final int A_SECOND = 1_000;
-    private static final int PEOPLE_KEPT = 1_000;
+    static final int MAX_CALLS_PER_SECOND = 1_000;
+    private static final int MAX_TRACKED_USERS = 1_000;
 
     private final LongSupplier nanos;
     private final Map<String, Quota> people = new HashMap<>();
@@ -30,17 +30,18 @@ final class CallQuotas {
 
     /** Counts a call until its {@link #end}, or refuses it. */
     synchronized void begin(String person) {
-        if (people.size() > PEOPLE_KEPT) {
+        if (people.size() > MAX_TRACKED_USERS) {
             people.values().removeIf(quota -> quota.open == 0);
         }
         Quota quota = people.computeIfAbsent(person, first -> new Quota());
         long now = nanos.getAsLong();
-        quota.spent = quota.spent == 0 ? 0 : Math.max(0, quota.spent - (now - quota.at) / 1e9 * A_SECOND);
+        quota.spent = quota.spent == 0 ? 0 : Math.max(0, quota.spent - (now - quota.at) / 1e9 * MAX_CALLS_PER_SECOND);
         quota.at = now;
-        if (quota.open >= OPEN || quota.spent >= A_SECOND) {
+        if (quota.open >= MAX_OPEN_CALLS || quota.spent >= MAX_CALLS_PER_SECOND) {
             throw Errors.exception(
                     ErrorCode.OVERLOADED,
-                    person + " has " + OPEN + " calls open, or makes more than " + A_SECOND + " a second: make fewer");
+                    person + " has " + MAX_OPEN_CALLS + " calls open, or makes more than " + MAX_CALLS_PER_SECOND
+                            + " a second: make fewer");
         }
         quota.open++;
         quota.spent++;

@@ -33,9 +33,9 @@ final class PlaintextRefusal extends ByteToMessageDecoder {
     private boolean hasAnswered;
 
     /** An answer for a browser or {@code curl}. */
-    static ByteBuf http(int status, String sentence) {
+    static ByteBuf http(int status, String message) {
         return Unpooled.copiedBuffer(
-                "HTTP/1.0 " + status + " Refused\r\n\r\n" + sentence + "\n", StandardCharsets.UTF_8);
+                "HTTP/1.0 " + status + " Refused\r\n\r\n" + message + "\n", StandardCharsets.UTF_8);
     }
 
     @Override

@@ -23,19 +23,20 @@ import org.slf4j.LoggerFactory;
 /** Lets requests through to the leader, if this master is it and they are meant for this cluster. Thread-safe. */
 public final class RequestGuard {
     private static final Logger LOG = LoggerFactory.getLogger(RequestGuard.class);
-    private static final long LOSS_SAID_EVERY_NANOS = 10_000_000_000L;
+    private static final long DATA_LOSS_LOG_INTERVAL_NANOS = 10_000_000_000L;
 
-    private final AtomicLong lossSaidAt = new AtomicLong(System.nanoTime() - 2 * LOSS_SAID_EVERY_NANOS);
+    private final AtomicLong dataLossLoggedAt = new AtomicLong(System.nanoTime() - 2 * DATA_LOSS_LOG_INTERVAL_NANOS);
     private final RefusalCounter refusals;
     private final String clusterId;
     private final ReplicatedCore core;
-    private final CurrentLeadership seat;
+    private final CurrentLeadership currentLeadership;
 
-    public RequestGuard(String clusterId, ReplicatedCore core, CurrentLeadership seat, RefusalCounter refusals) {
+    public RequestGuard(
+            String clusterId, ReplicatedCore core, CurrentLeadership currentLeadership, RefusalCounter refusals) {
         this.refusals = refusals;
         this.clusterId = clusterId;
         this.core = core;
-        this.seat = seat;
+        this.currentLeadership = currentLeadership;
     }
 
     /** The calls that this master has refused. */
@@ -43,7 +44,7 @@ public final class RequestGuard {
         return refusals;
     }
 
-    String clusterId() {
+    public String clusterId() {
         return clusterId;
     }
 
@@ -52,19 +53,19 @@ public final class RequestGuard {
         return core;
     }
 
-    CurrentLeadership seat() {
-        return seat;
+    public CurrentLeadership currentLeadership() {
+        return currentLeadership;
     }
 
     /** What this master knows beside the state: all that the leader knows, or nothing. */
     public SoftState soft() {
-        return seat.session().map(LeaderSession::soft).orElse(SoftState.none());
+        return currentLeadership.session().map(LeaderSession::soft).orElse(SoftState.none());
     }
 
     /** The session of the term that this master leads; otherwise the exception that says who leads. */
-    LeaderSession leader(RequestHeader header) {
+    public LeaderSession leader(RequestHeader header) {
         checkCluster(header.getClusterId());
-        LeaderSession session = seat.session().orElseThrow(() -> Errors.exception(notLeader()));
+        LeaderSession session = currentLeadership.session().orElseThrow(() -> Errors.exception(notLeader()));
         if (header.getSeenIndex() > 0) {
             checkSeen(header);
         }
@@ -72,13 +73,13 @@ public final class RequestGuard {
     }
 
     /** Refuses callers of another cluster. */
-    void checkCluster(String callers) {
+    public void checkCluster(String callers) {
         if (!callers.isEmpty() && !callers.equals(clusterId)) {
             throw Errors.exception(wrongCluster(callers));
         }
     }
 
-    ErrorDetail wrongCluster(String callers) {
+    public ErrorDetail wrongCluster(String callers) {
         return Errors.detail(
                 ErrorCode.WRONG_CLUSTER,
                 "this is a master of cluster " + clusterId + ", and the caller belongs to cluster " + callers
@@ -86,8 +87,8 @@ public final class RequestGuard {
     }
 
     /** Refuses to answer a caller that has seen an entry acknowledged which is not in this leader's log. */
-    void checkSeen(RequestHeader header) {
-        Optional<ErrorDetail> loss = loss("the caller", header.getSeenTerm(), header.getSeenIndex());
+    public void checkSeen(RequestHeader header) {
+        Optional<ErrorDetail> loss = dataLoss("the caller", header.getSeenTerm(), header.getSeenIndex());
         if (loss.isPresent()) {
             throw Errors.exception(loss.get());
         }
@@ -101,7 +102,7 @@ public final class RequestGuard {
      * @param term of the entry; 0 if it is not known
      * @param index of the entry; 0 if none was seen
      */
-    Optional<ErrorDetail> loss(String who, long term, long index) {
+    public Optional<ErrorDetail> dataLoss(String who, long term, long index) {
         long applied = core.applied().index();
         boolean isBehind = Long.compareUnsigned(index, Math.max(0, applied)) > 0;
         OptionalLong here = isBehind || index == 0 || term == 0 ? OptionalLong.empty() : core.termAt(index);
@@ -115,15 +116,15 @@ public final class RequestGuard {
                                 : "the masters hold another one, of term " + here.getAsLong())
                         + ": they have lost data, perhaps because masters came back with old disks";
         long now = System.nanoTime();
-        long said = lossSaidAt.get();
-        if (now - said > LOSS_SAID_EVERY_NANOS && lossSaidAt.compareAndSet(said, now)) {
+        long said = dataLossLoggedAt.get();
+        if (now - said > DATA_LOSS_LOG_INTERVAL_NANOS && dataLossLoggedAt.compareAndSet(said, now)) {
             LOG.error("DATA LOSS: {}; see 'Data loss' in the operations manual", what);
         }
         return Optional.of(Errors.detail(ErrorCode.DATA_LOSS, what));
     }
 
     /** Why this master can't answer: another one leads, or nobody is ready to. */
-    ErrorDetail notLeader() {
+    public ErrorDetail notLeader() {
         Leadership here = core.leadership();
         Optional<MasterAddress> leader = here.leader();
         if (leader.isPresent() && !leader.get().id().equals(here.self())) {
@@ -147,12 +148,12 @@ public final class RequestGuard {
     }
 
     /** The header of an answer that reflects the state here, which is to be read after this call. */
-    ResponseHeader header() {
-        return Headers.at(clusterId, core, core.applied());
+    public ResponseHeader header() {
+        return ResponseHeaders.at(clusterId, core, core.applied());
     }
 
     /** The header of an answer that reflects the entry at {@code index}. */
-    ResponseHeader header(long term, long index) {
-        return Headers.at(clusterId, core, new AppliedCore.Place(term, index));
+    public ResponseHeader header(long term, long index) {
+        return ResponseHeaders.at(clusterId, core, new AppliedCore.LogPosition(term, index));
     }
 }

@@ -44,7 +44,7 @@ import java.util.stream.Stream;
  */
 public final class ApiClient implements AutoCloseable {
     /** Longer than a leader waits for its majority, or for workers' logs. */
-    private static final long PATIENCE_MILLIS = 4_000;
+    private static final long TIMEOUT_MILLIS = 4_000;
 
     private static final int ANSWER_BYTES = 64 << 20;
     private static final long POLL_MILLIS = 100;
@@ -144,7 +144,7 @@ public final class ApiClient implements AutoCloseable {
         channel.resetConnectBackoff();
         Future<A> answer = ClientCalls.futureUnaryCall(
                 ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers))
-                        .newCall(method, CallOptions.DEFAULT.withDeadlineAfter(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)),
+                        .newCall(method, CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)),
                 method.parseRequest(request.toByteString().newInput()));
         try {
             return await(answer, () -> !onlyReads || isWorthAsking.test(address));

@@ -17,12 +17,12 @@ import org.eclipse.jetty.server.Response;
  *
  * @param consoles gives the HTTP addresses of the masters, {@code host:port}
  */
-record BrowserPolicy(Supplier<List<String>> consoles, Admission admission) {
+record BrowserPolicy(Supplier<List<String>> consoles, HttpAuthenticator admission) {
     /** A header that a POST must have: no form can send it, and no foreign script without asking first. */
     static final String INTENT = "X-Jangada-Request";
 
     /** Sets the headers of every answer, and returns the refusal if {@code request} is to be refused. */
-    Optional<Answer> apply(Request request, Response response) {
+    Optional<HttpReply> apply(Request request, Response response) {
         String host = Request.getServerName(request).toLowerCase(Locale.ROOT);
         if (!isOwn(host)) {
             return refuse(
@@ -35,7 +35,7 @@ record BrowserPolicy(Supplier<List<String>> consoles, Admission admission) {
                     .put(
                             HttpHeader.LOCATION,
                             HttpURI.build(request.getHttpURI()).scheme("https").asString());
-            return Optional.of(Answer.error(307, "NOT_ENCRYPTED", "this port speaks HTTPS", "Write https://."));
+            return Optional.of(HttpReply.error(307, "NOT_ENCRYPTED", "this port speaks HTTPS", "Write https://."));
         }
         String scheme = request.isSecure() ? "https://" : "http://";
         List<String> origins = consoles.get().stream()
@@ -80,8 +80,8 @@ record BrowserPolicy(Supplier<List<String>> consoles, Admission admission) {
                         .anyMatch(host::equalsIgnoreCase);
     }
 
-    private Optional<Answer> refuse(Request request, String why, String remedy) {
+    private Optional<HttpReply> refuse(Request request, String why, String remedy) {
         admission.refusals().refused("foreign_page", "HTTP from " + Request.getRemoteAddr(request) + ": " + why);
-        return Optional.of(Answer.error(403, "FOREIGN_PAGE", why, remedy));
+        return Optional.of(HttpReply.error(403, "FOREIGN_PAGE", why, remedy));
     }
 }

@@ -32,41 +32,45 @@ final class ConsoleHandler extends Handler.Abstract {
     private final ApiClient api;
     private final EventStream stream;
     private final BrowserPolicy browsers;
-    private final Instruments instruments;
-    private final Admission admission;
+    private final MonitoringEndpoints monitoring;
+    private final HttpAuthenticator authenticator;
 
     ConsoleHandler(
-            ApiClient api, EventStream stream, BrowserPolicy browsers, Admission admission, Instruments instruments) {
-        this.admission = admission;
+            ApiClient api,
+            EventStream stream,
+            BrowserPolicy browsers,
+            HttpAuthenticator authenticator,
+            MonitoringEndpoints monitoring) {
+        this.authenticator = authenticator;
         this.api = api;
         this.stream = stream;
         this.browsers = browsers;
-        this.instruments = instruments;
+        this.monitoring = monitoring;
     }
 
     @Override
     public boolean handle(Request request, Response response, Callback callback) throws IOException {
         String path = Request.getPathInContext(request);
-        Optional<Answer> refusal =
+        Optional<HttpReply> refusal =
                 path.equals("/livez") || path.equals("/readyz") ? Optional.empty() : browsers.apply(request, response);
         try {
             if (refusal.isPresent()) {
                 refusal.get().send(request, response, callback);
             } else if (path.equals(EventStream.PATH) && HttpMethod.GET.is(request.getMethod())) {
-                stream.open(request, response, callback, () -> admission.admit(request, Access.STREAM));
+                stream.open(request, response, callback, () -> authenticator.authorize(request, Access.STREAM));
             } else {
                 answer(request, path).send(request, response, callback);
             }
         } catch (StatusRuntimeException e) {
-            Answer.error(e).send(request, response, callback);
+            HttpReply.error(e).send(request, response, callback);
         }
         return true;
     }
 
-    private Answer answer(Request request, String path) throws IOException {
+    private HttpReply answer(Request request, String path) throws IOException {
         String verb = HttpMethod.HEAD.is(request.getMethod()) ? "GET" : request.getMethod();
         if (HttpMethod.OPTIONS.is(verb)) {
-            return Answer.of(204, Answer.TEXT, "");
+            return HttpReply.of(204, HttpReply.TEXT, "");
         }
         boolean isRoute = false;
         for (Route route : Route.ALL) {
@@ -77,31 +81,31 @@ final class ConsoleHandler extends Handler.Abstract {
             isRoute |= inPath.isPresent();
         }
         if (isRoute || !verb.equals("GET")) {
-            return Answer.error(405, "WRONG_METHOD", verb + " is not served at " + path, "See /v1/openapi.json.");
+            return HttpReply.error(405, "WRONG_METHOD", verb + " is not served at " + path, "See /v1/openapi.json.");
         }
         return switch (path) {
-            case "/livez" -> Answer.of(instruments.liveness());
-            case "/readyz" -> Answer.of(instruments.readiness());
+            case "/livez" -> HttpReply.of(monitoring.liveness());
+            case "/readyz" -> HttpReply.of(monitoring.readiness());
             case "/metrics" -> {
-                admission.admit(request, Access.METRICS);
-                yield new Answer(
-                        200, "text/plain; version=0.0.4; charset=utf-8", ByteBuffer.wrap(instruments.metrics()));
+                authenticator.authorize(request, Access.METRICS);
+                yield new HttpReply(
+                        200, "text/plain; version=0.0.4; charset=utf-8", ByteBuffer.wrap(monitoring.metrics()));
             }
-            case "/v1/openapi.json" -> Answer.of(200, Answer.JSON, OpenApi.text());
+            case "/v1/openapi.json" -> HttpReply.of(200, HttpReply.JSON, OpenApi.text());
             default -> file(path.equals("/") ? "/index.html" : path);
         };
     }
 
-    private Answer call(Route route, Request request, Map<String, String> values) {
-        Optional<Identity> person = admission.admit(request, Authorization.row(route.method()));
+    private HttpReply call(Route route, Request request, Map<String, String> values) {
+        Optional<Identity> person = authenticator.authorize(request, Authorization.row(route.method()));
         for (var parameter : Request.extractQueryParameters(request)) {
             if (parameter.hasMultipleValues() || values.put(parameter.getName(), parameter.getValue()) != null) {
                 throw Errors.exception(ErrorCode.INVALID, "the parameter '" + parameter.getName() + "' is given twice");
             }
         }
-        return Answer.of(
+        return HttpReply.of(
                 200,
-                Answer.JSON,
+                HttpReply.JSON,
                 ProtoJson.print(
                         api.call(
                                 route.method(),
@@ -111,18 +115,18 @@ final class ConsoleHandler extends Handler.Abstract {
                         false));
     }
 
-    private static Answer file(String path) throws IOException {
+    private static HttpReply file(String path) throws IOException {
         Matcher name = FILE.matcher(path);
         try (InputStream file = path.length() < 100 && name.matches()
                 ? ConsoleHandler.class.getResourceAsStream(path.equals("/preact.js") ? PREACT : "/console" + path)
                 : null) {
             return file == null
-                    ? Answer.error(
+                    ? HttpReply.error(
                             404,
                             "NOT_FOUND",
                             "there is nothing at " + path,
                             "See /, /v1/openapi.json, /metrics, /livez or /readyz.")
-                    : new Answer(
+                    : new HttpReply(
                             200, TYPES.get(name.group(2)) + "; charset=utf-8", ByteBuffer.wrap(file.readAllBytes()));
         }
     }

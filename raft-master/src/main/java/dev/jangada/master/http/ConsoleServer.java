@@ -54,16 +54,16 @@ public final class ConsoleServer implements AutoCloseable {
     public static ConsoleServer start(
             InetSocketAddress address,
             ApiClient api,
-            Admission admission,
+            HttpAuthenticator authenticator,
             Supplier<List<String>> consoles,
-            Instruments instruments)
+            MonitoringEndpoints monitoring)
             throws Exception {
         QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, 2);
         threads.setName("console");
         threads.setDaemon(true);
         Server server = new Server(threads);
-        ServerConnector connector = new ServerConnector(server, 1, 1, protocols(admission));
-        connector.addBean(new Bounds(new ConnectionCounter("HTTP", admission.refusals())));
+        ServerConnector connector = new ServerConnector(server, 1, 1, protocols(authenticator));
+        connector.addBean(new ConnectionLimiter(new ConnectionCounter("HTTP", authenticator.refusals())));
         connector.setHost(address.getHostString());
         connector.setPort(address.getPort());
         connector.setAcceptQueueSize(MAX_WAITING_CONNECTIONS);
@@ -71,10 +71,10 @@ public final class ConsoleServer implements AutoCloseable {
         server.addConnector(connector);
         EventStream stream = new EventStream(api);
         server.setHandler(
-                new ConsoleHandler(api, stream, new BrowserPolicy(consoles, admission), admission, instruments));
+                new ConsoleHandler(api, stream, new BrowserPolicy(consoles, authenticator), authenticator, monitoring));
         server.setErrorHandler((request, response, callback) -> {
             int status = response.getStatus();
-            Answer.error(
+            HttpReply.error(
                             status,
                             status < 500 ? "INVALID" : "INTERNAL",
                             String.valueOf(request.getAttribute(ErrorHandler.ERROR_MESSAGE)),
@@ -99,18 +99,18 @@ public final class ConsoleServer implements AutoCloseable {
         return console;
     }
 
-    /** With a certificate the first byte of a connection says whether it is TLS; {@link Admission} says what may be done without. */
-    private static ConnectionFactory[] protocols(Admission admission) {
+    /** With a certificate the first byte of a connection says whether it is TLS; {@link HttpAuthenticator} says what may be done without. */
+    private static ConnectionFactory[] protocols(HttpAuthenticator authenticator) {
         HttpConfiguration http = new HttpConfiguration();
         http.setSendServerVersion(false);
         http.setRequestHeaderSize(MAX_HEADER_BYTES);
         HttpConnectionFactory plain = new HttpConnectionFactory(http);
-        if (admission.certificate().isEmpty()) {
+        if (authenticator.certificate().isEmpty()) {
             return new ConnectionFactory[] {plain};
         }
         http.addCustomizer(new SecureRequestCustomizer(false)); // BrowserPolicy checks the host
         SslContextFactory.Server tls = new SslContextFactory.Server();
-        tls.setSslContext(Tls.server(admission.certificate().get(), false));
+        tls.setSslContext(Tls.server(authenticator.certificate().get(), false));
         tls.setIncludeProtocols(Tls.VERSION);
         tls.setWantClientAuth(true);
         return new ConnectionFactory[] {
@@ -119,11 +119,11 @@ public final class ConsoleServer implements AutoCloseable {
     }
 
     /** Closes the connections that are too many. */
-    private static final class Bounds implements SelectorManager.AcceptListener {
+    private static final class ConnectionLimiter implements SelectorManager.AcceptListener {
         private final ConnectionCounter connections;
         private final Map<SelectableChannel, InetAddress> counted = new ConcurrentHashMap<>();
 
-        Bounds(ConnectionCounter connections) {
+        ConnectionLimiter(ConnectionCounter connections) {
             this.connections = connections;
         }
 

@@ -1,12 +1,12 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.api.JobId;
+import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
-import dev.jangada.core.Failure;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
-import dev.jangada.core.state.Event;
+import dev.jangada.core.command.Failure;
+import dev.jangada.core.event.Event;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -89,7 +89,7 @@ final class AffectedEntities implements Event.Visitor {
     }
 
     @Override
-    public void jobMoved(Event.JobMoved event) {
+    public void jobStateChanged(Event.JobStateChanged event) {
         jobs.add(event.job());
         moved.add(event.job());
         known.add(event.job());
@@ -239,7 +239,7 @@ final class AffectedEntities implements Event.Visitor {
     }
 
     @Override
-    public void holderUnreached(Event.HolderUnreached event) {
+    public void holderUnreachable(Event.HolderUnreachable event) {
         // what follows from it is in other events
     }
 
@@ -284,7 +284,7 @@ final class AffectedEntities implements Event.Visitor {
     }
 
     @Override
-    public void recorded(Event.Recorded event) {
+    public void eventRecorded(Event.EventRecorded event) {
         // concerns no worker and no job
     }
 

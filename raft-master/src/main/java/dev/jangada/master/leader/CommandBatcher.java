@@ -1,10 +1,10 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.core.Command;
-import dev.jangada.core.Refusal;
-import dev.jangada.core.Reply;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.Refusal;
+import dev.jangada.core.command.Reply;
 import dev.jangada.core.decide.Decision;
-import dev.jangada.master.replication.Applied;
+import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.NotLeadingException;
 import dev.jangada.master.replication.ReplicatedCore;
 import java.util.ArrayDeque;
@@ -26,27 +26,27 @@ final class CommandBatcher {
 
     private static final int BATCH_BYTES = 512 * 1024;
     private static final int COMMAND_BYTES_MAX = 2 * 1024 * 1024;
-    private static final int WORTH_AN_ENTRY = 16;
+    private static final int MIN_BATCH_WHILE_BUSY = 16;
 
     /** Receives the result of a command. */
-    interface Answer {
+    interface Callback {
         /** Nobody waits for it. */
-        Answer NONE = (decision, applied) -> {};
+        Callback NONE = (decision, applied) -> {};
 
         /** It was decided. */
-        void decided(Decision decision, Applied applied);
+        void decided(Decision decision, AppliedBatch applied);
 
         /** Whether it was or will be applied is unknown. */
         default void unknown(NotLeadingException why) {}
     }
 
     /** A command and who waits for it. */
-    record Proposal(Command command, Answer answer) {}
+    record Proposal(Command command, Callback answer) {}
 
     /** The proposals of one entry, and what came of them once that is known. */
     static final class Batch {
         private final List<Proposal> proposals;
-        private @Nullable Applied applied;
+        private @Nullable AppliedBatch applied;
 
         private Batch(List<Proposal> proposals) {
             this.proposals = proposals;
@@ -56,36 +56,36 @@ final class CommandBatcher {
     private final long term;
     private final ReplicatedCore core;
     private final Consumer<LeaderEvent> inbox;
-    private final PendingCommands undecided;
+    private final PendingCommands pendingCommands;
     private final ArrayDeque<Proposal> waiting = new ArrayDeque<>();
     private final ArrayDeque<Batch> inFlight = new ArrayDeque<>();
 
-    CommandBatcher(long term, ReplicatedCore core, PendingCommands undecided, Consumer<LeaderEvent> inbox) {
+    CommandBatcher(long term, ReplicatedCore core, PendingCommands pendingCommands, Consumer<LeaderEvent> inbox) {
         this.term = term;
         this.core = core;
-        this.undecided = undecided;
+        this.pendingCommands = pendingCommands;
         this.inbox = inbox;
     }
 
     /** Takes a command; the next {@link #flush} may send it. One that no log entry can hold is refused at once. */
-    void add(Command command, Answer answer) {
+    void add(Command command, Callback answer) {
         if (CommandSize.of(command) > COMMAND_BYTES_MAX) {
             Reply refusal = new Reply.Refused(
                     Refusal.LIMIT,
                     "the request takes more than " + COMMAND_BYTES_MAX
                             + " bytes with what the masters add to it: put less into one");
-            answer.decided(new Decision(List.of(), refusal), new Applied(term, 0, List.of()));
+            answer.decided(new Decision(List.of(), refusal), new AppliedBatch(term, 0, List.of()));
             return;
         }
         waiting.add(new Proposal(command, answer));
-        undecided.add(command);
+        pendingCommands.add(command);
     }
 
     /** Sends what is worth sending now. */
     void flush() {
         while (!waiting.isEmpty()
                 && inFlight.size() < BATCHES_IN_FLIGHT
-                && waiting.size() >= inFlight.size() * WORTH_AN_ENTRY) {
+                && waiting.size() >= inFlight.size() * MIN_BATCH_WHILE_BUSY) {
             send();
         }
     }
@@ -94,17 +94,17 @@ final class CommandBatcher {
      * A batch came back. Tells those who wait in it, then {@code learn}; batches that come back before an older one wait
      * for it, so that all is told in the order of the log.
      */
-    void applied(Batch batch, Applied applied, Consumer<Applied> learn) {
+    void applied(Batch batch, AppliedBatch applied, Consumer<AppliedBatch> learn) {
         batch.applied = applied;
         for (Batch oldest = inFlight.peekFirst(); oldest != null; oldest = inFlight.peekFirst()) {
-            Applied outcome = oldest.applied;
+            AppliedBatch outcome = oldest.applied;
             if (outcome == null) {
                 return;
             }
             inFlight.removeFirst();
             for (int i = 0; i < oldest.proposals.size(); i++) {
                 Proposal proposal = oldest.proposals.get(i);
-                undecided.remove(proposal.command);
+                pendingCommands.remove(proposal.command);
                 proposal.answer.decided(outcome.decisions().get(i), outcome);
             }
             learn.accept(outcome);

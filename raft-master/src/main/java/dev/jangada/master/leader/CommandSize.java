@@ -1,10 +1,10 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.core.AttemptResult;
 import dev.jangada.core.Blob;
-import dev.jangada.core.Command;
-import dev.jangada.core.JobSpec;
-import dev.jangada.core.NextStep;
+import dev.jangada.core.command.AttemptResult;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.NextStep;
 import java.util.Optional;
 
 /** Estimates the size of a command in the log from above, in bytes; only those that may be large are looked into. */

@@ -13,13 +13,13 @@ public final class CurrentLeadership implements LeadershipListener {
     private static final Logger LOG = LoggerFactory.getLogger(CurrentLeadership.class);
 
     private final ReplicatedCore core;
-    private final LeaderContext surroundings;
+    private final LeaderContext context;
     private final LeaderMeters meters = new LeaderMeters();
     private volatile @Nullable LeaderSession session;
 
-    public CurrentLeadership(ReplicatedCore core, LeaderContext surroundings) {
+    public CurrentLeadership(ReplicatedCore core, LeaderContext context) {
         this.core = core;
-        this.surroundings = surroundings;
+        this.context = context;
     }
 
     /** The session, if this master leads and is ready. */
@@ -35,19 +35,19 @@ public final class CurrentLeadership implements LeadershipListener {
     @Override
     public synchronized void leading(long term, long outageMillis) {
         end("a later term began");
-        LOG.info("master={} leads term={} after {} ms without a leader", surroundings.self(), term, outageMillis);
-        session = LeaderSession.start(term, outageMillis, core, surroundings, meters);
+        LOG.info("master={} leads term={} after {} ms without a leader", context.self(), term, outageMillis);
+        session = LeaderSession.start(term, outageMillis, core, context, meters);
         notifyAll();
     }
 
     @Override
     public void notLeading() {
-        end("master " + surroundings.self() + " does not lead any more");
+        end("master " + context.self() + " does not lead any more");
     }
 
     /** Waits until this master leads and is ready. Returns whether that came in time. */
-    public synchronized boolean await(Duration patience) throws InterruptedException {
-        long until = System.nanoTime() + patience.toNanos();
+    public synchronized boolean await(Duration timeout) throws InterruptedException {
+        long until = System.nanoTime() + timeout.toNanos();
         while (session == null) {
             long leftMillis = (until - System.nanoTime()) / 1_000_000;
             if (leftMillis <= 0) {

@@ -1,7 +1,7 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.api.JobId;
-import dev.jangada.master.replication.Applied;
+import dev.jangada.api.internal.JobId;
+import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.protocol.v1.ErrorDetail;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -22,10 +22,10 @@ public interface JobObserver {
     void changed(Set<JobId> jobs, boolean isUrgent);
 
     /** A batch of this leader is part of the state, which may have gone on since. */
-    default void applied(Applied batch) {}
+    default void applied(AppliedBatch batch) {}
 
     /** This observer, and then {@code other}. */
-    default JobObserver andThen(Consumer<Applied> other) {
+    default JobObserver andThen(Consumer<AppliedBatch> other) {
         JobObserver first = this;
         return new JobObserver() {
             @Override
@@ -39,7 +39,7 @@ public interface JobObserver {
             }
 
             @Override
-            public void applied(Applied batch) {
+            public void applied(AppliedBatch batch) {
                 first.applied(batch);
                 other.accept(batch);
             }

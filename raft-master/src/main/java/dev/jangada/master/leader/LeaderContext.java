@@ -1,6 +1,6 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.master.replication.Fatal;
+import dev.jangada.master.replication.FatalErrorHandler;
 import java.util.function.LongSupplier;
 
 /**
@@ -23,7 +23,7 @@ public record LeaderContext(
         LongSupplier clock,
         LongSupplier wallClock,
         JobObserver jobs,
-        Fatal fatal) {
+        FatalErrorHandler fatal) {
     /** The machine's monotonic clock. */
     public static long monotonicMillis() {
         return System.nanoTime() / 1_000_000;

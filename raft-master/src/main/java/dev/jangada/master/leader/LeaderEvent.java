@@ -1,7 +1,7 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.core.Command;
-import dev.jangada.master.replication.Applied;
+import dev.jangada.core.command.Command;
+import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.protocol.v1.Hello;
 import dev.jangada.protocol.v1.Report;
 import java.util.concurrent.CompletableFuture;
@@ -12,26 +12,26 @@ public sealed interface LeaderEvent {
     void accept(Handler handler);
 
     /** A client or operator wants something. */
-    record Asked(Command command, CompletableFuture<Decided> answer) implements LeaderEvent {
+    record CommandSubmitted(Command command, CompletableFuture<CommandResult> answer) implements LeaderEvent {
         @Override
         public void accept(Handler handler) {
-            handler.asked(this);
+            handler.commandSubmitted(this);
         }
     }
 
     /** A worker said Hello on a stream. */
-    record Greeted(WorkerChannel channel, Hello hello) implements LeaderEvent {
+    record HelloReceived(WorkerChannel channel, Hello hello) implements LeaderEvent {
         @Override
         public void accept(Handler handler) {
-            handler.greeted(this);
+            handler.helloReceived(this);
         }
     }
 
     /** A worker reported. */
-    record Reported(WorkerChannel channel, Report report) implements LeaderEvent {
+    record ReportReceived(WorkerChannel channel, Report report) implements LeaderEvent {
         @Override
         public void accept(Handler handler) {
-            handler.reported(this);
+            handler.reportReceived(this);
         }
     }
 
@@ -44,15 +44,15 @@ public sealed interface LeaderEvent {
     }
 
     /** A worker's stream is no more. */
-    record HungUp(WorkerChannel channel) implements LeaderEvent {
+    record StreamClosed(WorkerChannel channel) implements LeaderEvent {
         @Override
         public void accept(Handler handler) {
-            handler.hungUp(this);
+            handler.streamClosed(this);
         }
     }
 
     /** A batch is applied. */
-    record BatchApplied(CommandBatcher.Batch batch, Applied applied) implements LeaderEvent {
+    record BatchApplied(CommandBatcher.Batch batch, AppliedBatch applied) implements LeaderEvent {
         @Override
         public void accept(Handler handler) {
             handler.batchApplied(this);
@@ -68,29 +68,29 @@ public sealed interface LeaderEvent {
     }
 
     /** The term is over. */
-    record Over(String why) implements LeaderEvent {
+    record TermEnded(String why) implements LeaderEvent {
         @Override
         public void accept(Handler handler) {
-            handler.over(this);
+            handler.termEnded(this);
         }
     }
 
     /** Handles each kind of event. */
     interface Handler {
-        void asked(Asked event);
+        void commandSubmitted(CommandSubmitted event);
 
-        void greeted(Greeted event);
+        void helloReceived(HelloReceived event);
 
-        void reported(Reported event);
+        void reportReceived(ReportReceived event);
 
         void writable(Writable event);
 
-        void hungUp(HungUp event);
+        void streamClosed(StreamClosed event);
 
         void batchApplied(BatchApplied event);
 
         void batchUnknown(BatchUnknown event);
 
-        void over(Over event);
+        void termEnded(TermEnded event);
     }
 }

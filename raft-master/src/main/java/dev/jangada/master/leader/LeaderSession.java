@@ -1,8 +1,8 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.core.ClusterEvent;
-import dev.jangada.core.Command;
-import dev.jangada.master.replication.Fatal;
+import dev.jangada.core.command.ClusterEvent;
+import dev.jangada.core.command.Command;
+import dev.jangada.master.replication.FatalErrorHandler;
 import dev.jangada.master.replication.NotLeadingException;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.protocol.v1.Hello;
@@ -22,16 +22,14 @@ import org.slf4j.LoggerFactory;
  * into the inbox. Heartbeats do not wake the loop: thousands a second would keep it and the threads of the network busy
  * with waking each other. They are taken in with what comes next, at the next tick at the latest.
  *
- * <p>The inbox is bounded: clients by {@link LeaderSettings#waitingCommands}, workers by {@link
- * WorkerChannel#MESSAGES_AHEAD} messages each (one more is asked for when one is taken in), batches by {@link
- * CommandBatcher#BATCHES_IN_FLIGHT}.
+ * <p>The inbox is bounded: clients by {@link LeaderSettings#waitingCommands}, workers by {@link WorkerChannel#MESSAGES_AHEAD} messages each (one more is asked for when one is taken in), batches by {@link CommandBatcher#BATCHES_IN_FLIGHT}.
  */
 public final class LeaderSession {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderSession.class);
-    private static final int EVENTS_A_ROUND = 1_024;
+    private static final int MAX_EVENTS_PER_ROUND = 1_024;
 
     private final long term;
-    private final LeaderContext surroundings;
+    private final LeaderContext context;
     private final ConcurrentLinkedQueue<LeaderEvent> inbox = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waitingCommands = new AtomicInteger();
     private final LeaderTerm leading;
@@ -41,18 +39,18 @@ public final class LeaderSession {
     private volatile @Nullable NotLeadingException over;
 
     private LeaderSession(
-            long term, long outageMillis, ReplicatedCore core, LeaderContext surroundings, LeaderMeters meters) {
+            long term, long outageMillis, ReplicatedCore core, LeaderContext context, LeaderMeters meters) {
         this.term = term;
-        this.surroundings = surroundings;
-        this.leading = new LeaderTerm(term, outageMillis, core, surroundings, meters, this::tellLoop);
-        this.loop = new Thread(this::run, "leader-" + surroundings.self() + "-" + term);
+        this.context = context;
+        this.leading = new LeaderTerm(term, outageMillis, core, context, meters, this::enqueue);
+        this.loop = new Thread(this::run, "leader-" + context.self() + "-" + term);
         this.loop.setDaemon(true);
     }
 
     /** Begins to lead {@code term}; nobody led for {@code outageMillis} before. */
     public static LeaderSession start(
-            long term, long outageMillis, ReplicatedCore core, LeaderContext surroundings, LeaderMeters meters) {
-        LeaderSession session = new LeaderSession(term, outageMillis, core, surroundings, meters);
+            long term, long outageMillis, ReplicatedCore core, LeaderContext context, LeaderMeters meters) {
+        LeaderSession session = new LeaderSession(term, outageMillis, core, context, meters);
         session.loop.start();
         return session;
     }
@@ -78,16 +76,16 @@ public final class LeaderSession {
      * @return completes with the core's answer; exceptionally with {@link NotLeadingException} (whether the command was
      *     applied is then unknown) or {@link OverloadedException} (it was not)
      */
-    public CompletableFuture<Decided> submit(Command command) {
-        CompletableFuture<Decided> answer = new CompletableFuture<>();
-        if (waitingCommands.incrementAndGet() > surroundings.settings().waitingCommands()) {
+    public CompletableFuture<CommandResult> submit(Command command) {
+        CompletableFuture<CommandResult> answer = new CompletableFuture<>();
+        if (waitingCommands.incrementAndGet() > context.settings().waitingCommands()) {
             waitingCommands.decrementAndGet();
             answer.completeExceptionally(new OverloadedException("the leader has "
-                    + surroundings.settings().waitingCommands() + " requests to answer already: try again later"));
+                    + context.settings().waitingCommands() + " requests to answer already: try again later"));
             return answer;
         }
         var unused = answer.whenComplete((decided, error) -> waitingCommands.decrementAndGet());
-        tellLoop(new LeaderEvent.Asked(command, answer));
+        enqueue(new LeaderEvent.CommandSubmitted(command, answer));
         NotLeadingException ended = over;
         if (ended != null) {
             answer.completeExceptionally(ended); // the loop may have looked into the inbox for the last time
@@ -101,37 +99,37 @@ public final class LeaderSession {
     }
 
     /** A worker said Hello on a stream. */
-    public void greeted(WorkerChannel channel, Hello hello) {
-        tellLoop(channel, new LeaderEvent.Greeted(channel, hello));
+    public void helloReceived(WorkerChannel channel, Hello hello) {
+        enqueue(channel, new LeaderEvent.HelloReceived(channel, hello));
     }
 
     /** A worker reported. */
-    public void reported(WorkerChannel channel, Report report) {
-        LeaderEvent event = new LeaderEvent.Reported(channel, report);
+    public void reportReceived(WorkerChannel channel, Report report) {
+        LeaderEvent event = new LeaderEvent.ReportReceived(channel, report);
         if (WorkerReports.isHeartbeat(report)) {
             inbox.add(event);
             endIfOver(channel);
         } else {
-            tellLoop(channel, event);
+            enqueue(channel, event);
         }
     }
 
     /** A stream takes messages again. */
     public void writable(WorkerChannel channel) {
-        tellLoop(channel, new LeaderEvent.Writable(channel));
+        enqueue(channel, new LeaderEvent.Writable(channel));
     }
 
     /** A stream is no more. */
-    public void hungUp(WorkerChannel channel) {
-        tellLoop(channel, new LeaderEvent.HungUp(channel));
+    public void streamClosed(WorkerChannel channel) {
+        enqueue(channel, new LeaderEvent.StreamClosed(channel));
     }
 
-    private void tellLoop(WorkerChannel channel, LeaderEvent event) {
-        tellLoop(event);
+    private void enqueue(WorkerChannel channel, LeaderEvent event) {
+        enqueue(event);
         endIfOver(channel);
     }
 
-    private void tellLoop(LeaderEvent event) {
+    private void enqueue(LeaderEvent event) {
         inbox.add(event);
         LockSupport.unpark(loop);
     }
@@ -144,7 +142,7 @@ public final class LeaderSession {
 
     /** Ends the term: every stream ends, and who waits for an answer hears that this master does not lead. */
     public void end(String why) {
-        tellLoop(new LeaderEvent.Over(why));
+        enqueue(new LeaderEvent.TermEnded(why));
     }
 
     /** Waits until the loop has ended. */
@@ -166,9 +164,11 @@ public final class LeaderSession {
         } catch (RuntimeException | Error e) {
             LOG.error("leader loop of term {} failed; the master stops", term, e);
             end(new NotLeadingException("this leader failed: " + e));
-            surroundings
-                    .fatal()
-                    .end(Fatal.INVARIANT_BROKEN, "the leader's loop of term " + term + " met a bug: report it", e);
+            context.fatal()
+                    .end(
+                            FatalErrorHandler.INVARIANT_BROKEN,
+                            "the leader's loop of term " + term + " met a bug: report it",
+                            e);
         }
     }
 
@@ -184,7 +184,7 @@ public final class LeaderSession {
         LeaderEvent event = inbox.poll();
         for (int taken = 0; event != null && leading.over().isEmpty(); taken++) {
             leading.take(event);
-            event = taken < EVENTS_A_ROUND ? inbox.poll() : null;
+            event = taken < MAX_EVENTS_PER_ROUND ? inbox.poll() : null;
         }
     }
 
@@ -196,9 +196,9 @@ public final class LeaderSession {
     private void stop(NotLeadingException why) {
         over = why;
         for (LeaderEvent event = inbox.poll(); event != null; event = inbox.poll()) {
-            if (event instanceof LeaderEvent.Asked asked) {
+            if (event instanceof LeaderEvent.CommandSubmitted asked) {
                 asked.answer().completeExceptionally(why);
-            } else if (event instanceof LeaderEvent.Greeted greeted) {
+            } else if (event instanceof LeaderEvent.HelloReceived greeted) {
                 greeted.channel().end();
             }
         }

@@ -1,16 +1,16 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.core.Command;
 import dev.jangada.core.LogFormat;
-import dev.jangada.core.Reply;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.Reply;
 import dev.jangada.core.decide.Decision;
+import dev.jangada.core.event.Event;
 import dev.jangada.core.policy.FormatUpgrade;
 import dev.jangada.core.state.ClusterState;
-import dev.jangada.core.state.Event;
 import dev.jangada.master.codec.MalformedMessageException;
-import dev.jangada.master.replication.Applied;
+import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.NotLeadingException;
 import dev.jangada.master.replication.ReplicatedCore;
@@ -39,15 +39,15 @@ public final class LeaderTerm {
 
     private final long term;
     private final ReplicatedCore core;
-    private final LeaderContext surroundings;
+    private final LeaderContext context;
     private final LeaderMeters meters;
     private final LongSupplier clock;
     private final SoftState soft;
-    private final PendingCommands undecided = new PendingCommands();
+    private final PendingCommands pendingCommands = new PendingCommands();
     private final CommandBatcher proposals;
     private final WorkerSessions sessions;
     private final WorkerHealth health;
-    private final Planning planning;
+    private final Scheduler scheduler;
     private final WorkerReports reports;
     private final EventHandler events = new EventHandler();
     private @Nullable NotLeadingException over;
@@ -63,21 +63,21 @@ public final class LeaderTerm {
             long term,
             long outageMillis,
             ReplicatedCore core,
-            LeaderContext surroundings,
+            LeaderContext context,
             LeaderMeters meters,
             Consumer<LeaderEvent> inbox) {
         this.term = term;
         this.core = core;
-        this.surroundings = surroundings;
+        this.context = context;
         this.meters = meters;
-        this.clock = surroundings.clock();
+        this.clock = context.clock();
         this.soft = new SoftState(clock.getAsLong());
-        this.proposals = new CommandBatcher(term, core, undecided, inbox);
-        this.sessions = new WorkerSessions(new WorkerSession.Terms(term, surroundings.clusterId()), core, undecided);
-        this.health = new WorkerHealth(term, core, soft, surroundings);
-        this.planning = new Planning(term, surroundings, undecided, soft, sessions, health);
-        this.reports = new WorkerReports(proposals, undecided, sessions, soft, planning, health);
-        proposals.add(new Command.BeginTerm(surroundings.self(), outageMillis), CommandBatcher.Answer.NONE);
+        this.proposals = new CommandBatcher(term, core, pendingCommands, inbox);
+        this.sessions = new WorkerSessions(new WorkerSession.Terms(term, context.clusterId()), core, pendingCommands);
+        this.health = new WorkerHealth(term, core, soft, context);
+        this.scheduler = new Scheduler(term, context, pendingCommands, soft, sessions, health);
+        this.reports = new WorkerReports(proposals, pendingCommands, sessions, soft, scheduler, health);
+        proposals.add(new Command.BeginTerm(context.self(), outageMillis), CommandBatcher.Callback.NONE);
         propose(core.read(this::upkeep));
     }
 
@@ -105,20 +105,20 @@ public final class LeaderTerm {
     public void act() {
         long now = clock.getAsLong();
         if (now >= nextTickMillis) {
-            nextTickMillis = now + surroundings.settings().tick().toMillis();
+            nextTickMillis = now + context.settings().tick().toMillis();
             propose(core.read(this::upkeep));
-            propose(core.read(state -> planning.atTick(state, now)));
+            propose(core.read(state -> scheduler.atTick(state, now)));
             health.requestProbes(sessions.registered(), now);
             mayPlace = true;
         }
         if (mayPlace) {
-            List<Command> assignments = core.read(planning::place);
-            mayPlace = assignments.size() == Planning.ASSIGNMENTS_AT_ONCE;
+            List<Command> assignments = core.read(scheduler::place);
+            mayPlace = assignments.size() == Scheduler.MAX_ASSIGNMENTS_PER_ROUND;
             propose(assignments);
         }
         proposals.flush();
         for (WorkerSession deaf : sessions.tell(now)) {
-            if (now - deaf.unreadableSince() > surroundings.settings().lease().toMillis()) {
+            if (now - deaf.unreadableSince() > context.settings().lease().toMillis()) {
                 LOG.warn("worker={} term={} does not read what it is told; its session ends", deaf.worker(), term);
                 drop(deaf.channel());
                 deaf.channel().end();
@@ -132,15 +132,15 @@ public final class LeaderTerm {
         Optional<Command.RaiseFormat> raise = FormatUpgrade.due(state, core.knownFormats());
         raise.ifPresent(due::add);
         int format = raise.map(Command.RaiseFormat::format).orElse(state.format());
-        if (format >= LogFormat.V3 && !state.incarnation().isOf(term)) {
-            due.add(new Command.BeginIncarnation(surroundings.incarnation()));
+        if (format >= LogFormat.V3 && !state.incarnation().isCurrentIn(term)) {
+            due.add(new Command.BeginIncarnation(context.incarnation()));
         }
-        due.removeIf(undecided::isProposed);
+        due.removeIf(pendingCommands::isProposed);
         return due;
     }
 
     private void propose(Iterable<Command> commands) {
-        commands.forEach(command -> proposals.add(command, CommandBatcher.Answer.NONE));
+        commands.forEach(command -> proposals.add(command, CommandBatcher.Callback.NONE));
     }
 
     private void drop(WorkerChannel channel) {
@@ -156,7 +156,7 @@ public final class LeaderTerm {
         over = why;
         proposals.abandon(why);
         sessions.endAll();
-        surroundings.jobs().termOver(Errors.detail(ErrorCode.NOT_LEADER, String.valueOf(why.getMessage())));
+        context.jobs().termOver(Errors.detail(ErrorCode.NOT_LEADER, String.valueOf(why.getMessage())));
     }
 
     private void fenced(WorkerRef worker) {
@@ -185,7 +185,7 @@ public final class LeaderTerm {
             session.channel()
                     .refuse(
                             reply instanceof Reply.Refused refused
-                                    ? Refusals.detail(refused)
+                                    ? RefusalDetails.detail(refused)
                                     : Errors.detail(
                                             ErrorCode.INTERNAL, "the worker could not be registered: " + reply));
             sessions.remove(session.channel());
@@ -193,13 +193,13 @@ public final class LeaderTerm {
         }
         WorkerRef worker = accepted.worker();
         Leadership group = core.leadership();
-        LeaderSettings settings = surroundings.settings();
+        LeaderSettings settings = context.settings();
         Welcome.Builder welcome = Welcome.newBuilder()
-                .setClusterId(surroundings.clusterId())
+                .setClusterId(context.clusterId())
                 .setEpoch(worker.epoch())
                 .setLeaseMillis((int) settings.lease().toMillis())
                 .setHeartbeatMillis((int) settings.heartbeat().toMillis())
-                .setLeaderId(surroundings.self())
+                .setLeaderId(context.self())
                 .setAnswersPings(true);
         group.masters()
                 .forEach(master -> welcome.addMasters(
@@ -223,11 +223,11 @@ public final class LeaderTerm {
     /** Takes in one event. */
     private final class EventHandler implements LeaderEvent.Handler {
         @Override
-        public void asked(LeaderEvent.Asked event) {
-            proposals.add(event.command(), new CommandBatcher.Answer() {
+        public void commandSubmitted(LeaderEvent.CommandSubmitted event) {
+            proposals.add(event.command(), new CommandBatcher.Callback() {
                 @Override
-                public void decided(Decision decision, Applied applied) {
-                    event.answer().complete(new Decided(decision.reply(), applied.term(), applied.index()));
+                public void decided(Decision decision, AppliedBatch applied) {
+                    event.answer().complete(new CommandResult(decision.reply(), applied.term(), applied.index()));
                 }
 
                 @Override
@@ -238,8 +238,8 @@ public final class LeaderTerm {
         }
 
         @Override
-        public void greeted(LeaderEvent.Greeted event) {
-            planning.heardWorker();
+        public void helloReceived(LeaderEvent.HelloReceived event) {
+            scheduler.heardWorker();
             try {
                 register(WorkerSession.greeted(event.channel(), event.hello()));
                 event.channel().receiveNext();
@@ -249,8 +249,8 @@ public final class LeaderTerm {
         }
 
         @Override
-        public void reported(LeaderEvent.Reported event) {
-            planning.heardWorker();
+        public void reportReceived(LeaderEvent.ReportReceived event) {
+            scheduler.heardWorker();
             WorkerSession session = sessions.on(event.channel()).orElse(null);
             if (session == null) {
                 return; // the stream ends
@@ -261,7 +261,7 @@ public final class LeaderTerm {
                     soft.heard(worker.worker(), true, clock.getAsLong());
                     reports.take(session, worker, event.report());
                     mayPlace |= event.report().getOutcomesCount() > 0;
-                    surroundings.jobs().changed(WorkerReports.jobsInProgress(event.report()), false);
+                    context.jobs().changed(WorkerReports.jobsInProgress(event.report()), false);
                 }
                 event.channel().receiveNext();
             } catch (MalformedMessageException e) {
@@ -280,7 +280,7 @@ public final class LeaderTerm {
         }
 
         @Override
-        public void hungUp(LeaderEvent.HungUp event) {
+        public void streamClosed(LeaderEvent.StreamClosed event) {
             drop(event.channel());
         }
 
@@ -289,7 +289,7 @@ public final class LeaderTerm {
             proposals.applied(event.batch(), event.applied(), this::learn);
         }
 
-        private void learn(Applied applied) {
+        private void learn(AppliedBatch applied) {
             AffectedEntities touched = new AffectedEntities();
             for (Decision decision : applied.decisions()) {
                 mayPlace |= decision.reply() instanceof Reply.Refused;
@@ -304,9 +304,9 @@ public final class LeaderTerm {
             touched.fenced().forEach(LeaderTerm.this::fenced);
             sessions.touch(touched);
             touched.ended().forEach(soft::ended);
-            surroundings.jobs().applied(applied);
-            surroundings.jobs().changed(touched.jobs(), false);
-            surroundings.jobs().changed(touched.moved(), true);
+            context.jobs().applied(applied);
+            context.jobs().changed(touched.jobs(), false);
+            context.jobs().changed(touched.moved(), true);
         }
 
         /**
@@ -340,7 +340,7 @@ public final class LeaderTerm {
         }
 
         @Override
-        public void over(LeaderEvent.Over event) {
+        public void termEnded(LeaderEvent.TermEnded event) {
             LOG.info("term={} is over: {}", term, event.why());
             stop(new NotLeadingException(event.why()));
         }

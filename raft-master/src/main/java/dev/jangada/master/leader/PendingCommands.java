@@ -1,9 +1,9 @@
 package dev.jangada.master.leader;
 
 import dev.jangada.core.AttemptId;
-import dev.jangada.core.Command;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.Command;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Worker;
 import java.util.Collections;

@@ -1,13 +1,13 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.api.JobId;
+import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.Limits;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.policy.Availability;
-import dev.jangada.core.policy.StallWatch;
-import dev.jangada.core.state.Limits;
+import dev.jangada.core.policy.StallDetector;
 import dev.jangada.protocol.v1.RefusedCalls;
 import dev.jangada.protocol.v1.WorkerMetrics;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ public final class SoftState {
     private final Map<AttemptId, String> logs = new ConcurrentHashMap<>();
 
     private volatile Availability availability = Availability.ALL;
-    private volatile List<StallWatch.Stall> stalls = List.of();
+    private volatile List<StallDetector.Stall> stalls = List.of();
 
     /**
      * Holds the time of the last message of a worker.
@@ -101,11 +101,11 @@ public final class SoftState {
     }
 
     /** The jobs that fail attempts and make no progress. */
-    public List<StallWatch.Stall> stalls() {
+    public List<StallDetector.Stall> stalls() {
         return stalls;
     }
 
-    void stalled(List<StallWatch.Stall> latest) {
+    void stalled(List<StallDetector.Stall> latest) {
         stalls = List.copyOf(latest);
     }
 
@@ -165,7 +165,7 @@ public final class SoftState {
     }
 
     void logged(AttemptId attempt, String tail) {
-        logs.put(attempt, Limits.cutHead(tail, Limits.LOST_LOG_LENGTH));
+        logs.put(attempt, Limits.truncateStart(tail, Limits.LOST_LOG_LENGTH));
     }
 
     void ended(AttemptId attempt) {

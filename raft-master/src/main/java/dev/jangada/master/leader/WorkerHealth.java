@@ -1,7 +1,7 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.core.Command;
 import dev.jangada.core.WorkerId;
+import dev.jangada.core.command.Command;
 import dev.jangada.core.policy.Availability;
 import dev.jangada.core.policy.Endpoint;
 import dev.jangada.core.policy.LinkTable;
@@ -86,7 +86,7 @@ final class WorkerHealth {
     }
 
     /** Follows changes of the workers and masters. Called about once a second. */
-    void look(ClusterState state) {
+    void update(ClusterState state) {
         rounds.keySet().removeIf(worker -> !isTrusted(state, worker));
         fullDisks.keySet().removeIf(worker -> !isTrusted(state, worker));
         machines = new LinkedHashMap<>();
@@ -110,7 +110,7 @@ final class WorkerHealth {
     Availability availability(ClusterState state) {
         if (isStale) {
             isStale = false;
-            soft.decided(Availability.of(state, links.cuts(), fullDisks));
+            soft.decided(Availability.of(state, links.failedLinks(), fullDisks));
         }
         return soft.availability();
     }
@@ -181,16 +181,16 @@ final class WorkerHealth {
                 .orElse(true);
     }
 
-    /** Records a failed fetch, and returns what to propose for it: see {@link Availability#judge}. */
+    /** Records a failed fetch, and returns what to propose for it: see {@link Availability#filterReport}. */
     Optional<Command.ReportOutputLost> judge(Command.ReportOutputLost report) {
         return core.read(state -> {
             WorkerId reader = report.worker().worker();
-            Availability.unreachedHolder(state, report)
+            Availability.unreachableHolder(state, report)
                     .filter(holder -> !holder.id().equals(reader) && rounds.containsKey(reader))
                     .map(Endpoint::of)
                     .filter(holder -> machines.containsKey(holder) && isRunning(holder))
                     .ifPresent(holder -> links.fetchFailed(reader, holder));
-            return availability(state).judge(state, report);
+            return availability(state).filterReport(state, report);
         });
     }
 }

@@ -1,16 +1,16 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.api.JobId;
+import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Blob;
-import dev.jangada.core.Command;
-import dev.jangada.core.Failure;
-import dev.jangada.core.FetchErrorKind;
-import dev.jangada.core.Refusal;
-import dev.jangada.core.Reply;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.Failure;
+import dev.jangada.core.command.FetchErrorKind;
+import dev.jangada.core.command.Refusal;
+import dev.jangada.core.command.Reply;
 import dev.jangada.core.decide.Decision;
-import dev.jangada.master.codec.AccountsCodec;
+import dev.jangada.master.codec.AccountingCodec;
 import dev.jangada.master.codec.AttemptCodec;
 import dev.jangada.master.codec.BlobCodec;
 import dev.jangada.master.codec.IdCodec;
@@ -30,7 +30,7 @@ import java.util.Set;
 /** Turns what workers report into commands, and settles each report once it is decided. Owned by the leader's loop. */
 final class WorkerReports {
     private final CommandBatcher proposals;
-    private final PendingCommands undecided;
+    private final PendingCommands pendingCommands;
     private final WorkerSessions sessions;
     private final SoftState soft;
     private final Listener listener;
@@ -38,13 +38,13 @@ final class WorkerReports {
 
     WorkerReports(
             CommandBatcher proposals,
-            PendingCommands undecided,
+            PendingCommands pendingCommands,
             WorkerSessions sessions,
             SoftState soft,
             Listener listener,
             WorkerHealth health) {
         this.proposals = proposals;
-        this.undecided = undecided;
+        this.pendingCommands = pendingCommands;
         this.sessions = sessions;
         this.soft = soft;
         this.listener = listener;
@@ -86,7 +86,7 @@ final class WorkerReports {
         }
         for (AttemptRef started : report.getStartedList()) {
             if (!done.contains(started)) { // its outcome says as much
-                proposals.add(new Command.StartAttempt(IdCodec.decode(started), worker), CommandBatcher.Answer.NONE);
+                proposals.add(new Command.StartAttempt(IdCodec.decode(started), worker), CommandBatcher.Callback.NONE);
             }
         }
         for (PlanChunk chunk : report.getPlanChunksList()) {
@@ -121,14 +121,14 @@ final class WorkerReports {
             health.probed(worker.worker(), report.getProbeResults());
         }
         Command drain = new Command.DrainWorker(worker.worker());
-        if (report.getDraining() && session.askForDrain() && !undecided.isProposed(drain)) {
-            proposals.add(drain, CommandBatcher.Answer.NONE);
+        if (report.getDraining() && session.askForDrain() && !pendingCommands.isProposed(drain)) {
+            proposals.add(drain, CommandBatcher.Callback.NONE);
         }
     }
 
     private void addSplits(WorkerRef worker, PlanChunk chunk) throws MalformedMessageException {
         AttemptId attempt = IdCodec.decode(chunk.getAttempt());
-        if (undecided.isEnding(attempt)) {
+        if (pendingCommands.isEnding(attempt)) {
             return; // sent again after its outcome was taken in
         }
         List<Blob> splits =
@@ -140,7 +140,7 @@ final class WorkerReports {
 
     private void take(WorkerRef worker, Outcome outcome) throws MalformedMessageException {
         AttemptId attempt = IdCodec.decode(outcome.getAttempt());
-        if (undecided.isEnding(attempt)) {
+        if (pendingCommands.isEnding(attempt)) {
             return; // sent again while it is being decided
         }
         Command command = switch (outcome.getOutcomeCase()) {
@@ -149,7 +149,7 @@ final class WorkerReports {
                         attempt,
                         worker,
                         AttemptCodec.decode(outcome.getCommitted()),
-                        AccountsCodec.statistics(
+                        AccountingCodec.statistics(
                                 outcome.getRunMillis(), outcome.getCommitted().getHotKey()));
             case FAILED -> new Command.FailAttempt(attempt, worker, AttemptCodec.decode(outcome.getFailed()));
             case RELEASED -> new Command.ReleaseAttempt(attempt, worker, outcome.getReleased());
@@ -171,7 +171,7 @@ final class WorkerReports {
                 || (refused.code() != Refusal.INVALID && refused.code() != Refusal.LIMIT)) {
             return false;
         }
-        if (!undecided.isEnding(attempt)) {
+        if (!pendingCommands.isEnding(attempt)) {
             Failure failure = new Failure(Failure.Kind.PERMANENT, refused.message(), "");
             proposals.add(
                     new Command.FailAttempt(attempt, worker, failure),

@@ -1,22 +1,25 @@
 package dev.jangada.master.leader;
 
-import dev.jangada.api.JobId;
+import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
+import dev.jangada.core.Limits;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
-import dev.jangada.core.WorkerProfile;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.WorkerProfile;
+import dev.jangada.core.lifecycle.AttemptState;
+import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.Attempt;
-import dev.jangada.core.state.AttemptState;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.state.Limits;
 import dev.jangada.core.state.StepResult;
 import dev.jangada.core.state.Worker;
-import dev.jangada.core.state.WorkerState;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.codec.WorkerCodec;
+import dev.jangada.master.leader.message.DirectiveBuilder;
+import dev.jangada.master.leader.message.JobMessages;
+import dev.jangada.master.leader.message.MapOutputLists;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.Hello;
 import dev.jangada.protocol.v1.JobVersion;
@@ -43,7 +46,7 @@ final class WorkerSession {
     private final WorkerId worker;
     private final String incarnation;
     private final WorkerProfile profile;
-    private final long saidEpoch;
+    private final long reportedEpoch;
     private final boolean answersProbes;
     private final Resources resources;
     private final Set<AttemptId> given = new LinkedHashSet<>();
@@ -71,7 +74,7 @@ final class WorkerSession {
         this.worker = IdCodec.worker(hello.getWorker());
         this.incarnation = hello.getIncarnation();
         this.profile = WorkerCodec.decode(hello.getDetails());
-        this.saidEpoch = hello.getEpoch();
+        this.reportedEpoch = hello.getEpoch();
         this.answersProbes = hello.getAnswersProbes();
         this.resources = hello.getResources();
         for (AttemptRef held : hello.getHeldList()) {
@@ -143,8 +146,8 @@ final class WorkerSession {
     void registered(WorkerRef now, long term) {
         ref = Optional.of(now);
         isDirty = true;
-        if (now.epoch() != saidEpoch) {
-            Directives stops = new Directives(term);
+        if (now.epoch() != reportedEpoch) {
+            DirectiveBuilder stops = new DirectiveBuilder(term);
             given.forEach(attempt -> stops.stop(IdCodec.encode(attempt)));
             stops.finish().forEach(channel::send);
             given.clear();
@@ -163,7 +166,7 @@ final class WorkerSession {
         settled.clear();
         settledLosses.clear();
         isDirty = false;
-        Directives fence = new Directives(term);
+        DirectiveBuilder fence = new DirectiveBuilder(term);
         fence.fenced();
         fence.finish().forEach(channel::send);
     }
@@ -228,8 +231,8 @@ final class WorkerSession {
      * @param outputs makes lists of map outputs of that state
      * @param isDeciding says of an attempt that an outcome of it is on its way
      */
-    List<LeaderMessage> tell(ClusterState state, OutputLists outputs, Predicate<AttemptId> isDeciding, Terms terms) {
-        Directives out = new Directives(terms.term());
+    List<LeaderMessage> tell(ClusterState state, MapOutputLists outputs, Predicate<AttemptId> isDeciding, Terms terms) {
+        DirectiveBuilder out = new DirectiveBuilder(terms.term());
         // One that is drained stays in its epoch, and still has files to delete when their jobs end.
         Optional<Worker> me =
                 state.worker(worker).filter(known -> is(known.ref()) && (known.isTrusted() || known.isDrained()));
@@ -271,7 +274,8 @@ final class WorkerSession {
      */
     record Terms(long term, String clusterId) {}
 
-    private void assign(Attempt attempt, ClusterState state, OutputLists outputs, Directives out, Terms terms) {
+    private void assign(
+            Attempt attempt, ClusterState state, MapOutputLists outputs, DirectiveBuilder out, Terms terms) {
         Job job = state.job(attempt.id().task().job()).orElseThrow();
         KnownJob known = jobs.computeIfAbsent(job.id(), id -> new KnownJob());
         boolean isPlanned = job.plan().isPresent();
@@ -288,7 +292,7 @@ final class WorkerSession {
     }
 
     /** Stops what is not wanted any more; an attempt that won is not stopped but settled. */
-    private void tellEnded(ClusterState state, Predicate<AttemptId> isGoingOn, Directives out) {
+    private void tellEnded(ClusterState state, Predicate<AttemptId> isGoingOn, DirectiveBuilder out) {
         for (Iterator<AttemptId> all = given.iterator(); all.hasNext(); ) {
             AttemptId attempt = all.next();
             if (isGoingOn.test(attempt)) {
@@ -307,7 +311,7 @@ final class WorkerSession {
         }
     }
 
-    private void tellMapOutputs(ClusterState state, OutputLists outputs, Directives out) {
+    private void tellMapOutputs(ClusterState state, MapOutputLists outputs, DirectiveBuilder out) {
         for (AttemptId attempt : given) {
             if (attempt.task().kind() == TaskKind.REDUCE) {
                 state.job(attempt.task().job()).ifPresent(job -> tellMapOutputs(job, reduced(job.id()), outputs, out));
@@ -315,7 +319,7 @@ final class WorkerSession {
         }
     }
 
-    private void tellMapOutputs(Job job, KnownJob known, OutputLists outputs, Directives out) {
+    private void tellMapOutputs(Job job, KnownJob known, MapOutputLists outputs, DirectiveBuilder out) {
         if (known.mapOutputs < job.mapOutputsVersion()) {
             if (located.size() > Limits.WORKERS) {
                 located.clear(); // most have left by now; the others are sent again when they are needed
@@ -325,7 +329,7 @@ final class WorkerSession {
         }
     }
 
-    private void forgetJobs(ClusterState state, Directives out) {
+    private void forgetJobs(ClusterState state, DirectiveBuilder out) {
         jobs.keySet().removeIf(id -> {
             boolean isOver = state.job(id)
                     .map(job -> job.isEnded() || StepResult.isReleased(job))

@@ -2,6 +2,7 @@ package dev.jangada.master.leader;
 
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.master.leader.message.MapOutputLists;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.v1.ErrorCode;
@@ -20,16 +21,16 @@ import java.util.stream.Collectors;
 final class WorkerSessions {
     private final WorkerSession.Terms terms;
     private final ReplicatedCore core;
-    private final PendingCommands undecided;
+    private final PendingCommands pendingCommands;
     private final Map<WorkerChannel, WorkerSession> byChannel = new LinkedHashMap<>();
     private final Map<WorkerId, WorkerSession> byWorker = new HashMap<>();
     /** Whether a session may have something to tell: to look at thousands after each heartbeat takes longer than the rest. */
     private boolean mayTell;
 
-    WorkerSessions(WorkerSession.Terms terms, ReplicatedCore core, PendingCommands undecided) {
+    WorkerSessions(WorkerSession.Terms terms, ReplicatedCore core, PendingCommands pendingCommands) {
         this.terms = terms;
         this.core = core;
-        this.undecided = undecided;
+        this.pendingCommands = pendingCommands;
     }
 
     /** A worker said Hello on a stream, for the first time or again after a fence. */
@@ -141,9 +142,9 @@ final class WorkerSessions {
 
     private void tell(List<WorkerSession> ready) {
         List<List<LeaderMessage>> messages = core.read(state -> {
-            OutputLists outputs = new OutputLists(state);
+            MapOutputLists outputs = new MapOutputLists(state);
             return ready.stream()
-                    .map(session -> session.tell(state, outputs, undecided::isEnding, terms))
+                    .map(session -> session.tell(state, outputs, pendingCommands::isEnding, terms))
                     .toList();
         });
         for (int i = 0; i < messages.size(); i++) {

@@ -1,14 +1,14 @@
 package dev.jangada.master.monitor;
 
-import dev.jangada.core.ClusterEvent;
-import dev.jangada.core.EventKind;
 import dev.jangada.core.LogFormat;
+import dev.jangada.core.command.ClusterEvent;
+import dev.jangada.core.command.EventKind;
 import dev.jangada.core.state.ClusterState;
-import dev.jangada.master.grpc.PeerCalls;
+import dev.jangada.master.grpc.peer.PeerCalls;
 import dev.jangada.master.leader.CurrentLeadership;
 import dev.jangada.master.leader.LeaderSession;
 import dev.jangada.master.replication.ReplicatedCore;
-import dev.jangada.master.view.Diagnosis;
+import dev.jangada.master.view.diagnosis.ClusterDiagnosis;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.Problem;
 import dev.jangada.protocol.v1.RefusedCalls;
@@ -39,28 +39,28 @@ public final class ClusterMonitor implements AutoCloseable {
     private static final int REFUSERS_MAX = 200;
 
     private final ReplicatedCore core;
-    private final CurrentLeadership seat;
+    private final CurrentLeadership currentLeadership;
     private final PeerCalls peers;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(work -> {
         Thread monitor = new Thread(work, "monitor");
         monitor.setDaemon(true);
         return monitor;
     });
-    private final Map<Refuser, RefusedCalls> untold = new LinkedHashMap<>();
-    private final Map<Refuser, Long> toldAt = new HashMap<>();
+    private final Map<Refuser, RefusedCalls> unreported = new LinkedHashMap<>();
+    private final Map<Refuser, Long> reportedAt = new HashMap<>();
     private final Map<String, Long> refusedByWorkers = new ConcurrentHashMap<>();
-    private Conditions conditions = new Conditions();
+    private ProblemEvents problemEvents = new ProblemEvents();
     private List<String> members = List.of();
     private volatile List<Problem> problems = List.of();
 
     private record Refuser(String subject, String reason) {}
 
     /** Begins to look. */
-    public ClusterMonitor(ReplicatedCore core, CurrentLeadership seat, PeerCalls peers) {
+    public ClusterMonitor(ReplicatedCore core, CurrentLeadership currentLeadership, PeerCalls peers) {
         this.core = core;
-        this.seat = seat;
+        this.currentLeadership = currentLeadership;
         this.peers = peers;
-        var unused = thread.scheduleWithFixedDelay(this::look, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
+        var unused = thread.scheduleWithFixedDelay(this::check, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
     }
 
     /** What the last look found; nothing unless this master leads. Thread-safe. */
@@ -73,18 +73,18 @@ public final class ClusterMonitor implements AutoCloseable {
         return refusedByWorkers;
     }
 
-    private void look() {
+    private void check() {
         try {
             List<String> before = members;
             members = core.leadership().masters().stream()
                     .map(master -> master.id())
                     .toList();
-            Optional<LeaderSession> leader = seat.session();
+            Optional<LeaderSession> leader = currentLeadership.session();
             if (leader.isPresent()) {
-                look(leader.get(), before);
+                check(leader.get(), before);
             } else {
                 problems = List.of();
-                conditions = new Conditions();
+                problemEvents = new ProblemEvents();
                 peers.survey(false).join(); // The leader asks this master whom it reaches.
             }
         } catch (RuntimeException e) {
@@ -94,18 +94,18 @@ public final class ClusterMonitor implements AutoCloseable {
         }
     }
 
-    private void look(LeaderSession leader, List<String> membersBefore) {
+    private void check(LeaderSession leader, List<String> membersBefore) {
         List<MasterInfo> masters = peers.survey(true).join();
         masters.forEach(master -> master.getRefusalsList().forEach(calls -> note("master/" + master.getId(), calls)));
         leader.soft().takeRefusals().forEach(refused -> {
             note("worker/" + refused.worker(), refused.calls());
             refusedByWorkers.merge(refused.calls().getReason(), refused.calls().getCount(), Long::sum);
         });
-        problems = core.read(state -> Diagnosis.problems(
+        problems = core.read(state -> ClusterDiagnosis.problems(
                 state, leader.soft(), masters, Math.max(state.timeMillis(), System.currentTimeMillis())));
         // A cluster that is being founded lacks masters and workers, and that is no event.
-        List<ClusterEvent> events =
-                core.read(state -> conditions.look(state.workers().isEmpty() ? List.of() : problems, state.journal()));
+        List<ClusterEvent> events = core.read(
+                state -> problemEvents.update(state.workers().isEmpty() ? List.of() : problems, state.journal()));
         addRefusals(events);
         if (!membersBefore.isEmpty() && !membersBefore.equals(members)) {
             events.add(new ClusterEvent(
@@ -126,8 +126,8 @@ public final class ClusterMonitor implements AutoCloseable {
 
     private void note(String subject, RefusedCalls calls) {
         Refuser refuser = new Refuser(subject, calls.getReason());
-        if (untold.size() < REFUSERS_MAX || untold.containsKey(refuser)) {
-            untold.merge(
+        if (unreported.size() < REFUSERS_MAX || unreported.containsKey(refuser)) {
+            unreported.merge(
                     refuser,
                     calls,
                     (old, more) -> more.toBuilder()
@@ -138,10 +138,10 @@ public final class ClusterMonitor implements AutoCloseable {
 
     private void addRefusals(List<ClusterEvent> events) {
         long now = System.nanoTime();
-        toldAt.values().removeIf(at -> now - at > REFUSALS_NANOS);
-        Map.copyOf(untold).forEach((refuser, calls) -> {
-            if (toldAt.size() < REFUSERS_MAX && toldAt.putIfAbsent(refuser, now) == null) {
-                untold.remove(refuser);
+        reportedAt.values().removeIf(at -> now - at > REFUSALS_NANOS);
+        Map.copyOf(unreported).forEach((refuser, calls) -> {
+            if (reportedAt.size() < REFUSERS_MAX && reportedAt.putIfAbsent(refuser, now) == null) {
+                unreported.remove(refuser);
                 String text = (calls.getCount() == 1 ? "A call was" : calls.getCount() + " calls were") + " refused by "
                         + refuser.subject.replace('/', ' ') + " within the last minute (" + refuser.reason + ")"
                         + (calls.getCount() == 1 ? ": " : "; the last: ") + calls.getExample() + ".";

@@ -4,12 +4,12 @@ import com.codahale.metrics.Counter;
 import com.codahale.metrics.Timer;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.decide.Decision;
-import dev.jangada.core.state.Event;
-import dev.jangada.core.state.FailureCause;
+import dev.jangada.core.event.Event;
+import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.state.JobState;
-import dev.jangada.core.state.Step;
-import dev.jangada.master.replication.Applied;
+import dev.jangada.core.value.FailureCause;
+import dev.jangada.core.value.Step;
+import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.protocol.TraceIds;
 import java.time.Duration;
@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Logs, counts and traces what happens to jobs under this leader. Called by the leader's loop; never blocks. */
-public final class JobTelemetry implements Consumer<Applied>, AutoCloseable {
+public final class JobTelemetry implements Consumer<AppliedBatch>, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JobTelemetry.class);
 
     private final ReplicatedCore core;
@@ -52,10 +52,10 @@ public final class JobTelemetry implements Consumer<Applied>, AutoCloseable {
     }
 
     @Override
-    public void accept(Applied batch) {
+    public void accept(AppliedBatch batch) {
         for (Decision decision : batch.decisions()) {
             for (Event fact : decision.events()) {
-                if (fact instanceof Event.JobMoved moved) {
+                if (fact instanceof Event.JobStateChanged moved) {
                     String trace = core.read(state -> state.job(Step.first(moved.job()))
                             .map(job -> moved(job, moved))
                             .orElse(""));
@@ -66,7 +66,9 @@ public final class JobTelemetry implements Consumer<Applied>, AutoCloseable {
                                     moved.job(),
                                     batch.term(),
                                     moved.to(),
-                                    moved.verdict().map(FailureCause::sentence).orElse(""));
+                                    moved.failureCause()
+                                            .map(FailureCause::describe)
+                                            .orElse(""));
                 } else if (traces != null) {
                     TraceExporter exporter = traces;
                     endedAttempt(fact)
@@ -82,7 +84,7 @@ public final class JobTelemetry implements Consumer<Applied>, AutoCloseable {
     }
 
     /** Returns the job's trace id. */
-    private String moved(Job job, Event.JobMoved moved) {
+    private String moved(Job job, Event.JobStateChanged moved) {
         if (job.id().equals(moved.job()) && moved.to() == JobState.PLANNING) {
             long waited = Math.max(0, job.startedMillis() - job.submittedMillis());
             firstTask.update(Duration.ofMillis(waited));

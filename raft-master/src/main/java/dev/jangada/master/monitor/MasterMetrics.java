@@ -2,16 +2,16 @@ package dev.jangada.master.monitor;
 
 import dev.jangada.core.policy.FormatUpgrade;
 import dev.jangada.core.state.ClusterState;
-import dev.jangada.master.http.Instruments;
+import dev.jangada.master.http.MonitoringEndpoints;
 import dev.jangada.master.leader.CurrentLeadership;
 import dev.jangada.master.leader.LeaderContext;
 import dev.jangada.master.leader.LeaderSession;
 import dev.jangada.master.leader.SoftState;
 import dev.jangada.master.ratis.RatisNode;
 import dev.jangada.master.replication.Leadership;
-import dev.jangada.master.view.Diagnosis;
 import dev.jangada.master.view.WorkerView;
-import dev.jangada.protocol.Probe;
+import dev.jangada.master.view.diagnosis.ClusterDiagnosis;
+import dev.jangada.protocol.HealthProbe;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.WorkerInfo;
@@ -31,11 +31,11 @@ import java.util.stream.Collectors;
  * Defines the metrics and the probes of a master. Those of workers and executors are shown by the leader, which hears them with the
  * heartbeats: Prometheus need not know where workers come and go. Thread-safe.
  */
-public final class MasterMetrics implements Instruments {
+public final class MasterMetrics implements MonitoringEndpoints {
     private static final long CAUGHT_UP_ENTRIES = 1_000;
 
     private final RatisNode replica;
-    private final CurrentLeadership seat;
+    private final CurrentLeadership currentLeadership;
     private final Supplier<MasterInfo> describe;
     private final PrometheusText text = new PrometheusText();
 
@@ -46,13 +46,13 @@ public final class MasterMetrics implements Instruments {
 
     public MasterMetrics(
             RatisNode replica,
-            CurrentLeadership seat,
+            CurrentLeadership currentLeadership,
             Supplier<MasterInfo> describe,
             ClusterMonitor monitor,
             JobTelemetry jobs,
             RefusalCounter refusals) {
         this.replica = replica;
-        this.seat = seat;
+        this.currentLeadership = currentLeadership;
         this.describe = describe;
         addMaster();
         addJobs(jobs);
@@ -69,7 +69,7 @@ public final class MasterMetrics implements Instruments {
                 "jangada_certificate_end_timestamp_seconds",
                 "When a certificate or its CA ends.",
                 "of",
-                this::certificateEnds);
+                this::certificateExpiry);
         text.add(
                 "jangada_problems",
                 "Problems that 'jangada status' names; at the leader.",
@@ -125,19 +125,23 @@ public final class MasterMetrics implements Instruments {
         text.add(
                 "jangada_leader_commands_total",
                 "Commands decided as leader.",
-                () -> seat.meters().commands().getCount());
+                () -> currentLeadership.meters().commands().getCount());
         text.add(
                 "jangada_leader_assignments_total",
                 "Attempts assigned as leader.",
-                () -> seat.meters().assignments().getCount());
+                () -> currentLeadership.meters().assignments().getCount());
         text.add(
                 "jangada_leader_waiting_commands",
                 "Requests that wait for a decision.",
-                () -> seat.session().map(LeaderSession::waitingCommands).orElse(0));
+                () -> currentLeadership
+                        .session()
+                        .map(LeaderSession::waitingCommands)
+                        .orElse(0));
         text.add("jangada_jobs_live", "Jobs that have not ended.", () -> replica.read(ClusterState::liveSubmitted));
         text.add(
                 "jangada_jobs_submitted_total", "Jobs ever accepted.", () -> replica.read(ClusterState::jobsSubmitted));
-        text.add("jangada_tasks_ready", "Tasks that wait for a slot.", () -> replica.read(Diagnosis::readyTasks));
+        text.add(
+                "jangada_tasks_ready", "Tasks that wait for a slot.", () -> replica.read(ClusterDiagnosis::readyTasks));
         text.add(
                 "jangada_attempts_live",
                 "Attempts assigned and not ended.",
@@ -213,7 +217,7 @@ public final class MasterMetrics implements Instruments {
         measured("jangada_worker_attempts_failed_total", "Attempts that failed.", WorkerMetrics::getAttemptsFailed);
     }
 
-    private Map<String, Long> certificateEnds() {
+    private Map<String, Long> certificateExpiry() {
         Map<String, Long> ends = new TreeMap<>();
         ends.put("master/" + self.getId(), self.getCertificate().getEndsAtMillis() / 1000);
         workers.forEach(worker -> ends.put(
@@ -229,7 +233,7 @@ public final class MasterMetrics implements Instruments {
     }
 
     private void ofWorker(String name, String help, Function<WorkerInfo, Number> value) {
-        byWorker(name, help, worker -> seat.session().isPresent(), value);
+        byWorker(name, help, worker -> currentLeadership.session().isPresent(), value);
     }
 
     private void measured(String name, String help, Function<WorkerMetrics, Number> value) {
@@ -250,20 +254,20 @@ public final class MasterMetrics implements Instruments {
     @Override
     public synchronized byte[] metrics() throws IOException {
         self = describe.get();
-        SoftState soft = seat.session().map(LeaderSession::soft).orElse(SoftState.none());
+        SoftState soft = currentLeadership.session().map(LeaderSession::soft).orElse(SoftState.none());
         workers = replica.read(
                 state -> WorkerView.all(state, soft, LeaderContext.monotonicMillis(), System.currentTimeMillis()));
         return text.render();
     }
 
     @Override
-    public Probe liveness() {
-        return new Probe()
+    public HealthProbe liveness() {
+        return new HealthProbe()
                 .check("raft", replica.leadership().alive(), "its replica works", "its replica is closed: see its log");
     }
 
     @Override
-    public Probe readiness() {
+    public HealthProbe readiness() {
         Leadership here = replica.leadership();
         long behind = here.commitIndex() - here.appliedIndex();
         return liveness()

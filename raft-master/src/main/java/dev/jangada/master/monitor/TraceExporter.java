@@ -1,9 +1,9 @@
 package dev.jangada.master.monitor;
 
+import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.state.Attempt;
-import dev.jangada.core.state.AttemptState;
-import dev.jangada.core.state.FailureCause;
 import dev.jangada.core.state.Job;
+import dev.jangada.core.value.FailureCause;
 import dev.jangada.protocol.TraceIds;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanBuilder;
@@ -77,7 +77,7 @@ final class TraceExporter implements AutoCloseable {
                 span,
                 job.submittedMillis(),
                 job.endedMillis(),
-                job.verdict().map(FailureCause::sentence).orElse(""));
+                job.failureCause().map(FailureCause::describe).orElse(""));
     }
 
     void export(Job job, Attempt attempt) {

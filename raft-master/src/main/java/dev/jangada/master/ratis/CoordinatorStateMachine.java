@@ -1,8 +1,10 @@
 package dev.jangada.master.ratis;
 
-import dev.jangada.master.replication.Applied;
+import dev.jangada.master.ratis.storage.OfflineLog;
+import dev.jangada.master.ratis.storage.Snapshots;
+import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.AppliedCore;
-import dev.jangada.master.replication.Fatal;
+import dev.jangada.master.replication.FatalErrorHandler;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
@@ -43,7 +45,7 @@ final class CoordinatorStateMachine extends BaseStateMachine {
     private final LeadershipTracker leadership;
     private final Path directory;
     private final LongSupplier outageMillis;
-    private final Fatal fatal;
+    private final FatalErrorHandler fatal;
     private volatile boolean dismissed;
 
     /** @param localClient whose writes are accepted: nobody else may write to the log, though the port is open to others */
@@ -73,7 +75,7 @@ final class CoordinatorStateMachine extends BaseStateMachine {
      * @param outageMillis how long no leader was heard
      * @param fatal how to end the process
      */
-    record Ends(Path directory, LongSupplier outageMillis, Fatal fatal) {}
+    record Ends(Path directory, LongSupplier outageMillis, FatalErrorHandler fatal) {}
 
     @Override
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage) throws IOException {
@@ -81,7 +83,7 @@ final class CoordinatorStateMachine extends BaseStateMachine {
         getLifeCycle().startAndTransition(() -> {
             snapshots.open(storage);
             restoreLatest();
-            new StoppedLog(storage.getStorageDir().getRoot().toPath())
+            new OfflineLog(storage.getStorageDir().getRoot().toPath())
                     .leaveBehind(getLastAppliedTermIndex().getIndex());
         });
     }
@@ -93,7 +95,7 @@ final class CoordinatorStateMachine extends BaseStateMachine {
         }
         core.restore(
                 restored.state(),
-                new AppliedCore.Place(
+                new AppliedCore.LogPosition(
                         restored.place().getTerm(), restored.place().getIndex()));
         setLastAppliedTermIndex(restored.place());
         LOG.info("restored state master={} snapshot={}", masterId, restored.place());
@@ -118,8 +120,8 @@ final class CoordinatorStateMachine extends BaseStateMachine {
             restoreLatest();
         } catch (IOException | RuntimeException e) {
             fatal.end(
-                    Fatal.STORAGE_LOST,
-                    StorageLoss.sentence(masterId, "could not keep the snapshot that its leader sent", directory, e),
+                    FatalErrorHandler.STORAGE_LOST,
+                    StorageFailures.message(masterId, "could not keep the snapshot that its leader sent", directory, e),
                     e);
             throw e;
         }
@@ -148,11 +150,11 @@ final class CoordinatorStateMachine extends BaseStateMachine {
         AppliedCore.Outcome outcome;
         try {
             outcome = core.apply(
-                    new AppliedCore.Place(entry.getTerm(), entry.getIndex()),
+                    new AppliedCore.LogPosition(entry.getTerm(), entry.getIndex()),
                     entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer());
         } catch (RuntimeException | Error e) {
             fatal.end(
-                    Fatal.INVARIANT_BROKEN,
+                    FatalErrorHandler.INVARIANT_BROKEN,
                     "master " + masterId + " could not apply log entry " + place.getIndex() + " of term "
                             + place.getTerm() + ", and so it must not go on: " + e.getMessage(),
                     e);
@@ -166,7 +168,7 @@ final class CoordinatorStateMachine extends BaseStateMachine {
             proposals.applied(
                     outcome.leaderTerm(),
                     outcome.batch(),
-                    new Applied(place.getTerm(), place.getIndex(), outcome.decisions()));
+                    new AppliedBatch(place.getTerm(), place.getIndex(), outcome.decisions()));
         }
         return CompletableFuture.completedFuture(Message.EMPTY);
     }
@@ -180,8 +182,8 @@ final class CoordinatorStateMachine extends BaseStateMachine {
             return; // it is being closed
         }
         fatal.end(
-                Fatal.STORAGE_LOST,
-                StorageLoss.sentence(
+                FatalErrorHandler.STORAGE_LOST,
+                StorageFailures.message(
                         masterId,
                         "could not write log entry " + entry.getIndex() + " of term " + entry.getTerm(),
                         directory,
@@ -192,7 +194,7 @@ final class CoordinatorStateMachine extends BaseStateMachine {
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
         super.notifyTermIndexUpdated(term, index);
-        core.passed(new AppliedCore.Place(term, index));
+        core.passed(new AppliedCore.LogPosition(term, index));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.jangada.master.ratis;
 
 import dev.jangada.core.policy.FormatUpgrade;
+import dev.jangada.master.ratis.config.RaftPeers;
 import dev.jangada.master.replication.AppliedCore;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
@@ -16,7 +17,7 @@ final class GroupView {
     private final MasterAddress self;
     private final RaftServer.Division division;
     private final LeadershipTracker tracker;
-    private final LeaderSigns signs;
+    private final LeaderContactTracker leaderContact;
     private final AppliedCore core;
     private final MasterFormats formats;
 
@@ -24,13 +25,13 @@ final class GroupView {
             MasterAddress self,
             RaftServer.Division division,
             LeadershipTracker tracker,
-            LeaderSigns signs,
+            LeaderContactTracker leaderContact,
             AppliedCore core,
             MasterFormats formats) {
         this.self = self;
         this.division = division;
         this.tracker = tracker;
-        this.signs = signs;
+        this.leaderContact = leaderContact;
         this.core = core;
         this.formats = formats;
     }
@@ -54,7 +55,7 @@ final class GroupView {
                 },
                 term,
                 leader,
-                signs.silentMillis(System.nanoTime()),
+                leaderContact.silentMillis(System.nanoTime()),
                 info.isLeader() && term == tracker.readyTerm(),
                 core.appliedIndex(),
                 division.getRaftLog().getLastCommittedIndex(),
@@ -71,10 +72,10 @@ final class GroupView {
 
     /** The group remembers the addresses that a master was added with; of itself, this one knows better. */
     private MasterAddress masterOf(RaftPeer peer) {
-        return peer.getId().equals(division.getId()) ? self : Peers.master(peer);
+        return peer.getId().equals(division.getId()) ? self : RaftPeers.master(peer);
     }
 
-    FormatUpgrade.Known formats() {
+    FormatUpgrade.SupportedFormats formats() {
         return formats.of(division.getRaftConf(), division.getId(), System.nanoTime());
     }
 }

@@ -1,5 +1,6 @@
 package dev.jangada.master.ratis;
 
+import dev.jangada.master.ratis.config.RaftPeers;
 import dev.jangada.master.replication.NotLeadingException;
 import java.io.IOException;
 import java.util.Comparator;
@@ -58,7 +59,7 @@ final class LeadershipTransfer {
             return CompletableFuture.failedFuture(
                     new NotLeadingException("master " + division.getId() + " does not lead, and can't hand it over"));
         }
-        List<RaftPeerId> candidates = to.isEmpty() ? byFreshness(role) : List.of(Peers.id(to));
+        List<RaftPeerId> candidates = to.isEmpty() ? byFreshness(role) : List.of(RaftPeers.id(to));
         if (candidates.isEmpty()) {
             return CompletableFuture.failedFuture(
                     new IllegalStateException("there is no other master that answers and could lead"));

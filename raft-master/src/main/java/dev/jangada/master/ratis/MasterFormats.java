@@ -1,7 +1,7 @@
 package dev.jangada.master.ratis;
 
 import dev.jangada.core.policy.FormatUpgrade;
-import dev.jangada.master.replication.Introduction;
+import dev.jangada.master.replication.PeerHandshake;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,7 +17,7 @@ final class MasterFormats {
     private static final long FRESH_NANOS = 20_000_000_000L;
 
     /** Masters come and go; a cluster never sees so many. */
-    private static final int MOST = 1_000;
+    private static final int MAX_PEERS = 1_000;
 
     private final int own;
     private final IntSupplier agreed;
@@ -36,18 +36,18 @@ final class MasterFormats {
     }
 
     /** What this master says of itself. */
-    Introduction.Formats self() {
-        return new Introduction.Formats(own, agreed.getAsInt());
+    PeerHandshake.Formats self() {
+        return new PeerHandshake.Formats(own, agreed.getAsInt());
     }
 
-    void note(Introduction other, long nowNanos) {
-        if (heard.size() < MOST || heard.containsKey(other.master())) {
+    void note(PeerHandshake other, long nowNanos) {
+        if (heard.size() < MAX_PEERS || heard.containsKey(other.master())) {
             heard.put(other.master(), new Heard(other.formats().known(), nowNanos));
         }
     }
 
     /** What the masters of a group know; in the midst of a change these are the old and the new ones. */
-    FormatUpgrade.Known of(RaftConfiguration group, RaftPeerId self, long nowNanos) {
+    FormatUpgrade.SupportedFormats of(RaftConfiguration group, RaftPeerId self, long nowNanos) {
         List<Integer> others = Stream.concat(group.getCurrentPeers().stream(), group.getPreviousPeers().stream())
                 .map(RaftPeer::getId)
                 .filter(peer -> !peer.equals(self))
@@ -56,6 +56,6 @@ final class MasterFormats {
                 .map(last ->
                         last == null || nowNanos - last.atNanos() > FRESH_NANOS ? FormatUpgrade.UNHEARD : last.format())
                 .toList();
-        return new FormatUpgrade.Known(own, others);
+        return new FormatUpgrade.SupportedFormats(own, others);
     }
 }

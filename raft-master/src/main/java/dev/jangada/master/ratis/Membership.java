@@ -1,5 +1,6 @@
 package dev.jangada.master.ratis;
 
+import dev.jangada.master.ratis.config.RaftPeers;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.NotLeadingException;
 import java.io.IOException;
@@ -54,7 +55,7 @@ final class Membership {
                     new IllegalArgumentException("master '" + master.id() + "' is in this cluster already"));
         }
         List<RaftPeer> next = new ArrayList<>(current);
-        next.add(Peers.peer(master));
+        next.add(RaftPeers.peer(master));
         return change(current, next);
     }
 

@@ -1,10 +1,13 @@
 package dev.jangada.master.ratis;
 
-import dev.jangada.master.replication.Fatal;
-import dev.jangada.master.replication.Introducer;
-import dev.jangada.master.replication.Introduction;
+import dev.jangada.master.ratis.config.RaftPeers;
+import dev.jangada.master.ratis.storage.DataDirectory;
+import dev.jangada.master.ratis.storage.StaleDiskCheck;
+import dev.jangada.master.replication.FatalErrorHandler;
+import dev.jangada.master.replication.HandshakeClient;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
+import dev.jangada.master.replication.PeerHandshake;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -26,7 +29,7 @@ public final class PeerIdentityCheck {
     private final RaftServer.Division division;
     private final MasterAddress address;
     private final MasterFormats formats;
-    private final Fatal fatal;
+    private final FatalErrorHandler fatal;
     private final ScheduledExecutorService thread;
     private volatile boolean ended;
 
@@ -35,7 +38,7 @@ public final class PeerIdentityCheck {
             RaftServer.Division division,
             MasterAddress address,
             MasterFormats formats,
-            Fatal fatal) {
+            FatalErrorHandler fatal) {
         this.directory = directory;
         this.division = division;
         this.address = address;
@@ -45,18 +48,19 @@ public final class PeerIdentityCheck {
     }
 
     /** Greets the other masters now and every few seconds. */
-    public void begin(Introducer introducer) {
-        var unused = thread.scheduleWithFixedDelay(() -> greetAll(introducer), 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+    public void begin(HandshakeClient introducer) {
+        var unused = thread.scheduleWithFixedDelay(
+                () -> handshakeWithAll(introducer), 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private void greetAll(Introducer introducer) {
+    private void handshakeWithAll(HandshakeClient introducer) {
         try {
             List<String> others = division.getRaftConf().getCurrentPeers().stream()
                     .filter(peer -> !peer.getId().equals(division.getId()))
-                    .map(peer -> Peers.master(peer).apiAddress())
+                    .map(peer -> RaftPeers.master(peer).apiAddress())
                     .toList();
             if (!others.isEmpty()) {
-                introducer.greet(self(), others).forEach(this::judge);
+                introducer.handshake(self(), others).forEach(this::judge);
             }
         } catch (RuntimeException e) {
             // An executor forgets a task that throws.
@@ -65,22 +69,22 @@ public final class PeerIdentityCheck {
     }
 
     /** Another master introduces itself; the answer is how this one does. */
-    public Introduction meet(Introduction caller) {
-        Introduction self = self();
+    public PeerHandshake accept(PeerHandshake caller) {
+        PeerHandshake self = self();
         if (!caller.disk().isEmpty()) {
             judge(caller);
         }
         return self;
     }
 
-    private void judge(Introduction other) {
+    private void judge(PeerHandshake other) {
         formats.note(other, System.nanoTime());
-        DiskCheck.whileRunning(self(), other).ifPresent(this::end);
+        StaleDiskCheck.whileRunning(self(), other).ifPresent(this::end);
         if (!other.runs() || ended) {
             return;
         }
         try {
-            directory.acquaintances().note(other, System.nanoTime());
+            directory.knownPeers().note(other, System.nanoTime());
         } catch (IOException e) {
             LOG.warn(
                     "could not note master={} in the directory of master={}: {}",
@@ -97,15 +101,15 @@ public final class PeerIdentityCheck {
             }
             ended = true;
         }
-        fatal.end(Fatal.STORAGE_LOST, String.valueOf(why.getMessage()), null);
+        fatal.end(FatalErrorHandler.STORAGE_LOST, String.valueOf(why.getMessage()), null);
     }
 
     /** What is committed and synced here: nothing that may happen to this process takes it away from its disk. */
-    private Introduction self() {
+    private PeerHandshake self() {
         long held = Math.min(
                 division.getRaftLog().getLastCommittedIndex(),
                 division.getRaftLog().getFlushIndex());
-        return directory.introduction(address.apiAddress(), held, true, formats.self());
+        return directory.handshake(address.apiAddress(), held, true, formats.self());
     }
 
     void stop() {

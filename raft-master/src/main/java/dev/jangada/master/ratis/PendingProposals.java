@@ -1,6 +1,6 @@
 package dev.jangada.master.ratis;
 
-import dev.jangada.master.replication.Applied;
+import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.NotLeadingException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,14 +28,14 @@ final class PendingProposals {
         this.bound = bound;
     }
 
-    private record Pending(long term, CompletableFuture<Applied> future) {}
+    private record Pending(long term, CompletableFuture<AppliedBatch> future) {}
 
     /** Adds a batch; null if the bound is reached. */
-    synchronized @Nullable CompletableFuture<Applied> add(long term, long batch) {
+    synchronized @Nullable CompletableFuture<AppliedBatch> add(long term, long batch) {
         if (pending.size() >= bound) {
             return null;
         }
-        CompletableFuture<Applied> future = new CompletableFuture<>();
+        CompletableFuture<AppliedBatch> future = new CompletableFuture<>();
         pending.put(batch, new Pending(term, future));
         return future;
     }
@@ -44,7 +44,7 @@ final class PendingProposals {
      * A batch of this master was applied. Batch numbers begin again when a process starts, but a process that starts
      * again never leads the same term, so the term that it was proposed in and its number together name a batch.
      */
-    synchronized void applied(long proposedTerm, long batch, Applied applied) {
+    synchronized void applied(long proposedTerm, long batch, AppliedBatch applied) {
         Pending proposal = pending.get(batch);
         if (proposal != null && proposal.term() == proposedTerm) {
             pending.remove(batch);

@@ -18,5 +18,5 @@ final class ProcessHooks {
     private ProcessHooks() {}
 
     /** Has no effect but to run the initializer, once. */
-    static void tame() {}
+    static void disableRatisExits() {}
 }

@@ -1,12 +1,18 @@
 package dev.jangada.master.ratis;
 
-import dev.jangada.core.Command;
+import dev.jangada.core.command.Command;
 import dev.jangada.core.policy.FormatUpgrade;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.codec.LogEntryCodec;
-import dev.jangada.master.replication.Applied;
+import dev.jangada.master.ratis.config.RaftPeers;
+import dev.jangada.master.ratis.config.RaftSettings;
+import dev.jangada.master.ratis.config.RatisConfiguration;
+import dev.jangada.master.ratis.storage.DataDirectory;
+import dev.jangada.master.ratis.storage.Snapshots;
+import dev.jangada.master.ratis.transport.RaftPort;
+import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.AppliedCore;
-import dev.jangada.master.replication.Introducer;
+import dev.jangada.master.replication.HandshakeClient;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.LeadershipListener;
@@ -71,16 +77,16 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     private final LogClock clock = new LogClock(System::currentTimeMillis, () -> System.nanoTime() / 1_000_000);
     private final PendingProposals proposals;
     private final LeadershipTracker tracker;
-    private final LeaderSigns signs = new LeaderSigns();
+    private final LeaderContactTracker leaderContact = new LeaderContactTracker();
     private final LeadershipTransfer transfer;
     private final Membership membership;
     private final RaftServer server;
     private final RaftServer.Division division;
     private final GroupView view;
-    private final DivisionWatch watch;
-    private final PeerIdentityCheck encounters;
+    private final ReplicaWatchdog watchdog;
+    private final PeerIdentityCheck identityCheck;
     private final Object proposalLock = new Object();
-    private long spoiledTerm;
+    private long abandonedTerm;
     private volatile boolean closed;
 
     /**
@@ -89,12 +95,13 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
      * @throws MasterStartException with what stands in the way and the remedy
      */
     public static RatisNode start(RatisConfiguration configuration) throws MasterStartException {
-        return start(configuration, Introducer.none());
+        return start(configuration, HandshakeClient.none());
     }
 
     /** The same, after a word with the other masters, who may know more of this one's disk than it does itself. */
-    public static RatisNode start(RatisConfiguration configuration, Introducer introducer) throws MasterStartException {
-        ProcessHooks.tame();
+    public static RatisNode start(RatisConfiguration configuration, HandshakeClient introducer)
+            throws MasterStartException {
+        ProcessHooks.disableRatisExits();
         DataDirectory directory = DataDirectory.open(configuration, introducer);
         try {
             return new RatisNode(configuration, directory);
@@ -109,8 +116,8 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         MasterAddress self = configuration.self();
         String master = self.id();
         String cluster = directory.identity().clusterId();
-        this.groupId = Peers.groupId(cluster, directory.identity().generation());
-        this.selfId = Peers.id(master);
+        this.groupId = RaftPeers.groupId(cluster, directory.identity().generation());
+        this.selfId = RaftPeers.id(master);
         this.replies = Executors.newSingleThreadExecutor(DaemonThreads.named(master + "-replies"));
         this.callbacks = Executors.newSingleThreadExecutor(DaemonThreads.named(master + "-leadership"));
         this.administration = Executors.newCachedThreadPool(DaemonThreads.named(master + "-administration"));
@@ -125,13 +132,15 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
                 proposals,
                 tracker,
                 new CoordinatorStateMachine.Ends(
-                        configuration.directory(), () -> signs.silentMillis(System.nanoTime()), configuration.fatal()));
+                        configuration.directory(),
+                        () -> leaderContact.silentMillis(System.nanoTime()),
+                        configuration.fatal()));
         RaftPort port = new RaftPort(selfId, configuration.security(), configuration.refusals());
         RaftServer started = null;
         try {
             started = RaftServer.newBuilder()
                     .setServerId(selfId)
-                    .setGroup(Peers.group(groupId, directory.identity().founders()))
+                    .setGroup(RaftPeers.group(groupId, directory.identity().founders()))
                     .setStateMachine(machine)
                     .setProperties(RaftSettings.of(configuration, directory.raftDirectory()))
                     .setParameters(port.parameters())
@@ -148,18 +157,18 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         this.server = started;
         this.transfer = new LeadershipTransfer(server, division, localClient, callIds, administration);
         this.membership = new Membership(server, division, localClient, callIds, administration);
-        this.watch = new DivisionWatch(
+        this.watchdog = new ReplicaWatchdog(
                 server,
                 division,
                 tracker,
-                signs,
+                leaderContact,
                 transfer,
-                new DivisionWatch.Removal(machine::isDismissed, directory),
+                new ReplicaWatchdog.Removal(machine::isDismissed, directory),
                 configuration);
-        watch.start();
+        watchdog.start();
         MasterFormats formats = new MasterFormats(configuration.knownFormat(), () -> core.read(ClusterState::format));
-        this.view = new GroupView(self, division, tracker, signs, core, formats);
-        this.encounters = new PeerIdentityCheck(directory, division, self, formats, configuration.fatal());
+        this.view = new GroupView(self, division, tracker, leaderContact, core, formats);
+        this.identityCheck = new PeerIdentityCheck(directory, division, self, formats, configuration.fatal());
         LOG.info("replica started cluster={} master={} raft={}", cluster, master, self.raftAddress());
     }
 
@@ -186,9 +195,9 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
      * @throws IllegalArgumentException for a batch of more than {@link #BATCH_BYTES_MAX}, which changes nothing
      */
     @Override
-    public CompletableFuture<Applied> propose(long term, List<Command> batch) {
+    public CompletableFuture<AppliedBatch> propose(long term, List<Command> batch) {
         synchronized (proposalLock) {
-            if (closed || term != tracker.readyTerm() || term == spoiledTerm) {
+            if (closed || term != tracker.readyTerm() || term == abandonedTerm) {
                 return CompletableFuture.failedFuture(
                         new NotLeadingException("master " + selfId + " does not lead term " + term));
             }
@@ -202,9 +211,9 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
                 throw new IllegalArgumentException("a batch has at most " + BATCH_BYTES_MAX + " bytes, this one of "
                         + batch.size() + " commands has " + entry.length);
             }
-            CompletableFuture<Applied> future = proposals.add(term, number);
+            CompletableFuture<AppliedBatch> future = proposals.add(term, number);
             if (future == null) {
-                spoil(term, "more than " + BATCHES_IN_FLIGHT_MAX + " batches are under way", false);
+                abandonTerm(term, "more than " + BATCHES_IN_FLIGHT_MAX + " batches are under way", false);
                 return CompletableFuture.failedFuture(
                         new NotLeadingException("too many batches are under way; this master gives up term " + term));
             }
@@ -243,7 +252,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         // so a leader that stayed would lead without a session.
         boolean ledUntilNow = !(cause instanceof NotLeaderException);
         if (proposals.unknown(number, String.valueOf(cause)) && ledUntilNow) {
-            spoil(term, String.valueOf(cause), cause instanceof LeaderSteppingDownException);
+            abandonTerm(term, String.valueOf(cause), cause instanceof LeaderSteppingDownException);
         }
     }
 
@@ -252,12 +261,12 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
      *
      * @param inTransfer whether leadership is being handed over, which ends the term by itself if it succeeds
      */
-    private void spoil(long term, String why, boolean inTransfer) {
+    private void abandonTerm(long term, String why, boolean inTransfer) {
         synchronized (proposalLock) {
-            if (spoiledTerm == term) {
+            if (abandonedTerm == term) {
                 return;
             }
-            spoiledTerm = term;
+            abandonedTerm = term;
         }
         // Never in this thread, which may be one of the raft library's that holds the lock of the replica.
         long delay = inTransfer ? LeadershipTransfer.TIMEOUT_MILLIS : 0;
@@ -280,7 +289,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     }
 
     @Override
-    public AppliedCore.Place applied() {
+    public AppliedCore.LogPosition applied() {
         return core.applied();
     }
 
@@ -340,7 +349,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     }
 
     @Override
-    public FormatUpgrade.Known knownFormats() {
+    public FormatUpgrade.SupportedFormats knownFormats() {
         return view.formats();
     }
 
@@ -380,8 +389,8 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     }
 
     /** Where this master meets the others. */
-    public PeerIdentityCheck encounters() {
-        return encounters;
+    public PeerIdentityCheck identityCheck() {
+        return identityCheck;
     }
 
     /** The raft library's own measurements of this replica, by name. */
@@ -421,7 +430,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     }
 
     /** The raft library's view of this replica. */
-    RaftServer.Division division() {
+    public RaftServer.Division division() {
         return division;
     }
 
@@ -439,8 +448,8 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
             }
             closed = true;
         }
-        watch.stop();
-        encounters.stop();
+        watchdog.stop();
+        identityCheck.stop();
         if (handOver
                 && tracker.readyTerm() != 0
                 && division.getRaftConf().getCurrentPeers().size() > 1) {

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ServerShutdown {
     private static final Logger LOG = LoggerFactory.getLogger(ServerShutdown.class);
-    private static final long PATIENCE_SECONDS = 10;
+    private static final long TIMEOUT_SECONDS = 10;
     private static final long STEP_MILLIS = 2;
 
     private ServerShutdown() {}
@@ -37,11 +37,11 @@ final class ServerShutdown {
     /** Closes the server; returns once its port, its log and its directory are free. */
     static void complete(RaftServer server, RaftServer.Division division) {
         Thread closer = begin(server);
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         try {
             while (closer.isAlive() && division.getInfo().getLifeCycleState() != LifeCycle.State.CLOSED) {
                 if (System.nanoTime() - deadline > 0) {
-                    LOG.warn("the replica did not close in {} s master={}", PATIENCE_SECONDS, server.getId());
+                    LOG.warn("the replica did not close in {} s master={}", TIMEOUT_SECONDS, server.getId());
                     return;
                 }
                 closer.join(STEP_MILLIS);

@@ -1,5 +1,7 @@
 package dev.jangada.master.ratis;
 
+import dev.jangada.master.ratis.config.RatisConfiguration;
+import dev.jangada.master.ratis.storage.SnapshotDamagedException;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
 import java.net.BindException;

@@ -1,10 +1,10 @@
 package dev.jangada.master.replication;
 
-import dev.jangada.core.Command;
 import dev.jangada.core.EntryPosition;
 import dev.jangada.core.LogFormat;
-import dev.jangada.core.Refusal;
-import dev.jangada.core.Reply;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.Refusal;
+import dev.jangada.core.command.Reply;
 import dev.jangada.core.decide.Coordinator;
 import dev.jangada.core.decide.Decision;
 import dev.jangada.core.state.ClusterImage;
@@ -51,7 +51,7 @@ public final class AppliedCore {
      * @param term the raft term in which it was appended
      * @param index its index
      */
-    public record Place(long term, long index) {}
+    public record LogPosition(long term, long index) {}
 
     /**
      * An entry as it was applied.
@@ -68,7 +68,7 @@ public final class AppliedCore {
      *
      * @throws RuntimeException when the core is broken or the entry was written by a newer version: this master must end
      */
-    public Outcome apply(Place place, ByteBuffer bytes) {
+    public Outcome apply(LogPosition place, ByteBuffer bytes) {
         lock.lock();
         try {
             if (broken) {
@@ -89,7 +89,7 @@ public final class AppliedCore {
         }
     }
 
-    private Outcome applyParsed(Place place, ByteBuffer bytes) {
+    private Outcome applyParsed(LogPosition place, ByteBuffer bytes) {
         LogEntry entry;
         try {
             entry = LogEntryCodec.parse(bytes);
@@ -109,7 +109,7 @@ public final class AppliedCore {
         return new Outcome(entry.getProposer(), entry.getLeaderTerm(), entry.getBatch(), decisions);
     }
 
-    private Reply.@Nullable Refused refusalOfAll(Place place, LogEntry entry) {
+    private Reply.@Nullable Refused refusalOfAll(LogPosition place, LogEntry entry) {
         if (!entry.getClusterId().equals(clusterId)) {
             return new Reply.Refused(
                     Refusal.INVALID,
@@ -124,7 +124,7 @@ public final class AppliedCore {
         return null;
     }
 
-    private Decision apply(Place place, LogEntry entry, LoggedCommand logged) {
+    private Decision apply(LogPosition place, LogEntry entry, LoggedCommand logged) {
         Command command;
         try {
             command = CommandCodec.decode(logged);
@@ -138,7 +138,7 @@ public final class AppliedCore {
     }
 
     /** Entries of the raft library itself count as applied, too. */
-    public void passed(Place place) {
+    public void passed(LogPosition place) {
         lock.lock();
         try {
             if (place.index() > appliedIndex) {
@@ -188,10 +188,10 @@ public final class AppliedCore {
     }
 
     /** The place of the last entry applied; term 0 before the first. */
-    public Place applied() {
+    public LogPosition applied() {
         lock.lock();
         try {
-            return new Place(appliedTerm, appliedIndex);
+            return new LogPosition(appliedTerm, appliedIndex);
         } finally {
             lock.unlock();
         }
@@ -208,7 +208,7 @@ public final class AppliedCore {
     }
 
     /** Goes on from a snapshot. */
-    public void restore(ClusterState state, Place place) {
+    public void restore(ClusterState state, LogPosition place) {
         lock.lock();
         try {
             coordinator = new Coordinator(state);

@@ -1,6 +1,6 @@
 package dev.jangada.master.replication;
 
-import dev.jangada.core.Command;
+import dev.jangada.core.command.Command;
 import dev.jangada.core.policy.FormatUpgrade;
 import dev.jangada.core.state.ClusterState;
 import java.util.List;
@@ -20,7 +20,7 @@ public interface ReplicatedCore {
      * @return completes once the batch is committed and applied here; exceptionally with {@link NotLeadingException}
      *     when this master does not lead (any more): whether the batch was applied is then unknown
      */
-    CompletableFuture<Applied> propose(long term, List<Command> batch);
+    CompletableFuture<AppliedBatch> propose(long term, List<Command> batch);
 
     /**
      * Reads this master's own copy of the state, which may be stale, under the lock that guards it; {@code reader} must
@@ -37,13 +37,13 @@ public interface ReplicatedCore {
     CompletableFuture<Long> readPoint();
 
     /** The place of the last log entry applied here, atomically: the state read afterwards holds at least that. */
-    AppliedCore.Place applied();
+    AppliedCore.LogPosition applied();
 
     /** The term of the log entry at an index; empty if this master does not have that entry (any more). */
     OptionalLong termAt(long index);
 
     /** The latest log formats that the masters of the group know, as far as this one has heard. */
-    FormatUpgrade.Known knownFormats();
+    FormatUpgrade.SupportedFormats knownFormats();
 
     /** What this master knows of the raft group at this moment. */
     Leadership leadership();

@@ -1,12 +1,12 @@
 package dev.jangada.master.view;
 
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.lifecycle.AttemptState;
 import dev.jangada.core.state.Attempt;
-import dev.jangada.core.state.AttemptState;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
-import dev.jangada.core.state.Step;
+import dev.jangada.core.value.Step;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.protocol.v1.AttemptRow;
 import dev.jangada.protocol.v1.ListAttemptsResponse;
@@ -65,12 +65,12 @@ public final class AttemptsView {
                 .build();
     }
 
-    static long records(Job step, Attempt attempt) {
+    public static long records(Job step, Attempt attempt) {
         return step.counter(
                 attempt, attempt.task().id().kind() == TaskKind.REDUCE ? "reduce.input.records" : "map.input.records");
     }
 
-    static Stream<Attempt> attempts(Stage stage) {
+    public static Stream<Attempt> attempts(Stage stage) {
         return IntStream.range(0, stage.size())
                 .boxed()
                 .mapMulti((index, all) ->

@@ -1,11 +1,11 @@
 package dev.jangada.master.view;
 
-import dev.jangada.core.ClusterEvent;
-import dev.jangada.core.EventKind;
+import dev.jangada.core.Limits;
 import dev.jangada.core.LogFormat;
+import dev.jangada.core.command.ClusterEvent;
+import dev.jangada.core.command.EventKind;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Journal;
-import dev.jangada.core.state.Limits;
 import dev.jangada.protocol.v1.EventInfo;
 import dev.jangada.protocol.v1.ListEventsRequest;
 import dev.jangada.protocol.v1.ListEventsResponse;
@@ -102,7 +102,7 @@ public final class EventsView {
                 .filter(kind -> Problems.severity(kind) != Severity.WELL)
                 .sorted(Comparator.comparing(Problems::severity).reversed())
                 .toList();
-        String jobs = Sentences.count(counts.getOrDefault(EventKind.JOB_SUCCEEDED, 0), "job") + " succeeded.";
+        String jobs = Phrases.count(counts.getOrDefault(EventKind.JOB_SUCCEEDED, 0), "job") + " succeeded.";
         if (troubles.isEmpty()) {
             return Problems.none("", "Nothing went wrong in this time; " + jobs);
         }
@@ -124,14 +124,14 @@ public final class EventsView {
         if (state.format() < LogFormat.V7) {
             gaps.add("No events are kept until all masters are upgraded.");
         }
-        if (request.getFromMillis() > 0 && nowMillis - request.getFromMillis() > Limits.ACCOUNTS_MILLIS) {
+        if (request.getFromMillis() > 0 && nowMillis - request.getFromMillis() > Limits.JOURNAL_RETENTION_MILLIS) {
             gaps.add("Events are kept for 35 days.");
         }
         for (EventKind kind : EventKind.values()) {
             var kept = state.journal().entries(kind);
             if (kept.size() == Limits.EVENTS_PER_KIND
                     && kept.firstEntry().getValue().timeMillis() > request.getFromMillis()) {
-                gaps.add("Only the last " + Sentences.number(kept.size()) + " events '" + words(kind)
+                gaps.add("Only the last " + Phrases.number(kept.size()) + " events '" + words(kind)
                         + "' are kept, and counted here.");
             }
         }

@@ -1,16 +1,16 @@
 package dev.jangada.master.view;
 
-import dev.jangada.core.JobOrigin;
-import dev.jangada.core.JobSpec;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.command.JobOrigin;
+import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.state.JobCounts;
-import dev.jangada.core.state.JobState;
 import dev.jangada.core.state.Stage;
-import dev.jangada.core.state.Step;
 import dev.jangada.core.state.Task;
-import dev.jangada.core.state.TaskState;
+import dev.jangada.core.value.JobCounts;
+import dev.jangada.core.value.Step;
 import dev.jangada.master.codec.AttemptCodec;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.leader.SoftState;
@@ -57,14 +57,14 @@ public final class JobView {
         long end = request.getBefore().isEmpty() ? Long.MAX_VALUE : numberOf(request.getBefore());
         List<String> words = List.of(request.getSearch().strip().split(" +", SEARCH_WORDS));
         List<Job> jobs = new ArrayList<>(state.jobs());
-        jobs.removeIf(job -> job.steps().isLater()
+        jobs.removeIf(job -> job.steps().isLaterStep()
                 || numberOf(job.id().value()) >= end
                 || !isIn(job, request.getState())
                 || !words.stream().allMatch(word -> has(job, word)));
-        int most = request.getLimit() <= 0 ? PAGE_JOBS : Math.min(request.getLimit(), PAGE_JOBS);
+        int limit = request.getLimit() <= 0 ? PAGE_JOBS : Math.min(request.getLimit(), PAGE_JOBS);
         ListJobsResponse.Builder page = ListJobsResponse.newBuilder();
         long bytes = 0;
-        for (int i = jobs.size() - 1; i >= 0 && page.getJobsCount() < most && bytes < PAGE_BYTES; i--) {
+        for (int i = jobs.size() - 1; i >= 0 && page.getJobsCount() < limit && bytes < PAGE_BYTES; i--) {
             JobInfo info = summary(jobs.get(i), state, soft);
             page.addJobs(info).setNext(i > 0 ? info.getId() : "");
             bytes += info.getSerializedSize();
@@ -117,7 +117,8 @@ public final class JobView {
         }
         info.setProgress(progress(job, info.getStagesList()));
         job.plan().ifPresent(plan -> info.setInputFiles(plan.inputFiles()).setInputBytes(plan.inputBytes()));
-        job.verdict().ifPresent(verdict -> info.setReason(verdict.sentence()).setFailureLogTail(verdict.logTail()));
+        job.failureCause()
+                .ifPresent(verdict -> info.setReason(verdict.describe()).setFailureLogTail(verdict.logTail()));
         return info.build();
     }
 

@@ -1,18 +1,18 @@
 package dev.jangada.master.view;
 
 import dev.jangada.core.CounterSet;
-import dev.jangada.core.PlanSummary;
-import dev.jangada.core.StepLabel;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.StepLabel;
+import dev.jangada.core.event.HistoryEntry;
+import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.state.ClusterState;
-import dev.jangada.core.state.HistoryEntry;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.state.JobCounts;
-import dev.jangada.core.state.JobHistoryEvent;
 import dev.jangada.core.state.Stage;
-import dev.jangada.core.state.StepsTaken;
 import dev.jangada.core.state.Task;
+import dev.jangada.core.value.JobCounts;
+import dev.jangada.core.value.StepsTaken;
 import dev.jangada.protocol.v1.StepsInfo;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,11 +24,13 @@ import java.util.Optional;
  * @param job as it was submitted; a later step, if somebody asks for one by its id
  * @param step the one that runs or was the last; of a job with one step the job itself
  */
-record JobWithSteps(ClusterState state, Job job, Job step) {
+public record JobWithSteps(ClusterState state, Job job, Job step) {
 
-    static JobWithSteps of(Job job, ClusterState state) {
+    public static JobWithSteps of(Job job, ClusterState state) {
         return new JobWithSteps(
-                state, job, job.steps().isLater() ? job : state.lastStep(job).orElse(job));
+                state,
+                job,
+                job.steps().isLaterStep() ? job : state.lastStep(job).orElse(job));
     }
 
     private boolean isInLaterStep() {
@@ -36,7 +38,7 @@ record JobWithSteps(ClusterState state, Job job, Job step) {
     }
 
     /** The attempts of all steps. */
-    JobCounts counts() {
+    public JobCounts counts() {
         JobCounts counts = job.counts();
         if (job.steps().taken().isPresent()) {
             counts = counts.plus(job.steps().taken().get().attempts());
@@ -45,12 +47,12 @@ record JobWithSteps(ClusterState state, Job job, Job step) {
     }
 
     /** The sums over all steps that count. */
-    CounterSet counters() {
+    public CounterSet counters() {
         return isInLaterStep() ? job.counters().plus(step.stepCounters()) : job.counters();
     }
 
     /** The stages of the step, but for those that only the job has; no publishing before the last step. */
-    List<Stage> stages() {
+    public List<Stage> stages() {
         List<Stage> stages = new ArrayList<>();
         for (Stage stage : step.stages()) {
             boolean isOfJob = stage.kind() == TaskKind.PUBLISH || stage.kind() == TaskKind.ABORT;
@@ -66,8 +68,8 @@ record JobWithSteps(ClusterState state, Job job, Job step) {
     }
 
     /** Where it is among its steps; empty for a job that has one, or does not know yet. */
-    Optional<StepsInfo> steps() {
-        if (job.steps().isLater() || (label(job).isEmpty() && step == job)) {
+    public Optional<StepsInfo> steps() {
+        if (job.steps().isLaterStep() || (label(job).isEmpty() && step == job)) {
             return Optional.empty();
         }
         StepsTaken taken = job.steps().taken().orElse(StepsTaken.NONE);
@@ -82,10 +84,10 @@ record JobWithSteps(ClusterState state, Job job, Job step) {
                                 label.left().map(left -> number + left).orElse(0))
                         .setCall(label.call())
                         .setRound(label.round())
-                        .setMostRounds(label.mostRounds()));
+                        .setMostRounds(label.maxRounds()));
         if (taken.undone() > 0) {
             for (HistoryEntry entry : job.history()) {
-                if (entry.what() instanceof JobHistoryEvent.StepsUndone undone) {
+                if (entry.event() instanceof JobHistoryEvent.StepsUndone undone) {
                     info.setRestartCause(undone.cause());
                     undone.rollback()
                             .ifPresent(to -> info.setRestartSteps(to.steps()).setRestartRound(to.round()));
@@ -100,23 +102,24 @@ record JobWithSteps(ClusterState state, Job job, Job step) {
     }
 
     /** The steps of which the tasks are still known, oldest first. */
-    List<Job> known() {
+    public List<Job> known() {
         if (step == job) {
             return List.of(job);
         }
         return state.jobs().stream()
                 .filter(other -> other == job
-                        || (other.steps().isLater() && state.firstStep(other).equals(job)))
+                        || (other.steps().isLaterStep()
+                                && state.firstStep(other).equals(job)))
                 .toList();
     }
 
     /** A task of any step, if it is still known and was ever assigned. */
-    Optional<Task> task(TaskId id) {
+    public Optional<Task> task(TaskId id) {
         return state.job(id.job()).flatMap(of -> of.task(id));
     }
 
     /** Whether a loop has ended with its last round instead of by its condition. */
-    boolean isUnsettled() {
+    public boolean isUnsettled() {
         return counters().values().getOrDefault("jangada.loops.unsettled", 0L) > 0;
     }
 }

@@ -1,13 +1,13 @@
 package dev.jangada.master.view;
 
-import dev.jangada.api.JobId;
+import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.state.Attempt;
 import dev.jangada.core.state.ClusterState;
-import dev.jangada.core.state.FailedAttempt;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Worker;
+import dev.jangada.core.value.FailedAttempt;
 import dev.jangada.master.codec.IdCodec;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.leader.SoftState;
@@ -92,7 +92,7 @@ public final class LogView {
                 }
             }
             if (answer.getMore() > 0) {
-                response.addGaps("Worker " + worker + " has " + Sentences.count(answer.getMore(), "older log")
+                response.addGaps("Worker " + worker + " has " + Phrases.count(answer.getMore(), "older log")
                         + " more: name a task.");
             }
         });

@@ -1,6 +1,6 @@
 package dev.jangada.master.view;
 
-import dev.jangada.core.EventKind;
+import dev.jangada.core.command.EventKind;
 import dev.jangada.protocol.v1.Problem;
 import dev.jangada.protocol.v1.Resources;
 import dev.jangada.protocol.v1.Severity;
@@ -8,12 +8,12 @@ import dev.jangada.protocol.v1.Severity;
 /** Makes problems, and says how grave each kind is: the one place for console, command line, events and metrics. */
 public final class Problems {
     /** The command for problems whose cause the masters cannot see. */
-    static final String DOCTOR = "jangada doctor";
+    public static final String DOCTOR = "jangada doctor";
 
     private Problems() {}
 
     /** Returns the id in a subject such as {@code worker/w1}. */
-    static String id(String subject) {
+    public static String id(String subject) {
         return subject.substring(subject.indexOf('/') + 1);
     }
 
@@ -43,27 +43,27 @@ public final class Problems {
         };
     }
 
-    static Problem of(EventKind kind, String subject, String sentence, String remedy, String command) {
+    public static Problem of(EventKind kind, String subject, String message, String remedy, String command) {
         return Problem.newBuilder()
                 .setSeverity(severity(kind))
                 .setKind(kind.name())
                 .setSubject(subject)
-                .setSentence(sentence.replaceFirst("(?<!\\.)\\.\\.$", "."))
+                .setSentence(message.replaceFirst("(?<!\\.)\\.\\.$", "."))
                 .setRemedy(remedy)
                 .setCommand(command)
                 .build();
     }
 
-    static Problem none(String subject, String sentence) {
+    public static Problem none(String subject, String message) {
         return Problem.newBuilder()
                 .setSeverity(Severity.WELL)
                 .setSubject(subject)
-                .setSentence(sentence)
+                .setSentence(message)
                 .build();
     }
 
-    static String room(Resources disk) {
-        return Sentences.number(disk.getDiskFreeBytes() / 1_000_000) + " of "
-                + Sentences.number(disk.getDiskBytes() / 1_000_000) + " MB are free";
+    public static String room(Resources disk) {
+        return Phrases.number(disk.getDiskFreeBytes() / 1_000_000) + " of "
+                + Phrases.number(disk.getDiskBytes() / 1_000_000) + " MB are free";
     }
 }

@@ -59,9 +59,9 @@ public final class UsageView {
         return usage.setSummary(
                 shares.isEmpty()
                         ? "No slot was used in this time."
-                        : "Of " + Sentences.duration(usage.getSlotMillis()) + " of slot time, "
+                        : "Of " + Phrases.duration(usage.getSlotMillis()) + " of slot time, "
                                 + usage.getShares(0).getName() + " used most: "
-                                + Sentences.percent(usage.getShares(0).getSlotMillis(), usage.getSlotMillis()) + ".");
+                                + Phrases.percent(usage.getShares(0).getSlotMillis(), usage.getSlotMillis()) + ".");
     }
 
     private static Function<SlotUsage.Account, String[]> names(String by) {

@@ -1,10 +1,10 @@
 package dev.jangada.master.view;
 
-import dev.jangada.core.EventKind;
+import dev.jangada.core.command.EventKind;
+import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.policy.Exclusion;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Worker;
-import dev.jangada.core.state.WorkerState;
 import dev.jangada.master.codec.WorkerCodec;
 import dev.jangada.master.leader.SoftState;
 import dev.jangada.protocol.v1.WorkerInfo;

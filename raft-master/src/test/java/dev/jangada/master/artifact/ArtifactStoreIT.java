@@ -3,7 +3,6 @@ package dev.jangada.master.artifact;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.jangada.master.grpc.ArtifactDisk;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +36,7 @@ class ArtifactStoreIT {
     }
 
     private void put(byte[] bytes) throws IOException {
-        try (ArtifactDisk.Incoming incoming = store.receive(digest(bytes), bytes.length)) {
+        try (ArtifactRepository.Incoming incoming = store.receive(digest(bytes), bytes.length)) {
             incoming.write(bytes);
             incoming.complete();
         }
@@ -57,7 +56,7 @@ class ArtifactStoreIT {
 
     @Test
     void artifactIsThereOnceComplete() throws IOException {
-        try (ArtifactDisk.Incoming incoming = store.receive(DIGEST, JAR.length)) {
+        try (ArtifactRepository.Incoming incoming = store.receive(DIGEST, JAR.length)) {
             incoming.write(JAR);
             assertThat(store.holds(DIGEST)).isFalse();
             incoming.complete();
@@ -72,8 +71,8 @@ class ArtifactStoreIT {
 
     @Test
     void sameArtifactTwiceAtOnceIsOne() throws IOException {
-        try (ArtifactDisk.Incoming first = store.receive(DIGEST, JAR.length);
-                ArtifactDisk.Incoming second = store.receive(DIGEST, JAR.length)) {
+        try (ArtifactRepository.Incoming first = store.receive(DIGEST, JAR.length);
+                ArtifactRepository.Incoming second = store.receive(DIGEST, JAR.length)) {
             first.write(JAR);
             second.write(JAR);
             first.complete();
@@ -88,7 +87,7 @@ class ArtifactStoreIT {
     void bytesOfAnotherDigestAreRefusedAndLeaveNothing() throws IOException {
         byte[] other = JAR.clone();
         other[3] ^= 1;
-        try (ArtifactDisk.Incoming incoming = store.receive(DIGEST, other.length)) {
+        try (ArtifactRepository.Incoming incoming = store.receive(DIGEST, other.length)) {
             incoming.write(other);
             assertThatThrownBy(incoming::complete).hasMessageContaining("upload it again");
         }
@@ -98,11 +97,11 @@ class ArtifactStoreIT {
 
     @Test
     void shortAndLongUploadsAreRefused() throws IOException {
-        try (ArtifactDisk.Incoming incoming = store.receive(DIGEST, JAR.length + 1)) {
+        try (ArtifactRepository.Incoming incoming = store.receive(DIGEST, JAR.length + 1)) {
             incoming.write(JAR);
             assertThatThrownBy(incoming::complete).hasMessageContaining("ended after 18 of 19 bytes");
         }
-        try (ArtifactDisk.Incoming incoming = store.receive(DIGEST, JAR.length - 1)) {
+        try (ArtifactRepository.Incoming incoming = store.receive(DIGEST, JAR.length - 1)) {
             assertThatThrownBy(() -> incoming.write(JAR)).hasMessageContaining("longer than");
         }
         assertThat(files()).isZero();
@@ -117,9 +116,9 @@ class ArtifactStoreIT {
     }
 
     @Test
-    void limitsCountWhatIsOnItsWay() throws IOException {
+    void limitsIncludeUploadsInProgress() throws IOException {
         assertThatThrownBy(() -> store.receive(DIGEST, 101)).hasMessageContaining("100 at most");
-        try (ArtifactDisk.Incoming incoming = store.receive(DIGEST, 90)) {
+        try (ArtifactRepository.Incoming incoming = store.receive(DIGEST, 90)) {
             assertThat(incoming).isNotNull();
             assertThatThrownBy(() -> store.receive(DIGEST, 61)).hasMessageContaining("no room for 61 bytes");
         }
@@ -140,7 +139,7 @@ class ArtifactStoreIT {
 
     @Test
     void uploadThatAProcessLeftUnfinishedIsDroppedAtTheNextStart() throws IOException {
-        ArtifactDisk.Incoming abandoned = store.receive(DIGEST, JAR.length);
+        ArtifactRepository.Incoming abandoned = store.receive(DIGEST, JAR.length);
         abandoned.write(JAR);
         assertThat(files()).isEqualTo(1);
         open();
@@ -149,7 +148,7 @@ class ArtifactStoreIT {
     }
 
     @Test
-    void onlyWhatNobodyNeedsOrAskedForIsCollected() throws IOException {
+    void onlyUnusedArtifactsAreCollected() throws IOException {
         byte[] needed = {1};
         byte[] asked = {2};
         put(JAR);

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import dev.jangada.core.AttemptResult;
-import dev.jangada.core.Command;
-import dev.jangada.core.JobSpec;
 import dev.jangada.core.LogFormat;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.command.AttemptResult;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.JobSpec;
 import dev.jangada.protocol.v1.AssignAttemptCommand;
 import dev.jangada.protocol.v1.CancelJobCommand;
 import dev.jangada.protocol.v1.CommitAttemptCommand;
@@ -100,7 +100,7 @@ class CommandCodecTest {
 
     @ParameterizedTest
     @MethodSource("malformed")
-    void malformedCommandIsRefusedWithASentence(LoggedCommand command) {
+    void malformedCommandIsRefusedWithAMessage(LoggedCommand command) {
         assertThatThrownBy(() -> CommandCodec.decode(command))
                 .isInstanceOf(MalformedMessageException.class)
                 .hasMessageMatching("[a-z'].{10,}");

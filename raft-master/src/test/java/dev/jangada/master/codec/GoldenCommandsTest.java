@@ -2,8 +2,8 @@ package dev.jangada.master.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.core.Command;
 import dev.jangada.core.LogFormat;
+import dev.jangada.core.command.Command;
 import dev.jangada.protocol.v1.LogEntry;
 import dev.jangada.protocol.v1.LoggedCommand;
 import java.nio.ByteBuffer;
@@ -38,7 +38,7 @@ class GoldenCommandsTest {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void entryIsReadAsItWasMeant(Path version) throws Exception {
+    void goldenEntryDecodesToExpectedCommands(Path version) throws Exception {
         LogEntry entry = LogEntryCodec.parse(ByteBuffer.wrap(Files.readAllBytes(version.resolve("entry.bin"))));
         assertThat("v" + entry.getFormat()).isEqualTo(version.getFileName().toString());
         List<String> lines = new ArrayList<>();

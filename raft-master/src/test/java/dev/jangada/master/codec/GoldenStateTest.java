@@ -31,7 +31,7 @@ class GoldenStateTest {
 
     @ParameterizedTest
     @MethodSource("versions")
-    void stateIsReadAsItWasMeant(Path version) throws Exception {
+    void goldenSnapshotDecodesToExpectedState(Path version) throws Exception {
         SavedState saved = SavedState.parseFrom(Files.readAllBytes(version.resolve("state.bin")));
         ClusterImage image = StateCodec.decode(saved);
         GoldenFiles.check(version.resolve("state.txt"), image.toString());

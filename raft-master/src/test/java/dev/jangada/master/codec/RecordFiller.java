@@ -1,10 +1,10 @@
 package dev.jangada.master.codec;
 
-import dev.jangada.api.JobId;
+import dev.jangada.api.internal.JobId;
 import dev.jangada.core.Blob;
 import dev.jangada.core.CounterSet;
-import dev.jangada.core.JobOrigin;
 import dev.jangada.core.WorkerId;
+import dev.jangada.core.command.JobOrigin;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;

@@ -1,29 +1,29 @@
 package dev.jangada.master.codec;
 
-import dev.jangada.api.JobId;
+import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
-import dev.jangada.core.AttemptResult;
-import dev.jangada.core.AttemptStatistics;
 import dev.jangada.core.Blob;
-import dev.jangada.core.ClusterEvent;
-import dev.jangada.core.Command;
 import dev.jangada.core.CounterSet;
-import dev.jangada.core.EventKind;
-import dev.jangada.core.Failure;
-import dev.jangada.core.FetchErrorKind;
-import dev.jangada.core.JobOrigin;
-import dev.jangada.core.JobSpec;
 import dev.jangada.core.LogFormat;
-import dev.jangada.core.LogTail;
-import dev.jangada.core.NextStep;
-import dev.jangada.core.PartMetadata;
-import dev.jangada.core.PlanSummary;
-import dev.jangada.core.StepLabel;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
-import dev.jangada.core.WorkerProfile;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.AttemptResult;
+import dev.jangada.core.command.AttemptStatistics;
+import dev.jangada.core.command.ClusterEvent;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.EventKind;
+import dev.jangada.core.command.Failure;
+import dev.jangada.core.command.FetchErrorKind;
+import dev.jangada.core.command.JobOrigin;
+import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.LogTail;
+import dev.jangada.core.command.NextStep;
+import dev.jangada.core.command.PartMetadata;
+import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.StepLabel;
+import dev.jangada.core.command.WorkerProfile;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,7 +69,7 @@ public final class SampleCommands {
                 new AttemptResult.Reduced(COUNTERS, PART, 6),
                 new AttemptResult.Planned(
                         new PlanSummary(0, 2, true, true, Blob.EMPTY, 0, 99)
-                                .labelled(Optional.of(new StepLabel("join (Visits.java:17)", Optional.of(9), 3, 50))),
+                                .withLabel(Optional.of(new StepLabel("join (Visits.java:17)", Optional.of(9), 3, 50))),
                         Optional.of(new NextStep(Blob.copyOf(new byte[] {3}), List.of(JOB, new JobId("job-7-2")))),
                         COUNTERS),
                 new AttemptResult.Kept(COUNTERS, 88, 6),

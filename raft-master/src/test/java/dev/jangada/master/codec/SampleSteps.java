@@ -1,21 +1,21 @@
 package dev.jangada.master.codec;
 
-import dev.jangada.api.JobId;
+import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
-import dev.jangada.core.AttemptResult;
 import dev.jangada.core.Blob;
-import dev.jangada.core.Command;
 import dev.jangada.core.CounterSet;
-import dev.jangada.core.Failure;
-import dev.jangada.core.FetchErrorKind;
-import dev.jangada.core.JobSpec;
-import dev.jangada.core.NextStep;
-import dev.jangada.core.PlanSummary;
-import dev.jangada.core.StepLabel;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.AttemptResult;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.Failure;
+import dev.jangada.core.command.FetchErrorKind;
+import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.NextStep;
+import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.StepLabel;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -106,7 +106,7 @@ public final class SampleSteps {
                         spec.arguments(),
                         spec.inputs(),
                         Optional.of("/data/" + job),
-                        spec.options().checkpointEvery(checkpointMillis))));
+                        spec.options().withCheckpointMillis(checkpointMillis))));
     }
 
     /** A step of one reduce, done by the first worker. */
@@ -127,7 +127,7 @@ public final class SampleSteps {
         commands.add(new Command.AssignAttempt(plan.task(), W1, "free"));
         commands.add(new Command.AddSplits(plan, W1, 0, Collections.nCopies(maps, Blob.copyOf(new byte[] {1}))));
         PlanSummary summary = new PlanSummary(maps, reduces, true, true, Blob.EMPTY, 1, 1)
-                .labelled(Optional.of(new StepLabel("count (Visits.java:18)", Optional.of(5), 0, 0)));
+                .withLabel(Optional.of(new StepLabel("count (Visits.java:18)", Optional.of(5), 0, 0)));
         commands.add(new Command.CommitAttempt(plan, W1, new AttemptResult.Planned(summary, next)));
     }
 

@@ -3,16 +3,16 @@ package dev.jangada.master.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.jangada.core.state.AttemptState;
+import dev.jangada.core.event.HistoryEntry;
+import dev.jangada.core.event.JobHistoryEvent;
+import dev.jangada.core.event.RetryReason;
+import dev.jangada.core.lifecycle.AttemptState;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.state.ClusterImage;
 import dev.jangada.core.state.ClusterState;
-import dev.jangada.core.state.FailureCause;
-import dev.jangada.core.state.HistoryEntry;
-import dev.jangada.core.state.JobHistoryEvent;
-import dev.jangada.core.state.JobState;
-import dev.jangada.core.state.RetryReason;
-import dev.jangada.core.state.TaskState;
-import dev.jangada.core.state.WorkerState;
+import dev.jangada.core.value.FailureCause;
 import dev.jangada.protocol.v1.SavedHistoryEntry;
 import dev.jangada.protocol.v1.SavedJob;
 import dev.jangada.protocol.v1.SavedJobState;
@@ -37,7 +37,7 @@ class StateCodecTest {
     }
 
     @Test
-    void everyKindOfHappeningSurvivesASnapshot() throws Exception {
+    void everyKindOfHistoryEventSurvivesASnapshot() throws Exception {
         RecordFiller filler = new RecordFiller();
         for (Class<?> kind : JobHistoryEvent.class.getPermittedSubclasses()) {
             HistoryEntry entry = new HistoryEntry(1, 2, 3, (JobHistoryEvent) filler.fill(kind));
@@ -48,34 +48,31 @@ class StateCodecTest {
     @Test
     void everyConstantHasACounterpart() throws Exception {
         for (JobState state : JobState.values()) {
-            assertThat(StateConstants.JOB.decode(StateConstants.JOB.encode(state)))
-                    .isEqualTo(state);
+            assertThat(StateEnums.JOB.decode(StateEnums.JOB.encode(state))).isEqualTo(state);
         }
         for (TaskState state : TaskState.values()) {
-            assertThat(StateConstants.TASK.decode(StateConstants.TASK.encode(state)))
-                    .isEqualTo(state);
+            assertThat(StateEnums.TASK.decode(StateEnums.TASK.encode(state))).isEqualTo(state);
         }
         for (AttemptState state : AttemptState.values()) {
-            assertThat(StateConstants.ATTEMPT.decode(StateConstants.ATTEMPT.encode(state)))
+            assertThat(StateEnums.ATTEMPT.decode(StateEnums.ATTEMPT.encode(state)))
                     .isEqualTo(state);
         }
         for (WorkerState state : WorkerState.values()) {
-            assertThat(StateConstants.WORKER.decode(StateConstants.WORKER.encode(state)))
+            assertThat(StateEnums.WORKER.decode(StateEnums.WORKER.encode(state)))
                     .isEqualTo(state);
         }
         for (FailureCause.Kind kind : FailureCause.Kind.values()) {
-            assertThat(StateConstants.VERDICT.decode(StateConstants.VERDICT.encode(kind)))
+            assertThat(StateEnums.VERDICT.decode(StateEnums.VERDICT.encode(kind)))
                     .isEqualTo(kind);
         }
         for (RetryReason again : RetryReason.values()) {
-            assertThat(StateConstants.AGAIN.decode(StateConstants.AGAIN.encode(again)))
-                    .isEqualTo(again);
+            assertThat(StateEnums.AGAIN.decode(StateEnums.AGAIN.encode(again))).isEqualTo(again);
         }
     }
 
     @Test
     void malformedStateIsRefused() {
-        assertThatThrownBy(() -> StateConstants.JOB.decode(SavedJobState.JOB_UNSPECIFIED))
+        assertThatThrownBy(() -> StateEnums.JOB.decode(SavedJobState.JOB_UNSPECIFIED))
                 .isInstanceOf(MalformedMessageException.class);
         assertThatThrownBy(() -> StateCodec.decode(SavedState.newBuilder()
                         .addJobs(SavedJob.getDefaultInstance())

@@ -4,20 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.jangada.api.JobId;
+import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
-import dev.jangada.core.AttemptResult;
 import dev.jangada.core.Blob;
-import dev.jangada.core.Command;
 import dev.jangada.core.LogFormat;
-import dev.jangada.core.PlanSummary;
 import dev.jangada.core.TaskId;
 import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.AttemptResult;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.PlanSummary;
 import dev.jangada.core.state.ClusterState;
+import dev.jangada.master.grpc.peer.PeerHandshakeCodec;
 import dev.jangada.master.replication.AppliedCore;
-import dev.jangada.master.replication.Introduction;
-import dev.jangada.master.replication.Introduction.Acquaintance;
+import dev.jangada.master.replication.PeerHandshake;
+import dev.jangada.master.replication.PeerHandshake.KnownPeer;
 import dev.jangada.protocol.v1.IntroductionMessage;
 import dev.jangada.protocol.v1.SavedState;
 import java.io.IOException;
@@ -74,9 +75,9 @@ class StoredBytesFuzzTest {
     @FuzzTest(maxDuration = TIME)
     void logEntry(byte[] bytes) throws Exception {
         AppliedCore core = new AppliedCore(CLUSTER);
-        core.apply(new AppliedCore.Place(1, 1), entry(before()));
+        core.apply(new AppliedCore.LogPosition(1, 1), entry(before()));
         try {
-            core.apply(new AppliedCore.Place(1, 2), ByteBuffer.wrap(bytes));
+            core.apply(new AppliedCore.LogPosition(1, 2), ByteBuffer.wrap(bytes));
         } catch (IllegalStateException e) {
             assertThat(e).hasMessageContaining("start a newer version");
             return;
@@ -89,9 +90,9 @@ class StoredBytesFuzzTest {
 
     static Stream<byte[]> states() throws IOException {
         AppliedCore core = new AppliedCore(CLUSTER);
-        core.apply(new AppliedCore.Place(1, 1), entry(before()));
+        core.apply(new AppliedCore.LogPosition(1, 1), entry(before()));
         byte[] ofOneStep = StateCodec.encode(core.freeze().image()).toByteArray();
-        core.apply(new AppliedCore.Place(1, 2), entry(SampleSteps.inSecondStep(new JobId("job-2"))));
+        core.apply(new AppliedCore.LogPosition(1, 2), entry(SampleSteps.inSecondStep(new JobId("job-2"))));
         return Stream.of(
                 new byte[0],
                 ofOneStep,
@@ -113,10 +114,10 @@ class StoredBytesFuzzTest {
     }
 
     static Stream<byte[]> introductions() {
-        Acquaintance known = new Acquaintance("m2", "127.0.0.1:2", "disk-2", 3, "start-3", 99);
+        KnownPeer known = new KnownPeer("m2", "127.0.0.1:2", "disk-2", 3, "start-3", 99);
         return Stream.of(
                 new byte[0],
-                IntroductionCodec.encode(new Introduction(
+                PeerHandshakeCodec.encode(new PeerHandshake(
                                 CLUSTER,
                                 "m1",
                                 "127.0.0.1:1",
@@ -126,7 +127,7 @@ class StoredBytesFuzzTest {
                                 1,
                                 100,
                                 true,
-                                new Introduction.Formats(LogFormat.LATEST, LogFormat.FIRST),
+                                new PeerHandshake.Formats(LogFormat.LATEST, LogFormat.FIRST),
                                 List.of(known)))
                         .toByteArray());
     }
@@ -134,13 +135,13 @@ class StoredBytesFuzzTest {
     @MethodSource("introductions")
     @FuzzTest(maxDuration = TIME)
     void introduction(byte[] bytes) throws Exception {
-        Introduction introduction;
+        PeerHandshake introduction;
         try {
-            introduction = IntroductionCodec.decode(IntroductionMessage.parseFrom(bytes));
+            introduction = PeerHandshakeCodec.decode(IntroductionMessage.parseFrom(bytes));
         } catch (InvalidProtocolBufferException | MalformedMessageException e) {
             return;
         }
-        assertThat(IntroductionCodec.decode(IntroductionCodec.encode(introduction)))
+        assertThat(PeerHandshakeCodec.decode(PeerHandshakeCodec.encode(introduction)))
                 .isEqualTo(introduction);
     }
 }

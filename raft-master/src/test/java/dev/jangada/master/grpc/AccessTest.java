@@ -69,13 +69,13 @@ class AccessTest {
     void callsOfOnePersonAreBoundedAndThoseOfOthersGoOn() {
         AtomicLong nanos = new AtomicLong();
         CallQuotas quotas = new CallQuotas(nanos::get);
-        for (int i = 0; i < CallQuotas.A_SECOND; i++) {
+        for (int i = 0; i < CallQuotas.MAX_CALLS_PER_SECOND; i++) {
             quotas.begin("ana");
             quotas.end("ana");
         }
         assertThatThrownBy(() -> quotas.begin("ana")).hasMessageContaining("make fewer");
         nanos.addAndGet(1_000_000_000);
-        for (int i = 0; i < CallQuotas.OPEN; i++) {
+        for (int i = 0; i < CallQuotas.MAX_OPEN_CALLS; i++) {
             quotas.begin("ana");
         }
         assertThatThrownBy(() -> quotas.begin("ana")).hasMessageContaining("make fewer");

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.jangada.api.JobId;
-import dev.jangada.core.Command;
-import dev.jangada.core.JobSpec;
-import dev.jangada.core.Refusal;
-import dev.jangada.core.Reply;
-import dev.jangada.core.state.JobState;
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.Refusal;
+import dev.jangada.core.command.Reply;
+import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.master.FakeReplicatedCore;
 import dev.jangada.master.FakeWorker;
 import dev.jangada.master.replication.Leadership.MasterAddress;
@@ -46,7 +46,7 @@ class LeaderSessionTest {
     private LeaderSession leader = lead(1);
 
     private LeaderSession lead(long term) {
-        LeaderContext surroundings = new LeaderContext(
+        LeaderContext context = new LeaderContext(
                 "m1",
                 "test",
                 "life1",
@@ -55,7 +55,7 @@ class LeaderSessionTest {
                 System::currentTimeMillis,
                 JobObserver.NONE,
                 (code, message, cause) -> fatal.add(new AssertionError(message, cause)));
-        return LeaderSession.start(term, 0, core, surroundings, meters);
+        return LeaderSession.start(term, 0, core, context, meters);
     }
 
     @AfterEach
@@ -76,7 +76,7 @@ class LeaderSessionTest {
     }
 
     private JobId submit(String name) throws Exception {
-        Decided decided = leader.submit(new Command.SubmitJob("token-" + name, spec(name)))
+        CommandResult decided = leader.submit(new Command.SubmitJob("token-" + name, spec(name)))
                 .get(10, TimeUnit.SECONDS);
         return ((Reply.JobAccepted) decided.reply()).job();
     }
@@ -177,7 +177,7 @@ class LeaderSessionTest {
                         .setFailed(AttemptFailure.newBuilder().setKind(FailureKind.FETCH)))
                 .addLostOutputs(LostOutput.newBuilder().setReader(reader).setLost(map))
                 .build();
-        leader.reported(worker, report);
+        leader.reportReceived(worker, report);
         assertThat(worker.next().getAttempt())
                 .isEqualTo(map.toBuilder().setNumber(1).build());
         assertThat(stateOf(job)).isEqualTo(JobState.RUNNING);
@@ -191,7 +191,7 @@ class LeaderSessionTest {
         // So long a run asks for no queue beyond the slots: only the place that this commit frees can be given away.
         Report.Builder report = FakeWorker.success(done, 6, 1, 0).toBuilder();
         report.getOutcomesBuilder(0).setRunMillis(10_000);
-        leader.reported(worker, report.build());
+        leader.reportReceived(worker, report.build());
         await().until(() -> core.waiting() == 1);
         List<Command> batch = core.lastBatch();
         assertThat(batch).hasSize(2);
@@ -208,7 +208,7 @@ class LeaderSessionTest {
         leader.end("begin again");
         leader = lead(1);
         FakeWorker worker = new FakeWorker("w1", "a", 2).attach(leader);
-        CompletableFuture<Decided> submitted = leader.submit(new Command.SubmitJob("t", spec("job")));
+        CompletableFuture<CommandResult> submitted = leader.submit(new Command.SubmitJob("t", spec("job")));
         await().until(() -> {
             if (core.waiting() > 0) {
                 core.releaseOne();
@@ -228,13 +228,13 @@ class LeaderSessionTest {
     void commandsThatCameWhileABatchWasOnItsWayShareTheNextOne() throws Exception {
         await().until(() -> core.batches().size() == 1);
         core.hold();
-        List<CompletableFuture<Decided>> answers = new ArrayList<>();
+        List<CompletableFuture<CommandResult>> answers = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
             answers.add(leader.submit(new Command.SubmitJob("t" + i, spec("job" + i))));
         }
         await().until(() -> core.waiting() > 0);
         core.release();
-        for (CompletableFuture<Decided> answer : answers) {
+        for (CompletableFuture<CommandResult> answer : answers) {
             assertThat(answer.get(10, TimeUnit.SECONDS).reply()).isInstanceOf(Reply.JobAccepted.class);
         }
         assertThat(core.batches()).hasSizeLessThanOrEqualTo(3);
@@ -245,11 +245,11 @@ class LeaderSessionTest {
         FakeWorker before = workerWithTwoMaps();
         List<AttemptRef> held =
                 before.drain().stream().map(Assignment::getAttempt).toList();
-        leader.hungUp(before);
+        leader.streamClosed(before);
         FakeWorker after = new FakeWorker("w1", "w1-a", 2);
-        leader.greeted(after, again(after).addAllHeld(held).build());
+        leader.helloReceived(after, again(after).addAllHeld(held).build());
         await().until(() -> after.welcome().isPresent());
-        leader.reported(after, report(held.get(0)));
+        leader.reportReceived(after, report(held.get(0)));
         await().until(() -> after.settled().contains(held.get(0)));
         assertThat(after.stopped()).isEmpty();
         assertThat(after.assigned()).extracting(Assignment::getAttempt).doesNotContainAnyElementsOf(held);
@@ -263,12 +263,12 @@ class LeaderSessionTest {
         leader.end("failover");
         leader = lead(core.nextTerm());
         FakeWorker after = new FakeWorker("w1", "w1-a", 2);
-        leader.greeted(after, again(after).addAllHeld(held).build());
+        leader.helloReceived(after, again(after).addAllHeld(held).build());
         for (AttemptRef attempt : held) {
-            leader.reported(after, report(attempt));
+            leader.reportReceived(after, report(attempt));
         }
         await().until(() -> after.welcome().isPresent());
-        held.forEach(attempt -> leader.reported(after, report(attempt)));
+        held.forEach(attempt -> leader.reportReceived(after, report(attempt)));
         await().until(() -> after.settled().containsAll(held));
         assertThat(after.stopped()).isEmpty();
         assertThat(lostAttempts()).isZero();
@@ -284,13 +284,13 @@ class LeaderSessionTest {
     }
 
     @Test
-    void whatAReattachedWorkerDoesNotHoldIsAssignedAgainAndWhatItShouldNotIsStopped() throws Exception {
+    void reattachResendsMissingAttemptsAndStopsStaleOnes() throws Exception {
         FakeWorker before = workerWithTwoMaps();
         List<Assignment> given = before.drain();
         AttemptRef stray = given.get(0).getAttempt().toBuilder().setNumber(7).build();
-        leader.hungUp(before);
+        leader.streamClosed(before);
         FakeWorker after = new FakeWorker("w1", "w1-a", 2);
-        leader.greeted(after, again(after).addHeld(stray).build());
+        leader.helloReceived(after, again(after).addHeld(stray).build());
         await().until(() -> after.waitingAssignments() == 2);
         assertThat(after.drain())
                 .extracting(Assignment::getAttempt)
@@ -305,7 +305,7 @@ class LeaderSessionTest {
         AttemptRef won = before.succeed(leader, 6, 1).getAttempt();
         await().until(() -> before.settled().contains(won));
         FakeWorker after = new FakeWorker("w1", "w1-a", 2);
-        leader.greeted(after, again(after).addHeld(won).build());
+        leader.helloReceived(after, again(after).addHeld(won).build());
         await().until(() -> after.settled().contains(won));
         assertThat(after.stopped()).isEmpty();
         assertThat(before.isOver()).isTrue();
@@ -315,7 +315,7 @@ class LeaderSessionTest {
     void refusedOutcomeIsSettledToo() throws Exception {
         FakeWorker worker = workerWithTwoMaps();
         AttemptRef stray = worker.next().getAttempt().toBuilder().setNumber(9).build();
-        leader.reported(worker, report(stray));
+        leader.reportReceived(worker, report(stray));
         await().until(() -> worker.settled().contains(stray));
     }
 
@@ -325,7 +325,7 @@ class LeaderSessionTest {
         JobId job = submit("job");
         Assignment plan = worker.next();
         Report good = FakeWorker.success(plan, 6, 1, 0);
-        leader.reported(worker, good.toBuilder().clearPlanChunks().build());
+        leader.reportReceived(worker, good.toBuilder().clearPlanChunks().build());
         await().until(() -> worker.settled().contains(plan.getAttempt()));
         await().until(() -> stateOf(job) == JobState.FAILING || stateOf(job) == JobState.FAILED);
     }
@@ -334,19 +334,19 @@ class LeaderSessionTest {
     void silentWorkerIsFencedAfterItsLeaseAndComesBackInTheNextEpoch() throws Exception {
         FakeWorker worker = workerWithTwoMaps();
         clock.addAndGet(300);
-        leader.reported(worker, Report.getDefaultInstance());
+        leader.reportReceived(worker, Report.getDefaultInstance());
         advance(5_900, 100);
         await().until(worker::isFenced);
         assertThat(lostAttempts()).isEqualTo(2);
-        leader.greeted(worker, worker.hello().build());
+        leader.helloReceived(worker, worker.hello().build());
         await().until(() -> worker.welcome().orElseThrow().getEpoch() == 2);
     }
 
     @Test
     void workerWhoseStreamBrokeIsFencedSooner() throws Exception {
         FakeWorker worker = workerWithTwoMaps();
-        advance(5_100, 100, () -> leader.reported(worker, Report.getDefaultInstance()));
-        leader.hungUp(worker);
+        advance(5_100, 100, () -> leader.reportReceived(worker, Report.getDefaultInstance()));
+        leader.streamClosed(worker);
         advance(1_500, 100);
         assertThat(isFirstWorkerTrusted()).isTrue();
         advance(1_200, 100);
@@ -389,7 +389,7 @@ class LeaderSessionTest {
         advance(5_900, 100);
         await().until(worker::isFenced);
         int batches = core.batches().size();
-        leader.reported(worker, FakeWorker.success(map, 6, 1, 0));
+        leader.reportReceived(worker, FakeWorker.success(map, 6, 1, 0));
         leader.submit(new Command.CancelJob(new JobId("none-1"), "")).get(10, TimeUnit.SECONDS);
         assertThat(core.batches().subList(batches, core.batches().size()).stream()
                         .flatMap(List::stream))
@@ -404,10 +404,10 @@ class LeaderSessionTest {
     }
 
     @Test
-    void whoWaitsHearsThatLeadershipIsLost() throws Exception {
+    void pendingCommandsFailWhenLeadershipIsLost() throws Exception {
         FakeWorker worker = attached("w1", 2);
         core.hold();
-        CompletableFuture<Decided> answer = leader.submit(new Command.SubmitJob("t", spec("job")));
+        CompletableFuture<CommandResult> answer = leader.submit(new Command.SubmitJob("t", spec("job")));
         await().until(() -> core.waiting() > 0);
         core.lose(OTHER);
         assertThatThrownBy(() -> answer.get(10, TimeUnit.SECONDS))
@@ -438,7 +438,7 @@ class LeaderSessionTest {
     @Test
     void malformedReportEndsTheSession() throws Exception {
         FakeWorker worker = attached("w1", 2);
-        leader.reported(
+        leader.reportReceived(
                 worker,
                 Report.newBuilder().addOutcomes(Outcome.getDefaultInstance()).build());
         await().until(() -> worker.refused().isPresent());
@@ -446,12 +446,12 @@ class LeaderSessionTest {
     }
 
     @Test
-    void workerThatDoesNotReadLosesItsSessionAndWhatItMissedIsToldToTheNext() throws Exception {
+    void blockedWorkerLosesItsSessionAndCatchesUpInTheNext() throws Exception {
         FakeWorker worker = attached("w1", 2);
         worker.reads(false);
         submit("job");
         clock.addAndGet(100);
-        advance(5_900, 100, () -> leader.reported(worker, Report.getDefaultInstance()));
+        advance(5_900, 100, () -> leader.reportReceived(worker, Report.getDefaultInstance()));
         await().until(worker::isOver);
         assertThat(worker.assigned()).isEmpty();
         FakeWorker again = new FakeWorker("w1", "w1-a", 2).attach(leader);

@@ -2,8 +2,8 @@ package dev.jangada.master.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.core.Command;
-import dev.jangada.core.JobSpec;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.JobSpec;
 import dev.jangada.master.FakeReplicatedCore;
 import dev.jangada.master.FakeWorker;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ class LeaderStormTest {
     private long now = 1_000_000;
 
     private LeaderTerm lead(long term) {
-        LeaderContext surroundings = new LeaderContext(
+        LeaderContext context = new LeaderContext(
                 "m1",
                 "test",
                 "life1",
@@ -33,7 +33,7 @@ class LeaderStormTest {
                 (code, message, cause) -> {
                     throw new AssertionError(message, cause);
                 });
-        return new LeaderTerm(term, 0, core, surroundings, new LeaderMeters(), inbox::add);
+        return new LeaderTerm(term, 0, core, context, new LeaderMeters(), inbox::add);
     }
 
     private void settle(LeaderTerm leader) {
@@ -59,7 +59,8 @@ class LeaderStormTest {
     void stormOfHellosAndReadyTasksIsBoundedInEntriesAndInTotal() {
         LeaderTerm first = lead(1);
         for (int i = 0; i < JOBS; i++) {
-            first.take(new LeaderEvent.Asked(new Command.SubmitJob("t" + i, spec(i)), new CompletableFuture<>()));
+            first.take(new LeaderEvent.CommandSubmitted(
+                    new Command.SubmitJob("t" + i, spec(i)), new CompletableFuture<>()));
         }
         settle(first);
         int before = commands();
@@ -69,7 +70,7 @@ class LeaderStormTest {
         for (int i = 0; i < WORKERS; i++) {
             FakeWorker worker = new FakeWorker("w" + i, "w" + i + "-a", 4);
             workers.add(worker);
-            second.take(new LeaderEvent.Greeted(worker, worker.hello().build()));
+            second.take(new LeaderEvent.HelloReceived(worker, worker.hello().build()));
         }
         for (int tick = 0; tick < 20; tick++) { // nothing is applied for four seconds: the policies see no effect
             now += 200;

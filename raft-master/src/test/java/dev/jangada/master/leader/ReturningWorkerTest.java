@@ -2,9 +2,9 @@ package dev.jangada.master.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.core.Command;
 import dev.jangada.core.WorkerId;
-import dev.jangada.core.state.WorkerState;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.master.FakeReplicatedCore;
 import dev.jangada.master.FakeWorker;
 import dev.jangada.protocol.v1.Hello;
@@ -63,16 +63,16 @@ class ReturningWorkerTest {
     }
 
     @Test
-    void itIsNotFencedForTheSilenceOfItsFormerSelf() {
+    void restartedWorkerIsNotFencedForItsPreviousProcess() {
         FakeWorker former = new FakeWorker("w1", "w1-a", 1);
-        leader.take(new LeaderEvent.Greeted(former, former.hello().build()));
+        leader.take(new LeaderEvent.HelloReceived(former, former.hello().build()));
         settle();
-        leader.take(new LeaderEvent.HungUp(former));
+        leader.take(new LeaderEvent.StreamClosed(former));
         passALease();
         assertThat(state()).isEqualTo(WorkerState.FENCED);
 
         FakeWorker back = new FakeWorker("w1", "w1-b", 1);
-        leader.take(new LeaderEvent.Greeted(back, back.hello().build()));
+        leader.take(new LeaderEvent.HelloReceived(back, back.hello().build()));
         leader.act(); // the masters have registered it, and this leader is about to hear of it
         now += TICK_MILLIS;
         settle();
@@ -83,7 +83,7 @@ class ReturningWorkerTest {
     }
 
     private void ask(Command command) {
-        leader.take(new LeaderEvent.Asked(command, new CompletableFuture<>()));
+        leader.take(new LeaderEvent.CommandSubmitted(command, new CompletableFuture<>()));
         settle();
     }
 
@@ -93,13 +93,13 @@ class ReturningWorkerTest {
         for (String job : knownJobs) {
             hello.addKnownJobs(JobVersion.newBuilder().setJob(job));
         }
-        leader.take(new LeaderEvent.Greeted(worker, hello.build()));
+        leader.take(new LeaderEvent.HelloReceived(worker, hello.build()));
         settle();
         return worker;
     }
 
     @Test
-    void drainedOneStaysSoAndDeletesWhatEndedJobsLeft() {
+    void drainedWorkerStaysDrainedAndDeletesDataOfEndedJobs() {
         attach();
         ask(new Command.DrainWorker(ID));
         ask(new Command.RetireWorker(ID));
@@ -109,8 +109,8 @@ class ReturningWorkerTest {
     }
 
     @Test
-    void oneThatIsResumedWhileItsProcessEndsIsDrainedAgain() {
-        LeaderEvent ending = new LeaderEvent.Reported(
+    void workerResumedDuringShutdownIsDrainedAgain() {
+        LeaderEvent ending = new LeaderEvent.ReportReceived(
                 attach(), Report.newBuilder().setDraining(true).build());
         leader.take(ending);
         settle();

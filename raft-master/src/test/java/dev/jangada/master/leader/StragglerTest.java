@@ -2,13 +2,13 @@ package dev.jangada.master.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.core.Command;
-import dev.jangada.core.JobSpec;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.state.Attempt;
-import dev.jangada.core.state.FailedAttempt;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.state.Stage;
 import dev.jangada.core.state.Task;
+import dev.jangada.core.value.FailedAttempt;
 import dev.jangada.master.FakeReplicatedCore;
 import dev.jangada.master.FakeWorker;
 import dev.jangada.protocol.v1.Assignment;
@@ -37,7 +37,7 @@ class StragglerTest {
     private final FakeWorker w2 = new FakeWorker("w2", "w2-a", 1);
 
     private LeaderTerm lead(long term) {
-        LeaderContext surroundings = new LeaderContext(
+        LeaderContext context = new LeaderContext(
                 "m1",
                 "test",
                 "life1",
@@ -48,7 +48,7 @@ class StragglerTest {
                 (code, message, cause) -> {
                     throw new AssertionError(message, cause);
                 });
-        return new LeaderTerm(term, 0, core, surroundings, new LeaderMeters(), inbox::add);
+        return new LeaderTerm(term, 0, core, context, new LeaderMeters(), inbox::add);
     }
 
     private void settle() {
@@ -67,11 +67,11 @@ class StragglerTest {
     }
 
     private void attach(FakeWorker worker) {
-        take(new LeaderEvent.Greeted(worker, worker.hello().build()));
+        take(new LeaderEvent.HelloReceived(worker, worker.hello().build()));
     }
 
     private void succeed(FakeWorker worker, Assignment assignment) {
-        take(new LeaderEvent.Reported(worker, FakeWorker.success(assignment, 1, 1, worker.version())));
+        take(new LeaderEvent.ReportReceived(worker, FakeWorker.success(assignment, 1, 1, worker.version())));
     }
 
     /** Time goes on; both workers report with every tick, and say of {@code alive} that it is so far. */
@@ -80,8 +80,8 @@ class StragglerTest {
             now += TICK_MILLIS;
             Report.Builder report = Report.newBuilder();
             alive.ifPresent(report::addProgress);
-            take(new LeaderEvent.Reported(w1, report.build()));
-            take(new LeaderEvent.Reported(w2, Report.getDefaultInstance()));
+            take(new LeaderEvent.ReportReceived(w1, report.build()));
+            take(new LeaderEvent.ReportReceived(w2, Report.getDefaultInstance()));
         }
     }
 
@@ -96,11 +96,11 @@ class StragglerTest {
     private Assignment mapRunning(JobSpec.Options options) throws Exception {
         attach(w1);
         JobSpec spec = new JobSpec("job", "builtin:job", List.of(), List.of(), List.of(), Optional.of("/out"), options);
-        take(new LeaderEvent.Asked(new Command.SubmitJob("t", spec), new CompletableFuture<>()));
+        take(new LeaderEvent.CommandSubmitted(new Command.SubmitJob("t", spec), new CompletableFuture<>()));
         succeed(w1, w1.next());
         Assignment map = w1.next();
         assertThat(map.getAttempt().getStage()).isEqualTo(TaskStage.MAP);
-        take(new LeaderEvent.Reported(
+        take(new LeaderEvent.ReportReceived(
                 w1, Report.newBuilder().addStarted(map.getAttempt()).build()));
         attach(w2);
         return map;
@@ -123,15 +123,15 @@ class StragglerTest {
         pass(9_000, Optional.empty());
         assertThat(w2.waitingAssignments()).isZero();
         pass(3_000, Optional.empty());
-        Assignment backup = w2.next();
+        Assignment speculative = w2.next();
         AttemptRef second = slow.getAttempt().toBuilder().setNumber(1).build();
-        assertThat(backup.getAttempt()).isEqualTo(second);
-        assertThat(backup.getSplit()).isEqualTo(slow.getSplit());
+        assertThat(speculative.getAttempt()).isEqualTo(second);
+        assertThat(speculative.getSplit()).isEqualTo(slow.getSplit());
         pass(12_000, Optional.empty());
         assertThat(attempts()).as("one backup at a time").hasSize(2);
         assertThat(attempts().get(1).reason()).contains("job-1/map/0/0 on w1@1 has given no sign of life");
 
-        succeed(w2, backup);
+        succeed(w2, speculative);
         assertThat(w1.stopped()).containsExactly(slow.getAttempt());
         assertThat(w2.settled()).contains(second);
         succeed(w1, slow); // too late
@@ -152,7 +152,7 @@ class StragglerTest {
     void hangingAttemptIsTimedOutStoppedAndTriedElsewhere() throws Exception {
         Assignment map = mapRunning(HASTY);
         pass(2_800, Optional.of(at(map, 0.1)));
-        take(new LeaderEvent.Reported(
+        take(new LeaderEvent.ReportReceived(
                 w1,
                 Report.newBuilder()
                         .addLogs(LogTail.newBuilder()
@@ -175,12 +175,12 @@ class StragglerTest {
     void nextLeaderGivesAnAttemptItsFullTime() throws Exception {
         Assignment map = mapRunning(HASTY);
         pass(2_800, Optional.empty());
-        leader.take(new LeaderEvent.Over("failover"));
+        leader.take(new LeaderEvent.TermEnded("failover"));
         leader = lead(core.nextTerm());
         for (FakeWorker worker : List.of(w1, w2)) {
             attach(worker);
         }
-        take(new LeaderEvent.Greeted(
+        take(new LeaderEvent.HelloReceived(
                 w1, w1.hello().setEpoch(1).addHeld(map.getAttempt()).build()));
         pass(2_600, Optional.empty());
         assertThat(attempts()).hasSize(1);

@@ -2,16 +2,16 @@ package dev.jangada.master.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.core.Command;
-import dev.jangada.core.JobSpec;
 import dev.jangada.core.TaskKind;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.state.Job;
-import dev.jangada.core.state.JobState;
 import dev.jangada.master.FakeReplicatedCore;
 import dev.jangada.master.FakeWorker;
 import dev.jangada.master.replication.Leadership.MasterAddress;
-import dev.jangada.master.view.Diagnosis;
-import dev.jangada.master.view.Explanation;
+import dev.jangada.master.view.diagnosis.ClusterDiagnosis;
+import dev.jangada.master.view.explain.JobExplanation;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptFailure;
 import dev.jangada.protocol.v1.AttemptRef;
@@ -91,7 +91,7 @@ class WorkerHealthTest {
             Hello.Builder hello = worker.hello().setAnswersProbes(true).setResources(disk(id));
             hello.getDetailsBuilder().setAddress(id + ".example:7200").setMachine(id);
             workers.put(id, worker);
-            take(new LeaderEvent.Greeted(worker, hello.build()));
+            take(new LeaderEvent.HelloReceived(worker, hello.build()));
         }
     }
 
@@ -112,12 +112,12 @@ class WorkerHealthTest {
             workers.forEach((id, worker) -> {
                 if (!frozen.contains(id)) {
                     WorkerMetrics.Builder metrics = WorkerMetrics.newBuilder().setResources(disk(id));
-                    take(new LeaderEvent.Reported(
+                    take(new LeaderEvent.ReportReceived(
                             worker, Report.newBuilder().setMetrics(metrics).build()));
                     answerProbes(id, worker);
                     worker.drain().stream()
                             .filter(work -> !(holdsReduces && FakeWorker.isOf(TaskStage.REDUCE, work)))
-                            .forEach(work -> take(new LeaderEvent.Reported(worker, run(id, worker, work))));
+                            .forEach(work -> take(new LeaderEvent.ReportReceived(worker, run(id, worker, work))));
                 } else {
                     take(new LeaderEvent.Writable(worker)); // lets the leader tick when no worker speaks
                 }
@@ -134,7 +134,7 @@ class WorkerHealthTest {
                 message.getProbeRequest()
                         .getTargetsList()
                         .forEach(to -> results.addErrors(reaches(id, to.getWorker()) ? "" : "timed out"));
-                take(new LeaderEvent.Reported(
+                take(new LeaderEvent.ReportReceived(
                         worker, Report.newBuilder().setProbeResults(results).build()));
             }
         }
@@ -178,18 +178,18 @@ class WorkerHealthTest {
         JobSpec.Options options = new JobSpec.Options(0, false, failureBudget, 100);
         JobSpec spec = new JobSpec("job", "job", List.of(), List.of(), List.of(), Optional.of("/" + ++jobs), options);
         var id = core.read(state -> state.nextJobId());
-        take(new LeaderEvent.Asked(new Command.SubmitJob("t" + jobs, spec), new CompletableFuture<>()));
+        take(new LeaderEvent.CommandSubmitted(new Command.SubmitJob("t" + jobs, spec), new CompletableFuture<>()));
         return core.read(state -> state.job(id).orElseThrow());
     }
 
     private List<String> problems() {
-        return core.read(state -> Diagnosis.problems(state, leader.soft(), List.of(), now)).stream()
+        return core.read(state -> ClusterDiagnosis.problems(state, leader.soft(), List.of(), now)).stream()
                 .map(problem -> problem.getSeverity() + " " + problem.getSubject() + ": " + problem.getSentence())
                 .toList();
     }
 
     private List<String> findings(Job job) {
-        return core.read(state -> Explanation.of(job, state, leader.soft(), ZoneOffset.UTC, now))
+        return core.read(state -> JobExplanation.of(job, state, leader.soft(), ZoneOffset.UTC, now))
                 .getFindingsList();
     }
 
@@ -199,7 +199,7 @@ class WorkerHealthTest {
         pass(2);
         frozen = Set.of("w1", "w2");
         pass(15);
-        workers.values().forEach(worker -> take(new LeaderEvent.HungUp(worker)));
+        workers.values().forEach(worker -> take(new LeaderEvent.StreamClosed(worker)));
         pass(30);
         assertThat(trustedWorkers()).isEqualTo(2);
         pass(30);
@@ -219,7 +219,7 @@ class WorkerHealthTest {
         pass(30);
         List<MasterInfo> masters =
                 List.of(MasterInfo.newBuilder().setId("m2").setAlive(true).build());
-        List<Problem> problems = core.read(state -> Diagnosis.problems(state, leader.soft(), masters, now));
+        List<Problem> problems = core.read(state -> ClusterDiagnosis.problems(state, leader.soft(), masters, now));
         assertThat(problems)
                 .filteredOn(problem -> problem.getKind().equals("LINK_DOWN"))
                 .extracting(Problem::getSentence)
@@ -232,11 +232,11 @@ class WorkerHealthTest {
         attach("w1", "w2");
         isCut = (from, to) -> true;
         pass(10);
-        String sentence = "Worker w1 cannot reach w2 at w2.example:7200 (timed out); w2 cannot reach w1 at"
+        String message = "Worker w1 cannot reach w2 at w2.example:7200 (timed out); w2 cannot reach w1 at"
                 + " w1.example:7200 (timed out). Worker w2 gets no tasks until this ends.";
-        assertThat(problems()).containsExactly("DEGRADED worker/w2: " + sentence);
+        assertThat(problems()).containsExactly("DEGRADED worker/w2: " + message);
         Job job = submit(4);
-        assertThat(findings(job)).contains(sentence);
+        assertThat(findings(job)).contains(message);
         pass(10);
         assertThat(job.state()).isEqualTo(JobState.SUCCEEDED);
         assertThat(job.counts().failed()).isZero();

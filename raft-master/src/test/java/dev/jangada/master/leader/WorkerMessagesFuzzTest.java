@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.jangada.core.Command;
+import dev.jangada.core.command.Command;
 import dev.jangada.core.state.Invariants;
 import dev.jangada.master.FakeReplicatedCore;
 import dev.jangada.master.FakeWorker;
@@ -58,10 +58,11 @@ class WorkerMessagesFuzzTest {
         }
         Master master = new Master();
         master.hear(WorkerMessage.newBuilder().setHello(master.worker.hello()).build());
-        master.take(new LeaderEvent.Asked(
+        master.take(new LeaderEvent.CommandSubmitted(
                 new Command.SubmitJob("t", SampleCommands.spec("words")), new CompletableFuture<>()));
         master.hear(message);
-        master.take(new LeaderEvent.Reported(master.worker, FakeWorker.success(assignment(TaskStage.PLAN), 2, 1, 0)));
+        master.take(
+                new LeaderEvent.ReportReceived(master.worker, FakeWorker.success(assignment(TaskStage.PLAN), 2, 1, 0)));
         master.hear(message);
         assertThat(master.leader.over()).isEmpty();
         boolean isSound = master.core.read(state -> {
@@ -80,7 +81,7 @@ class WorkerMessagesFuzzTest {
         private long now = 1_000_000;
 
         Master() {
-            LeaderContext surroundings = new LeaderContext(
+            LeaderContext context = new LeaderContext(
                     "m1",
                     "test",
                     "life1",
@@ -91,14 +92,14 @@ class WorkerMessagesFuzzTest {
                     (code, why, cause) -> {
                         throw new AssertionError(why, cause);
                     });
-            leader = new LeaderTerm(1, 0, core, surroundings, new LeaderMeters(), inbox::add);
+            leader = new LeaderTerm(1, 0, core, context, new LeaderMeters(), inbox::add);
         }
 
         void hear(WorkerMessage message) {
             take(
                     message.hasHello()
-                            ? new LeaderEvent.Greeted(worker, message.getHello())
-                            : new LeaderEvent.Reported(worker, message.getReport()));
+                            ? new LeaderEvent.HelloReceived(worker, message.getHello())
+                            : new LeaderEvent.ReportReceived(worker, message.getReport()));
         }
 
         void take(LeaderEvent first) {

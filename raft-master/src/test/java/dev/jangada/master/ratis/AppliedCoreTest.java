@@ -3,10 +3,10 @@ package dev.jangada.master.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.jangada.core.Command;
 import dev.jangada.core.LogFormat;
-import dev.jangada.core.Refusal;
-import dev.jangada.core.Reply;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.Refusal;
+import dev.jangada.core.command.Reply;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.master.replication.AppliedCore;
 import dev.jangada.master.replication.StateDigest;
@@ -22,7 +22,7 @@ class AppliedCoreTest {
     private final Command register = TestGroup.registration("w1");
 
     private List<Reply> apply(long term, long index, LogEntry entry) {
-        return core.apply(new AppliedCore.Place(term, index), LogBytes.bytes(entry)).decisions().stream()
+        return core.apply(new AppliedCore.LogPosition(term, index), LogBytes.bytes(entry)).decisions().stream()
                 .map(decision -> decision.reply())
                 .toList();
     }
@@ -74,9 +74,9 @@ class AppliedCoreTest {
     }
 
     @Test
-    void noiseIsPassedOver() {
-        AppliedCore.Outcome outcome =
-                core.apply(new AppliedCore.Place(2, 1), ByteBuffer.wrap(new byte[] {(byte) 0xFF, (byte) 0xFF, 1}));
+    void unparsableEntryIsSkipped() {
+        AppliedCore.Outcome outcome = core.apply(
+                new AppliedCore.LogPosition(2, 1), ByteBuffer.wrap(new byte[] {(byte) 0xFF, (byte) 0xFF, 1}));
         assertThat(outcome.decisions()).isEmpty();
         assertThat(core.appliedIndex()).isEqualTo(1);
     }
@@ -103,7 +103,7 @@ class AppliedCoreTest {
         apply(2, 1, LogBytes.entry(2, register));
         AppliedCore.Frozen frozen = core.freeze();
         AppliedCore other = new AppliedCore(LogBytes.CLUSTER);
-        other.restore(ClusterState.of(frozen.image()), new AppliedCore.Place(2, frozen.index()));
+        other.restore(ClusterState.of(frozen.image()), new AppliedCore.LogPosition(2, frozen.index()));
         assertThat(other.digest()).isEqualTo(core.digest());
         assertThat(frozen.hash()).isEqualTo(core.digest().hash());
     }

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.core.LogFormat;
-import dev.jangada.core.Reply;
-import dev.jangada.master.replication.Applied;
+import dev.jangada.core.command.Reply;
+import dev.jangada.master.ratis.storage.Snapshots;
+import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.AppliedCore;
-import dev.jangada.master.replication.Fatal;
+import dev.jangada.master.replication.FatalErrorHandler;
 import dev.jangada.protocol.v1.LogEntry;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -55,7 +56,7 @@ class CoordinatorStateMachineTest {
 
     @Test
     void proposerGetsTheDecisionsOfItsBatch() {
-        CompletableFuture<Applied> future = Objects.requireNonNull(proposals.add(2, 1));
+        CompletableFuture<AppliedBatch> future = Objects.requireNonNull(proposals.add(2, 1));
         assertThat(machine.applyTransaction(committed(2, 1, LogBytes.entry(2, TestGroup.registration("w1")))))
                 .isCompleted();
         assertThat(machine.getLastAppliedTermIndex()).isEqualTo(TermIndex.valueOf(2, 1));
@@ -66,7 +67,7 @@ class CoordinatorStateMachineTest {
 
     @Test
     void proposerOfAStaleBatchLearnsThatItWasRefused() {
-        CompletableFuture<Applied> future = Objects.requireNonNull(proposals.add(2, 1));
+        CompletableFuture<AppliedBatch> future = Objects.requireNonNull(proposals.add(2, 1));
         assertThat(machine.applyTransaction(committed(3, 7, LogBytes.entry(2, TestGroup.registration("w1")))))
                 .isCompleted();
         assertThat(machine.getLastAppliedTermIndex()).isEqualTo(TermIndex.valueOf(3, 7));
@@ -77,7 +78,7 @@ class CoordinatorStateMachineTest {
 
     @Test
     @Tag("scenario:input-unappliable-command")
-    void whatCannotBeAppliedEndsTheMasterAndIsNotCountedAsApplied() {
+    void applyFailureHaltsTheMasterWithoutAdvancingTheIndex() {
         LogEntry newer = LogBytes.entry(2, TestGroup.registration("w1")).toBuilder()
                 .setFormat(9)
                 .build();
@@ -88,7 +89,7 @@ class CoordinatorStateMachineTest {
         assertThat(fatal.ends())
                 .singleElement()
                 .asString()
-                .startsWith(Fatal.INVARIANT_BROKEN + " master m1 could not apply log entry 2 of term 2");
+                .startsWith(FatalErrorHandler.INVARIANT_BROKEN + " master m1 could not apply log entry 2 of term 2");
         assertThat(machine.getLastAppliedTermIndex().getIndex()).isEqualTo(1);
         assertThatThrownBy(machine::takeSnapshot).hasMessageContaining("must not be written down");
     }
@@ -103,7 +104,8 @@ class CoordinatorStateMachineTest {
         assertThat(fatal.ends())
                 .singleElement()
                 .asString()
-                .isEqualTo(Fatal.STORAGE_LOST + " master m1 could not write log entry 9 of term 2 in /var/lib/m1"
+                .isEqualTo(FatalErrorHandler.STORAGE_LOST
+                        + " master m1 could not write log entry 9 of term 2 in /var/lib/m1"
                         + " (Input/output error): check the disk, and start the master again");
     }
 
@@ -114,7 +116,7 @@ class CoordinatorStateMachineTest {
         "Disk quota exceeded, free some space there",
         "Read-only file system, 'check the disk, mount it writable'"
     })
-    void theSentenceOfALostDiskNamesDirectoryCauseAndRemedy(String reason, String remedy) {
+    void diskFailureMessageNamesDirectoryCauseAndFix(String reason, String remedy) {
         machine.notifyLogFailed(
                 new IOException("Log already failed at index 8", new IOException(reason)),
                 LogBytes.raftEntry(2, 9, new byte[0]));
@@ -135,7 +137,7 @@ class CoordinatorStateMachineTest {
     }
 
     @Test
-    void whoSawNoSnapshotLearnsOfOneThatWasTakenMeanwhile() {
+    void concurrentlyTakenSnapshotBecomesVisible() {
         Snapshots.KnownSnapshot storage = new Snapshots.KnownSnapshot(() -> false);
         assertThat(storage.updateLatestSnapshot(null)).isNull();
         SingleFileSnapshotInfo taken =
@@ -145,7 +147,7 @@ class CoordinatorStateMachineTest {
     }
 
     @Test
-    void nobodyElseWritesToTheLog() throws Exception {
+    void writesFromOtherClientsAreRefused() throws Exception {
         assertThat(machine.startTransaction(write(local)).getException()).isNull();
         assertThat(machine.startTransaction(write(ClientId.randomId())).getException())
                 .hasMessageContaining("only the leading master");
@@ -163,10 +165,10 @@ class CoordinatorStateMachineTest {
     }
 
     @Test
-    void leadershipComesAndGoesWithTheLibrarysWord() throws Exception {
+    void leadershipFollowsRatisNotifications() throws Exception {
         LeadershipLog log = new LeadershipLog();
         tracker.listen(log);
-        CompletableFuture<Applied> future = Objects.requireNonNull(proposals.add(4, 1));
+        CompletableFuture<AppliedBatch> future = Objects.requireNonNull(proposals.add(4, 1));
         machine.notifyConfigurationChanged(
                 4, 1, org.apache.ratis.proto.RaftProtos.RaftConfigurationProto.getDefaultInstance());
         machine.notifyLeaderReady();

@@ -1,12 +1,12 @@
 package dev.jangada.master.ratis;
 
-import dev.jangada.master.replication.Fatal;
+import dev.jangada.master.replication.FatalErrorHandler;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** Writes down what would have ended the process. */
-final class FatalRecorder implements Fatal {
+public final class FatalRecorder implements FatalErrorHandler {
     private final List<String> ends = new CopyOnWriteArrayList<>();
 
     @Override
@@ -14,7 +14,7 @@ final class FatalRecorder implements Fatal {
         ends.add(exitCode + " " + message);
     }
 
-    List<String> ends() {
+    public List<String> ends() {
         return ends;
     }
 }

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Writes down what a leadership listener hears, with the time. */
-final class LeadershipLog implements LeadershipListener {
+public final class LeadershipLog implements LeadershipListener {
     private final List<Entry> entries = new CopyOnWriteArrayList<>();
 
     /** A term that began ({@code term} above 0) or ended (0). */
-    record Entry(long term, long outageMillis, long atNanos) {}
+    public record Entry(long term, long outageMillis, long atNanos) {}
 
     @Override
     public void leading(long term, long outageMillis) {
@@ -25,7 +25,7 @@ final class LeadershipLog implements LeadershipListener {
         return entries;
     }
 
-    Entry last() {
+    public Entry last() {
         return entries.get(entries.size() - 1);
     }
 }

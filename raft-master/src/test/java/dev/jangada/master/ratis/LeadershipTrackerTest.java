@@ -25,7 +25,7 @@ class LeadershipTrackerTest {
     }
 
     @Test
-    void listenerThatComesLateHearsOfTheLeadershipThatIs() {
+    void lateListenerIsNotifiedOfCurrentLeadership() {
         becomeReady(4);
         tracker.listen(log);
         assertThat(log.last().term()).isEqualTo(4);
@@ -42,7 +42,7 @@ class LeadershipTrackerTest {
     }
 
     @Test
-    void watchEndsALeadershipThatWasDroppedWithoutAWord() {
+    void watchdogDetectsLeadershipLostWithoutNotification() {
         tracker.listen(log);
         becomeReady(4);
         tracker.reconcile(true, 4);

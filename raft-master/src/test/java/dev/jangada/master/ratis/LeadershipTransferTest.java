@@ -98,7 +98,7 @@ class LeadershipTransferTest {
 
     /** A leader that is elected again answers under the lock of its replica, which every request needs. */
     @Test
-    void theNextIsAskedFromAThreadOfOurOwn() throws Exception {
+    void nextCandidateIsTriedOnTheOwnExecutor() throws Exception {
         CompletableFuture<String> leader = transfer().transfer("");
         Sent first = next();
         assertThat(first.request.getNewLeader()).hasToString("m3");
@@ -112,7 +112,7 @@ class LeadershipTransferTest {
     }
 
     @Test
-    void whoWaitsForTheOutcomeHearsOfItInAThreadOfOurOwn() throws Exception {
+    void resultCompletesOnTheOwnExecutor() throws Exception {
         CompletableFuture<Thread> told = transfer().transfer("").handle((leader, failure) -> Thread.currentThread());
         Sent first = next();
         first.answer.complete(reply(first, true));

@@ -1,7 +1,7 @@
 package dev.jangada.master.ratis;
 
-import dev.jangada.core.Command;
 import dev.jangada.core.LogFormat;
+import dev.jangada.core.command.Command;
 import dev.jangada.master.codec.LogEntryCodec;
 import dev.jangada.protocol.v1.LogEntry;
 import java.nio.ByteBuffer;

@@ -2,7 +2,7 @@ package dev.jangada.master.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.master.replication.Applied;
+import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.NotLeadingException;
 import java.util.List;
 import java.util.Objects;
@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Test;
 class PendingProposalsTest {
     private final PendingProposals proposals = new PendingProposals(Runnable::run, 2);
 
-    private CompletableFuture<Applied> add(long term, long batch) {
+    private CompletableFuture<AppliedBatch> add(long term, long batch) {
         return Objects.requireNonNull(proposals.add(term, batch));
     }
 
     @Test
     void proposalCompletesWhenItIsApplied() {
-        CompletableFuture<Applied> future = add(3, 1);
-        Applied applied = new Applied(3, 10, List.of());
+        CompletableFuture<AppliedBatch> future = add(3, 1);
+        AppliedBatch applied = new AppliedBatch(3, 10, List.of());
         proposals.applied(3, 1, applied);
         assertThat(future).isCompletedWithValue(applied);
         assertThat(proposals.size()).isZero();
@@ -27,8 +27,8 @@ class PendingProposalsTest {
 
     @Test
     void entryOfAnEarlierProcessIsNotMistakenForAProposal() {
-        CompletableFuture<Applied> future = add(3, 1);
-        proposals.applied(2, 1, new Applied(2, 9, List.of()));
+        CompletableFuture<AppliedBatch> future = add(3, 1);
+        proposals.applied(2, 1, new AppliedBatch(2, 9, List.of()));
         assertThat(future).isNotDone();
     }
 
@@ -43,8 +43,8 @@ class PendingProposalsTest {
 
     @Test
     void lostLeadershipLeavesEveryOutcomeUnknown() {
-        CompletableFuture<Applied> first = add(3, 1);
-        CompletableFuture<Applied> second = add(3, 2);
+        CompletableFuture<AppliedBatch> first = add(3, 1);
+        CompletableFuture<AppliedBatch> second = add(3, 2);
         proposals.allUnknown("test");
         assertThat(first)
                 .failsWithin(java.time.Duration.ZERO)

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.jangada.api.JobId;
-import dev.jangada.core.Command;
-import dev.jangada.core.Reply;
+import dev.jangada.api.internal.JobId;
 import dev.jangada.core.WorkerId;
-import dev.jangada.master.replication.Applied;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.Reply;
+import dev.jangada.master.ratis.config.RaftTuning;
+import dev.jangada.master.ratis.config.RatisConfiguration;
+import dev.jangada.master.ratis.config.StartMode;
+import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.Leadership;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.NotLeadingException;
@@ -34,13 +37,13 @@ class RatisNodeIT {
         try (TestGroup group = TestGroup.started(base, 3, RaftTuning.cluster())) {
             RatisNode leader = group.leader();
             long term = leader.leadership().term();
-            List<CompletableFuture<Applied>> futures = new ArrayList<>();
+            List<CompletableFuture<AppliedBatch>> futures = new ArrayList<>();
             for (int i = 0; i < 500; i++) {
                 futures.add(leader.propose(term, List.of(TestGroup.registration("w" + i))));
             }
             long last = 0;
-            for (CompletableFuture<Applied> future : futures) {
-                Applied applied = future.get(20, TimeUnit.SECONDS);
+            for (CompletableFuture<AppliedBatch> future : futures) {
+                AppliedBatch applied = future.get(20, TimeUnit.SECONDS);
                 assertThat(applied.index()).isGreaterThan(last);
                 assertThat(applied.term()).isEqualTo(term);
                 assertThat(applied.decisions())
@@ -65,7 +68,7 @@ class RatisNodeIT {
                         .until(() -> group.node(id).readPoint().get(10, TimeUnit.SECONDS) >= 0);
             }
             for (int i = 0; i < 20; i++) {
-                Applied applied = group.register("w" + i);
+                AppliedBatch applied = group.register("w" + i);
                 for (String id : group.followers()) {
                     RatisNode follower = group.node(id);
                     assertThat(follower.readPoint().get(10, TimeUnit.SECONDS)).isGreaterThanOrEqualTo(applied.index());
@@ -106,7 +109,7 @@ class RatisNodeIT {
         try (TestGroup group = TestGroup.started(base, 3, RaftTuning.cluster())) {
             RatisNode leader = group.leader();
             long term = leader.leadership().term();
-            List<CompletableFuture<Applied>> futures = new ArrayList<>();
+            List<CompletableFuture<AppliedBatch>> futures = new ArrayList<>();
             for (int i = 0; i < 300; i++) {
                 futures.add(leader.propose(term, List.of(TestGroup.registration("w" + i))));
             }
@@ -117,7 +120,7 @@ class RatisNodeIT {
             assertThat(next.get(10, TimeUnit.SECONDS))
                     .isNotEqualTo(leader.leadership().self());
             group.awaitEqualStates();
-            await().atMost(TestGroup.PATIENCE).until(() -> futures.stream().allMatch(CompletableFuture::isDone));
+            await().atMost(TestGroup.TIMEOUT).until(() -> futures.stream().allMatch(CompletableFuture::isDone));
             int applied = group.leader().read(state -> state.workers().size());
             for (int i = 0; i < futures.size(); i++) {
                 WorkerId worker = new WorkerId("w" + i);
@@ -139,11 +142,11 @@ class RatisNodeIT {
         try (TestGroup group = TestGroup.started(base, 1, RaftTuning.single())) {
             RatisNode leader = group.leader();
             long term = leader.leadership().term();
-            List<CompletableFuture<Applied>> futures = new ArrayList<>();
+            List<CompletableFuture<AppliedBatch>> futures = new ArrayList<>();
             for (int i = 0; i < 20_000 && leader.leadership().term() == term; i++) {
                 futures.add(leader.propose(term, List.of(TestGroup.registration("w" + i))));
             }
-            await().atMost(TestGroup.PATIENCE).until(() -> futures.stream().allMatch(CompletableFuture::isDone));
+            await().atMost(TestGroup.TIMEOUT).until(() -> futures.stream().allMatch(CompletableFuture::isDone));
             long refused = futures.stream()
                     .filter(CompletableFuture::isCompletedExceptionally)
                     .count();
@@ -181,10 +184,10 @@ class RatisNodeIT {
             String to = group.followers().get(1);
             long begin = System.nanoTime();
             assertThat(old.transferLeadership(to).get(10, TimeUnit.SECONDS)).isEqualTo(to);
-            await().atMost(TestGroup.PATIENCE)
+            await().atMost(TestGroup.TIMEOUT)
                     .until(() -> group.node(to).leadership().leaderReady());
             LOG.info("transfer to next leader ready: {} ms", (System.nanoTime() - begin) / 1_000_000);
-            await().atMost(TestGroup.PATIENCE)
+            await().atMost(TestGroup.TIMEOUT)
                     .until(() -> group.log(old.leadership().self()).last().term() == 0);
             group.register("w2");
             group.awaitEqualStates();
@@ -199,7 +202,7 @@ class RatisNodeIT {
         try (TestGroup group = TestGroup.started(base, 3, RaftTuning.cluster())) {
             String leader = group.leader().leadership().self();
             for (String id : group.followers()) {
-                await().atMost(TestGroup.PATIENCE).untilAsserted(() -> {
+                await().atMost(TestGroup.TIMEOUT).untilAsserted(() -> {
                     Leadership view = group.node(id).leadership();
                     assertThat(view.masters()).isEqualTo(group.masters);
                     assertThat(view.leader()).contains(group.address(leader));
@@ -243,7 +246,7 @@ class RatisNodeIT {
                         null,
                         RaftTuning.single(),
                         group.fatal));
-                await().atMost(TestGroup.PATIENCE)
+                await().atMost(TestGroup.TIMEOUT)
                         .pollInterval(java.time.Duration.ofMillis(1))
                         .until(() -> node.leadership().leaderReady());
                 LOG.info("group of one, start {}: ready after {} ms", round, (System.nanoTime() - begin) / 1_000_000);

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Passes connections on to masters. A master listens at 127.0.0.1 and is known to the others at 127.0.0.2, where its relay
  * is, with the same port.
  */
-final class Relays implements AutoCloseable {
+public final class Relays implements AutoCloseable {
     static final String HOST = "127.0.0.2";
 
     private final Map<String, Relay> relays = new ConcurrentHashMap<>();
@@ -27,17 +27,17 @@ final class Relays implements AutoCloseable {
     }
 
     /** Leaves all present connections to a master open, and passes nothing on over them, ever; new ones work. */
-    void strand(String master) {
+    public void strand(String master) {
         relay(master).strand();
     }
 
     /** Closes all present connections to a master; new ones work. */
-    void cut(String master) {
+    public void cut(String master) {
         relay(master).cut();
     }
 
     /** How many connections to a master there were so far. */
-    int accepted(String master) {
+    public int accepted(String master) {
         return relay(master).accepted();
     }
 

@@ -16,7 +16,7 @@ class StallDetectorTest {
     }
 
     @Test
-    void isToldWhenNothingIsAppliedForHalfAMinuteAndAgainHalfAMinuteLater() {
+    void stallIsReportedEveryThirtySeconds() {
         assertThat(look(0, 5, 10)).isFalse();
         assertThat(look(0, 9, 30_009)).isFalse();
         assertThat(look(0, 9, 30_010)).isTrue();
@@ -25,14 +25,14 @@ class StallDetectorTest {
     }
 
     @Test
-    void oneThatAppliesIsNotAtAStandstillHoweverFarBehind() {
+    void laggingReplicaThatAdvancesIsNotStalled() {
         for (int i = 0; i < 10; i++) {
             assertThat(look(i, 1_000_000, i * 29_000L)).isFalse();
         }
     }
 
     @Test
-    void oneThatHasAllIsNotAtAStandstill() {
+    void caughtUpReplicaIsNotStalled() {
         assertThat(look(7, 7, 0)).isFalse();
         assertThat(look(7, 7, 100_000)).isFalse();
         assertThat(look(7, 6, 200_000)).isFalse();

@@ -2,11 +2,15 @@ package dev.jangada.master.ratis;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.jangada.core.Command;
 import dev.jangada.core.WorkerId;
-import dev.jangada.core.WorkerProfile;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.master.FreePorts;
-import dev.jangada.master.replication.Applied;
+import dev.jangada.master.ratis.config.HostAndPort;
+import dev.jangada.master.ratis.config.RaftTuning;
+import dev.jangada.master.ratis.config.RatisConfiguration;
+import dev.jangada.master.ratis.config.StartMode;
+import dev.jangada.master.replication.AppliedBatch;
 import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.StateDigest;
@@ -22,19 +26,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /** Real replicas in this process, on ports of this machine, each with a directory below one base. */
-final class TestGroup implements AutoCloseable {
-    static final Duration PATIENCE = Duration.ofSeconds(20);
+public final class TestGroup implements AutoCloseable {
+    public static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final String LOOPBACK = "127.0.0.1";
 
-    final String clusterId;
-    final List<MasterAddress> masters;
-    final FatalRecorder fatal = new FatalRecorder();
+    public final String clusterId;
+    public final List<MasterAddress> masters;
+    public final FatalRecorder fatal = new FatalRecorder();
     private final Path base;
     private final RaftTuning tuning;
     private final Map<String, RatisNode> nodes = new TreeMap<>();
     private final Map<String, LeadershipLog> leaderships = new TreeMap<>();
 
-    TestGroup(Path base, int size, RaftTuning tuning) {
+    public TestGroup(Path base, int size, RaftTuning tuning) {
         this(base, LOOPBACK, size, tuning);
     }
 
@@ -47,12 +51,12 @@ final class TestGroup implements AutoCloseable {
     }
 
     /** Starts a new group of masters m1, m2 and so on. */
-    static TestGroup started(Path base, int size, RaftTuning tuning) throws MasterStartException {
+    public static TestGroup started(Path base, int size, RaftTuning tuning) throws MasterStartException {
         return new TestGroup(base, size, tuning).startAll();
     }
 
     /** Starts a new group of masters that reach each other through relays. */
-    static TestGroup behind(Relays relays, Path base, int size, RaftTuning tuning)
+    public static TestGroup behind(Relays relays, Path base, int size, RaftTuning tuning)
             throws MasterStartException, IOException {
         TestGroup group = new TestGroup(base, Relays.HOST, size, tuning);
         for (MasterAddress master : group.masters) {
@@ -76,18 +80,18 @@ final class TestGroup implements AutoCloseable {
                 .toList();
     }
 
-    MasterAddress address(String id) {
+    public MasterAddress address(String id) {
         return masters.stream()
                 .filter(master -> master.id().equals(id))
                 .findFirst()
                 .orElseThrow();
     }
 
-    Path directory(String id) {
+    public Path directory(String id) {
         return base.resolve(id);
     }
 
-    RatisConfiguration configuration(String id, StartMode mode) {
+    public RatisConfiguration configuration(String id, StartMode mode) {
         return configuration(id, mode, mode == StartMode.BOOTSTRAP ? masters : List.of());
     }
 
@@ -95,11 +99,11 @@ final class TestGroup implements AutoCloseable {
         return new RatisConfiguration(clusterId, address(id), founders, directory(id), mode, LOOPBACK, tuning, fatal);
     }
 
-    RatisNode start(String id, StartMode mode) throws MasterStartException {
+    public RatisNode start(String id, StartMode mode) throws MasterStartException {
         return start(id, mode, mode == StartMode.BOOTSTRAP ? masters : List.of());
     }
 
-    RatisNode start(String id, StartMode mode, List<MasterAddress> founders) throws MasterStartException {
+    public RatisNode start(String id, StartMode mode, List<MasterAddress> founders) throws MasterStartException {
         RatisNode node = RatisNode.start(configuration(id, mode, founders));
         LeadershipLog log = new LeadershipLog();
         node.listen(log);
@@ -115,7 +119,7 @@ final class TestGroup implements AutoCloseable {
         }
     }
 
-    RatisNode node(String id) {
+    public RatisNode node(String id) {
         RatisNode node = nodes.get(id);
         if (node == null) {
             throw new IllegalStateException(id + " does not run");
@@ -123,7 +127,7 @@ final class TestGroup implements AutoCloseable {
         return node;
     }
 
-    LeadershipLog log(String id) {
+    public LeadershipLog log(String id) {
         LeadershipLog log = leaderships.get(id);
         if (log == null) {
             throw new IllegalStateException(id + " never ran");
@@ -131,14 +135,14 @@ final class TestGroup implements AutoCloseable {
         return log;
     }
 
-    List<String> followers() {
+    public List<String> followers() {
         RatisNode leader = leader();
         return nodes.keySet().stream().filter(id -> node(id) != leader).toList();
     }
 
     /** Waits for a leader that is ready. */
-    RatisNode leader() {
-        return await().atMost(PATIENCE)
+    public RatisNode leader() {
+        return await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(5))
                 .until(
                         () -> nodes.values().stream()
@@ -149,24 +153,24 @@ final class TestGroup implements AutoCloseable {
     }
 
     /** Registers a worker through the leader and waits. */
-    Applied register(String worker) throws Exception {
+    public AppliedBatch register(String worker) throws Exception {
         return propose(registration(worker));
     }
 
-    Applied propose(Command command) throws Exception {
+    AppliedBatch propose(Command command) throws Exception {
         RatisNode leader = leader();
         return leader.propose(leader.leadership().term(), List.of(command)).get(20, TimeUnit.SECONDS);
     }
 
     /** Registers workers, many at a time, and waits. */
-    void registerMany(String prefix, int count) throws Exception {
+    public void registerMany(String prefix, int count) throws Exception {
         RatisNode leader = leader();
         long term = leader.leadership().term();
-        List<CompletableFuture<Applied>> futures = new ArrayList<>();
+        List<CompletableFuture<AppliedBatch>> futures = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             futures.add(leader.propose(term, List.of(registration(prefix + i))));
         }
-        for (CompletableFuture<Applied> future : futures) {
+        for (CompletableFuture<AppliedBatch> future : futures) {
             future.get(20, TimeUnit.SECONDS);
         }
     }
@@ -177,15 +181,15 @@ final class TestGroup implements AutoCloseable {
     }
 
     /** Waits until every replica has applied what the leader has, and shows the same hash. */
-    void awaitEqualStates() {
-        await().atMost(PATIENCE).until(() -> {
+    public void awaitEqualStates() {
+        await().atMost(TIMEOUT).until(() -> {
             StateDigest expected = leader().stateDigest();
             return nodes.values().stream().allMatch(node -> node.stateDigest().equals(expected));
         });
     }
 
     /** Stops a master without a word to the others. */
-    void crash(String id) {
+    public void crash(String id) {
         RatisNode node = nodes.remove(id);
         if (node != null) {
             node.abandon();

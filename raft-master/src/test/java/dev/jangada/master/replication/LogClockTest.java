@@ -53,7 +53,7 @@ class LogClockTest {
     }
 
     @Test
-    void manyLooksInOneMillisecondDoNotStopTheTime() {
+    void frequentReadsDoNotStopTheClock() {
         long state = wall + HOUR;
         clock.millis(state);
         for (int i = 0; i < 1_000; i++) {

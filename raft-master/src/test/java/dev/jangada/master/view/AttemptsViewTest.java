@@ -27,7 +27,7 @@ class AttemptsViewTest {
     }
 
     @Test
-    void whatHadEndedBeforeIsLeftOut() {
+    void attemptsThatEndedEarlierAreOmitted() {
         Job job = cluster.job("ana", Map.of(), 3);
         cluster.start(job, 0, W2);
         cluster.reduce(job, 1, 10, 1, "");

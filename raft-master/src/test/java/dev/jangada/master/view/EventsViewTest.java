@@ -3,10 +3,10 @@ package dev.jangada.master.view;
 import static dev.jangada.master.leader.SampleCluster.W1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.core.ClusterEvent;
-import dev.jangada.core.Command;
-import dev.jangada.core.EventKind;
-import dev.jangada.core.state.Limits;
+import dev.jangada.core.Limits;
+import dev.jangada.core.command.ClusterEvent;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.EventKind;
 import dev.jangada.master.leader.SampleCluster;
 import dev.jangada.protocol.v1.EventInfo;
 import dev.jangada.protocol.v1.ListEventsRequest;
@@ -68,7 +68,7 @@ class EventsViewTest {
     }
 
     @Test
-    void whatAFloodPushedOutIsSaidToBeMissing() {
+    void evictedEventsAreReportedAsMissing() {
         assertThat(page(all()).getGapsList()).isEmpty();
         for (int i = 0; i <= Limits.EVENTS_PER_KIND; i++) {
             cluster.apply(new Command.RecordEvent(new ClusterEvent(EventKind.CALL_REFUSED, "", "", false)));

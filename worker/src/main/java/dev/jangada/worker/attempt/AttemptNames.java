@@ -1,6 +1,6 @@
 package dev.jangada.worker.attempt;
 
-import dev.jangada.api.JobId;
+import dev.jangada.api.internal.JobId;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.TaskStage;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package dev.jangada.worker.attempt;
 
-import dev.jangada.api.PrintableText;
+import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.protocol.v1.AttemptFailure;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
@@ -52,10 +52,10 @@ public final class Outcomes {
     }
 
     /** The attempt was stopped without a result. */
-    public static Outcome released(AttemptRef attempt, String why) {
+    public static Outcome released(AttemptRef attempt, String reason) {
         return Outcome.newBuilder()
                 .setAttempt(attempt)
-                .setReleased(head(why, REASON_LENGTH))
+                .setReleased(head(reason, REASON_LENGTH))
                 .build();
     }
 

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Runs attempts, as many at once as it has slots; others wait in order. Reports to an {@link
- * dev.jangada.worker.task.AttemptListener}. None of the methods blocks. Thread-safe.
+ * dev.jangada.worker.attempt.AttemptListener}. None of the methods blocks. Thread-safe.
  */
 public interface Executor extends AutoCloseable {
 

@@ -4,45 +4,45 @@ import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.PlanChunk;
-import dev.jangada.worker.task.AttemptListener;
+import dev.jangada.worker.attempt.AttemptListener;
 
 /** Tells another listener everything. */
 public abstract class ForwardingListener implements AttemptListener {
 
-    private final AttemptListener to;
+    private final AttemptListener delegate;
 
     /** Tells {@code to}. */
-    protected ForwardingListener(AttemptListener to) {
-        this.to = to;
+    protected ForwardingListener(AttemptListener delegate) {
+        this.delegate = delegate;
     }
 
     @Override
     public void started(AttemptRef attempt) {
-        to.started(attempt);
+        delegate.started(attempt);
     }
 
     @Override
     public void progress(AttemptRef attempt, double fraction) {
-        to.progress(attempt, fraction);
+        delegate.progress(attempt, fraction);
     }
 
     @Override
     public void alive(AttemptRef attempt) {
-        to.alive(attempt);
+        delegate.alive(attempt);
     }
 
     @Override
     public void planned(PlanChunk chunk) {
-        to.planned(chunk);
+        delegate.planned(chunk);
     }
 
     @Override
     public void lost(LostOutput lost) {
-        to.lost(lost);
+        delegate.lost(lost);
     }
 
     @Override
     public void finished(Outcome outcome) {
-        to.finished(outcome);
+        delegate.finished(outcome);
     }
 }

@@ -1,19 +1,19 @@
 package dev.jangada.worker.executor;
 
-import dev.jangada.api.plan.PlannedClasses;
+import dev.jangada.planner.loader.ClassLoaderHandoff;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.MapOutputs;
 import dev.jangada.protocol.v1.Outcome;
+import dev.jangada.worker.attempt.AttemptControl;
+import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.attempt.AttemptNames;
 import dev.jangada.worker.attempt.Outcomes;
-import dev.jangada.worker.task.AttemptControl;
-import dev.jangada.worker.task.AttemptListener;
+import dev.jangada.worker.job.JobRuntime;
+import dev.jangada.worker.job.JobRuntimes;
 import dev.jangada.worker.task.AttemptRunner;
-import dev.jangada.worker.task.JobRuntime;
-import dev.jangada.worker.task.JobRuntimes;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,10 +34,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class InProcessExecutor implements Executor {
 
     /** Twice in the shortest heartbeat that is usual. */
-    private static final long SIGN_OF_LIFE_MILLIS = 500;
+    private static final long LIVENESS_INTERVAL_MILLIS = 500;
 
     /** How long a slot's thread waits for an attempt before it ends, and the engine's buffers with it. */
-    static final long SLOT_REST_MILLIS = 30_000;
+    public static final long SLOT_REST_MILLIS = 30_000;
 
     /** Threads that are given up and replaced. Beyond this number, a thread that hangs keeps its slot. */
     private static final int MAX_ABANDONED_THREADS = 1_000;
@@ -73,26 +73,26 @@ public final class InProcessExecutor implements Executor {
 
     /** An executor with the slots of its site. */
     public InProcessExecutor(
-            JobRuntime.Surroundings surroundings, AttemptListener listener, OutOfMemoryPolicy outOfMemory) {
-        this.jobs = new JobRuntimes(surroundings);
+            JobRuntime.SharedResources sharedResources, AttemptListener listener, OutOfMemoryPolicy outOfMemory) {
+        this.jobs = new JobRuntimes(sharedResources);
         this.listener = listener;
         this.outOfMemory = outOfMemory;
-        int count = surroundings.site().slots();
+        int count = sharedResources.context().slots();
         this.slots = new ThreadPoolExecutor(
                 count,
                 count,
                 SLOT_REST_MILLIS,
                 TimeUnit.MILLISECONDS,
                 new LinkedBlockingQueue<>(),
-                Daemons.named("slot"));
+                DaemonThreads.named("slot"));
         slots.allowCoreThreadTimeOut(true);
-        this.timer = new ScheduledThreadPoolExecutor(1, Daemons.named("executor-timer"));
+        this.timer = new ScheduledThreadPoolExecutor(1, DaemonThreads.named("executor-timer"));
         timer.setRemoveOnCancelPolicy(true);
         timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(true);
         Future<?> unused = timer.scheduleAtFixedRate(
-                () -> running.values().forEach(Running::tellIfAlive),
-                SIGN_OF_LIFE_MILLIS,
-                SIGN_OF_LIFE_MILLIS,
+                () -> running.values().forEach(Running::reportIfAlive),
+                LIVENESS_INTERVAL_MILLIS,
+                LIVENESS_INTERVAL_MILLIS,
                 TimeUnit.MILLISECONDS);
     }
 
@@ -171,7 +171,7 @@ public final class InProcessExecutor implements Executor {
         }
         jobs.closeAll();
         slots.shutdown(); // all attempts were interrupted; doing it again here would wait for storage that hangs
-        PlannedClasses.clear();
+        ClassLoaderHandoff.clear();
         timer.shutdownNow();
     }
 
@@ -237,7 +237,7 @@ public final class InProcessExecutor implements Executor {
             }
         }
 
-        void tellIfAlive() {
+        void reportIfAlive() {
             long now = control.pulse();
             if (now != pulse) {
                 pulse = now;
@@ -256,11 +256,11 @@ public final class InProcessExecutor implements Executor {
             if (begun.compareAndSet(false, true)) {
                 finish(Outcomes.released(attempt, "stopped before it began"));
             } else if (!ended.get()) {
-                Future<?> unused = timer.schedule(this::giveUp, STOP_GRACE_MILLIS, TimeUnit.MILLISECONDS);
+                Future<?> unused = timer.schedule(this::abandon, STOP_GRACE_MILLIS, TimeUnit.MILLISECONDS);
             }
         }
 
-        private synchronized void giveUp() {
+        private synchronized void abandon() {
             if (ended.get()) {
                 return;
             }

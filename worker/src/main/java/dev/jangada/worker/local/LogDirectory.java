@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  */
 public record LogDirectory(Path path) {
 
-    private static final Duration OLDEST = Duration.ofDays(7);
-    private static final long MOST_BYTES = 256L << 20;
+    private static final Duration MAX_AGE = Duration.ofDays(7);
+    private static final long MAX_BYTES = 256L << 20;
 
     private record Log(Path file, long bytes, Instant changed) {}
 
@@ -62,7 +62,7 @@ public record LogDirectory(Path path) {
         List<Log> logs = list();
         long bytes = logs.stream().mapToLong(Log::bytes).sum();
         for (Log log : logs) {
-            if (bytes <= MOST_BYTES && log.changed.isAfter(now.minus(OLDEST))) {
+            if (bytes <= MAX_BYTES && log.changed.isAfter(now.minus(MAX_AGE))) {
                 break;
             }
             Files.deleteIfExists(log.file);

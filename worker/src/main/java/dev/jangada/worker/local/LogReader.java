@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 public final class LogReader {
     private static final Pattern NAME =
             Pattern.compile("(plan|map|reduce|publish|abort)-([0-9]{1,9})-([0-9]{1,9})\\.log");
-    private static final int MOST_BYTES = 1 << 20;
-    private static final int LEAST_BYTES_EACH = 2_048;
+    private static final int MAX_BYTES = 1 << 20;
+    private static final int MIN_BYTES_EACH = 2_048;
 
     /** For the time that the query was on its way, and for file systems with coarse times. */
     private static final long SLACK_MILLIS = 2_000;
@@ -48,8 +48,8 @@ public final class LogReader {
         }
         List<Found> found = new ArrayList<>(byAttempt.values());
         found.sort(Comparator.comparingLong(Found::changedMillis).reversed());
-        int bytes = Math.max(LEAST_BYTES_EACH, Math.min(MOST_BYTES, query.getMostBytes()));
-        int count = Math.min(found.size(), bytes / LEAST_BYTES_EACH);
+        int bytes = Math.max(MIN_BYTES_EACH, Math.min(MAX_BYTES, query.getMostBytes()));
+        int count = Math.min(found.size(), bytes / MIN_BYTES_EACH);
         LogAnswer.Builder answer = LogAnswer.newBuilder().setId(query.getId()).setMore(found.size() - count);
         for (Found log : found.subList(0, count)) {
             try {

@@ -51,7 +51,7 @@ public final class SandboxDirectory {
     }
 
     /** Creates an empty one in a worker's directory. The caller holds one reference. */
-    public static SandboxDirectory create(Path workerDirectory, OutputMemory outputs) throws IOException {
+    public static SandboxDirectory create(Path workerDirectory, MapOutputMemory outputs) throws IOException {
         Path worker = workerDirectory.toRealPath();
         String id = UUID.randomUUID().toString();
         Path path = worker.resolve(SANDBOXES).resolve(id);
@@ -70,13 +70,13 @@ public final class SandboxDirectory {
         }
     }
 
-    private static @Nullable Path createMemory(OutputMemory outputs, String id) {
+    private static @Nullable Path createMemory(MapOutputMemory outputs, String id) {
         if (outputs.directory().isEmpty()) {
             return null;
         }
         try {
             Path directory = Path.of(outputs.directory(), id);
-            OwnDirectories.create(directory.resolve(SandboxFiles.WRITABLE));
+            PrivateDirectories.create(directory.resolve(SandboxFiles.WRITABLE));
             return directory.toRealPath();
         } catch (IOException e) {
             LOG.warn("an executor keeps its map outputs on disk: {}", e.toString());
@@ -160,7 +160,7 @@ public final class SandboxDirectory {
 
     /** Where the worker tells spare executors to pause. It holds nothing of any job. */
     public Path warmUpSignals() {
-        return worker.resolve(WorkerDirectory.WARMTH);
+        return worker.resolve(WorkerDirectory.WARM_UP);
     }
 
     /** Where a JVM writes its report if it crashes. */

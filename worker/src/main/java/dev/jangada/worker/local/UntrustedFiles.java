@@ -52,9 +52,9 @@ public final class UntrustedFiles {
     }
 
     /** The first bytes of a file, {@code most} at most; fails as {@link #open} does. */
-    public static byte[] read(Path file, int most) throws IOException {
+    public static byte[] read(Path file, int maxCount) throws IOException {
         try (InputStream in = Channels.newInputStream(open(file))) {
-            return in.readNBytes(most);
+            return in.readNBytes(maxCount);
         }
     }
 }

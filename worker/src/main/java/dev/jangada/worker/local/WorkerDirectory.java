@@ -25,7 +25,7 @@ public final class WorkerDirectory implements Closeable {
     /** Copies of the parts of data sets. */
     public static final String CACHE = "cache";
     /** What executors write while they warm up, a directory each. */
-    public static final String WARMTH = "warm";
+    public static final String WARM_UP = "warm";
 
     private static final String LOCK = "worker.lock";
 
@@ -33,7 +33,7 @@ public final class WorkerDirectory implements Closeable {
     private final String worker;
     private final FileChannel lock;
     private @Nullable ProcessDirectory share;
-    private OutputMemory memory = OutputMemory.NONE;
+    private MapOutputMemory memory = MapOutputMemory.NONE;
     private String clusterId;
 
     private WorkerDirectory(Path path, WorkerMarker marker, FileChannel lock) {
@@ -52,7 +52,7 @@ public final class WorkerDirectory implements Closeable {
         Path path = directory.toAbsolutePath().normalize();
         FileChannel channel = null;
         try {
-            OwnDirectories.create(path);
+            PrivateDirectories.create(path);
             channel = lock(path);
             Optional<WorkerMarker> found = WorkerMarker.read(path);
             if (found.isPresent() && !found.get().worker().equals(worker)) {
@@ -67,7 +67,7 @@ public final class WorkerDirectory implements Closeable {
             }
             SandboxDirectory.deleteAll(path);
             Trees.delete(path.resolve(EPOCHS));
-            Trees.delete(path.resolve(WARMTH));
+            Trees.delete(path.resolve(WARM_UP));
             Trees.delete(path.resolve("artifacts"));
             Files.createDirectories(path.resolve(EPOCHS));
             Files.createDirectories(path.resolve("artifacts"));
@@ -96,7 +96,7 @@ public final class WorkerDirectory implements Closeable {
                 throw new IOException(fileSystem + " is not in memory");
             }
             share = ProcessDirectory.take(memoryOfThisUser(fileSystem));
-            memory = new OutputMemory(share.path().toString(), forAllJobs);
+            memory = new MapOutputMemory(share.path().toString(), forAllJobs);
         } catch (IOException e) {
             throw new WorkerDirectoryException(
                     "The worker cannot keep map outputs in memory (" + e + "): mount a tmpfs at " + fileSystem
@@ -109,7 +109,7 @@ public final class WorkerDirectory implements Closeable {
     private Path memoryOfThisUser(Path fileSystem) throws IOException {
         UserPrincipal self = Files.getOwner(artifacts()); // This process has just created it.
         Path directory = fileSystem.resolve("jangada-workers-" + self.getName());
-        OwnDirectories.create(directory);
+        PrivateDirectories.create(directory);
         if (!Files.getOwner(directory, LinkOption.NOFOLLOW_LINKS).equals(self) || Files.isSymbolicLink(directory)) {
             throw new IOException(directory + " is a link, or belongs to another user");
         }
@@ -183,7 +183,7 @@ public final class WorkerDirectory implements Closeable {
     }
 
     /** The memory that finished map outputs may take. */
-    public synchronized OutputMemory memory() {
+    public synchronized MapOutputMemory memory() {
         return memory;
     }
 

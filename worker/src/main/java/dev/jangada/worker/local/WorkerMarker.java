@@ -26,7 +26,7 @@ public record WorkerMarker(String worker, String clusterId) {
     public static final String FILE = OutputArea.WORKER_MARKER;
 
     private static final String VERSION = "1";
-    private static final int MOST_BYTES = 4096;
+    private static final int MAX_BYTES = 4096;
 
     /**
      * Reads the marker of a worker's directory; empty when there is none.
@@ -36,11 +36,11 @@ public record WorkerMarker(String worker, String clusterId) {
     public static Optional<WorkerMarker> read(Path directory) throws IOException {
         Path file = directory.resolve(FILE);
         try {
-            if (Files.size(file) > MOST_BYTES) {
+            if (Files.size(file) > MAX_BYTES) {
                 throw new IOException(file + " is too long for a worker's marker");
             }
             Map<String, String> values = new HashMap<>();
-            new String(UntrustedFiles.read(file, MOST_BYTES), StandardCharsets.UTF_8)
+            new String(UntrustedFiles.read(file, MAX_BYTES), StandardCharsets.UTF_8)
                     .lines()
                     .forEach(line -> {
                         int at = line.indexOf('=');

@@ -33,7 +33,7 @@ final class HeldAttempt {
     }
 
     /** Everything is to be told again, to another stream. */
-    void untell() {
+    void markUnreported() {
         isStartTold = false;
         progressTold = 0;
         chunksTold = 0;

@@ -5,7 +5,7 @@ import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.PlanChunk;
-import dev.jangada.worker.task.AttemptListener;
+import dev.jangada.worker.attempt.AttemptListener;
 import java.util.Queue;
 import java.util.function.Consumer;
 

@@ -35,10 +35,10 @@ public sealed interface Instruction {
     }
 
     /** Map outputs changed; every holder among them comes with its location. */
-    record Learn(MapOutputs changes) implements Instruction {
+    record UpdateMapOutputs(MapOutputs changes) implements Instruction {
         @Override
         public void accept(Visitor visitor) {
-            visitor.learn(this);
+            visitor.updateMapOutputs(this);
         }
     }
 
@@ -101,7 +101,7 @@ public sealed interface Instruction {
 
         void describe(Describe instruction);
 
-        void learn(Learn instruction);
+        void updateMapOutputs(UpdateMapOutputs instruction);
 
         void start(Start instruction);
 

@@ -37,7 +37,7 @@ public final class LeaderConnection {
     private static final long OWN_PAUSE = MILLISECONDS.toNanos(200);
 
     /** The start of an attempt is reported this late at most. A report of its own would cost a log entry. */
-    private static final long SMALL_NEWS = MILLISECONDS.toNanos(500);
+    private static final long MAX_START_REPORT_DELAY = MILLISECONDS.toNanos(500);
 
     /** How often a worker whose session is relayed tries to reach the leader directly. */
     private static final long PROBE_INTERVAL = MILLISECONDS.toNanos(5_000);
@@ -59,7 +59,7 @@ public final class LeaderConnection {
     private long leftAt;
     private @Nullable MasterStream probe;
     private Welcome welcome = Welcome.getDefaultInstance();
-    private long lastSent = -SMALL_NEWS;
+    private long lastSent = -MAX_START_REPORT_DELAY;
     private long pingedAt = -MIN_PING_INTERVAL;
     private long pongDue = NEVER;
     private long pongTimeout = PONG_TIMEOUT;
@@ -73,10 +73,10 @@ public final class LeaderConnection {
      * @param roundNanos its length, once an election should have ended
      * @param jitterNanos gives a short random time to add, so that workers do not ask in step
      */
-    public record Pauses(long roundNanos, LongSupplier jitterNanos) {
+    public record Backoff(long roundNanos, LongSupplier jitterNanos) {
         /** Returns the pauses for a cluster with or without TLS. With TLS each Hello costs a master a handshake. */
-        public static Pauses of(boolean hasTls, LongSupplier jitterNanos) {
-            return new Pauses(MILLISECONDS.toNanos(hasTls ? 500 : 100), jitterNanos);
+        public static Backoff of(boolean hasTls, LongSupplier jitterNanos) {
+            return new Backoff(MILLISECONDS.toNanos(hasTls ? 500 : 100), jitterNanos);
         }
     }
 
@@ -90,7 +90,7 @@ public final class LeaderConnection {
             WorkerCore core,
             List<String> masters,
             MasterStream.Network network,
-            Pauses pauses,
+            Backoff pauses,
             UnaryOperator<WorkerMessage> beforeSending) {
         this.core = core;
         this.network = network;
@@ -108,8 +108,8 @@ public final class LeaderConnection {
     }
 
     /** Returns the latest reason why the worker had no leader, starting with the address concerned. */
-    public String trouble() {
-        return search.trouble();
+    public String lastError() {
+        return search.lastError();
     }
 
     /** Returns whether messages from {@code stream} still count. */
@@ -189,31 +189,31 @@ public final class LeaderConnection {
     }
 
     /** Takes the end of a stream, and returns what the worker must do. */
-    public List<Instruction> closed(MasterStream from, ErrorDetail why, long now) {
+    public List<Instruction> closed(MasterStream from, ErrorDetail reason, long now) {
         if (search.waitsFor(from)) {
-            search.failed(from, why.getMessage(), now);
-            return core.receive(LeaderMessage.newBuilder().setRefused(why).build());
+            search.failed(from, reason.getMessage(), now);
+            return core.receive(LeaderMessage.newBuilder().setRefused(reason).build());
         }
-        return received(from, LeaderMessage.newBuilder().setRefused(why).build(), now);
+        return received(from, LeaderMessage.newBuilder().setRefused(reason).build(), now);
     }
 
     /** Gives up {@code stream} because it brought a message that makes no sense. */
-    public void reject(MasterStream stream, String why, long now) {
+    public void reject(MasterStream stream, String reason, long now) {
         reconnect(
                 stream,
                 new Instruction.Reconnect(
-                        ErrorDetail.newBuilder().setMessage(why).build(), false),
+                        ErrorDetail.newBuilder().setMessage(reason).build(), false),
                 now);
     }
 
-    private void leave(MasterStream stream, String why, long now) {
+    private void leave(MasterStream stream, String reason, long now) {
         core.streamLost();
         current = null;
         left = stream;
         leftAt = now;
         pongDue = NEVER;
         closeProbe();
-        search.begin(stream.address(), why, now);
+        search.begin(stream.address(), reason, now);
         relayedLeader().ifPresent(search::expectRelayTo);
     }
 
@@ -269,10 +269,10 @@ public final class LeaderConnection {
     }
 
     private boolean report(MasterStream stream, long now) {
-        if (stream.isReady() && now >= newsDue()) {
+        if (stream.isReady() && now >= reportDue()) {
             do {
                 core.nextReport().ifPresent(report -> send(stream, report, now));
-            } while (core.hasNews() && stream.isReady());
+            } while (core.hasUpdates() && stream.isReady());
             return true;
         }
         if (now >= heartbeatDue(stream)) {
@@ -297,11 +297,11 @@ public final class LeaderConnection {
         return welcome.getAnswersPings() && pongDue == NEVER;
     }
 
-    private long newsDue() {
-        if (core.hasNews()) {
+    private long reportDue() {
+        if (core.hasUpdates()) {
             return lastSent + MILLISECONDS.toNanos(core.spacingMillis());
         }
-        return core.hasSmallNews() ? lastSent + SMALL_NEWS : NEVER;
+        return core.hasMinorUpdates() ? lastSent + MAX_START_REPORT_DELAY : NEVER;
     }
 
     /** A full stream still gets one heartbeat with a ping: a silent leader is the usual reason why it is full. */
@@ -319,7 +319,7 @@ public final class LeaderConnection {
         if (stream == null) {
             return Math.min(search.dueAt(), left == null ? NEVER : nextHeartbeat());
         }
-        long reportDue = Math.min(heartbeatDue(stream), stream.isReady() ? newsDue() : NEVER);
+        long reportDue = Math.min(heartbeatDue(stream), stream.isReady() ? reportDue() : NEVER);
         return Math.min(reportDue, Math.min(pongDue, probeDue));
     }
 

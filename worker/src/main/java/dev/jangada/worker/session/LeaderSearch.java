@@ -41,7 +41,7 @@ final class LeaderSearch {
     private final List<String> configured;
     private final MasterStream.Network network;
     private final Supplier<WorkerMessage> newHello;
-    private final LeaderConnection.Pauses pauses;
+    private final LeaderConnection.Backoff pauses;
     private final Set<String> masters;
     private final Map<String, Hello> open = new LinkedHashMap<>();
     private final Set<String> askedThisRound = new HashSet<>();
@@ -53,7 +53,7 @@ final class LeaderSearch {
     private int slowness = SLOW_FACTOR;
     private long beganAt;
     private long askAt;
-    private String trouble = "none was asked yet";
+    private String lastError = "none was asked yet";
 
     private record Hello(MasterStream stream, long sentAt, long timeout) {}
 
@@ -61,7 +61,7 @@ final class LeaderSearch {
             List<String> configured,
             MasterStream.Network network,
             Supplier<WorkerMessage> newHello,
-            LeaderConnection.Pauses pauses) {
+            LeaderConnection.Backoff pauses) {
         this.configured = List.copyOf(configured);
         this.masters = new LinkedHashSet<>(configured);
         this.network = network;
@@ -81,14 +81,14 @@ final class LeaderSearch {
     }
 
     /** Returns the latest reason why the worker has no leader. */
-    String trouble() {
-        return trouble;
+    String lastError() {
+        return lastError;
     }
 
     /** Starts a search whose first round skips the master that was lost. */
-    void begin(String lost, String why, long now) {
+    void begin(String lost, String reason, long now) {
         askedThisRound.add(lost);
-        trouble = lost + ": " + why;
+        lastError = lost + ": " + reason;
         beganAt = now;
         askAt = now;
     }
@@ -145,22 +145,22 @@ final class LeaderSearch {
     }
 
     /** Takes a master's answer that is not a Welcome. */
-    void refused(MasterStream stream, String why, long now) {
+    void refused(MasterStream stream, String reason, long now) {
         answered.add(stream.address());
         failed.remove(stream.address());
-        drop(stream, why, now);
+        drop(stream, reason, now);
     }
 
     /** Takes the end of a stream that brought no answer. */
-    void failed(MasterStream stream, String why, long now) {
+    void failed(MasterStream stream, String reason, long now) {
         failed.add(stream.address());
-        drop(stream, why, now);
+        drop(stream, reason, now);
     }
 
-    private void drop(MasterStream stream, String why, long now) {
+    private void drop(MasterStream stream, String reason, long now) {
         open.remove(stream.address());
         stream.close();
-        trouble = stream.address() + ": " + why;
+        lastError = stream.address() + ": " + reason;
         if (stream == latest || (hint != null && mayAsk(hint))) {
             askAt = Math.min(askAt, now);
         }

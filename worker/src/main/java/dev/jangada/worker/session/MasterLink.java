@@ -33,7 +33,7 @@ final class MasterLink implements MasterStream {
     private final String address;
     private final ManagedChannel channel;
     private final Listener listener;
-    private final Answers answers = new Answers();
+    private final ResponseObserver answers = new ResponseObserver();
     private @Nullable ClientCallStreamObserver<WorkerMessage> requests;
 
     /** Receives the messages of a link; with the link, since an old one may still speak. */
@@ -45,7 +45,7 @@ final class MasterLink implements MasterStream {
         void ready(MasterLink link);
 
         /** It has ended, and will say nothing more. */
-        void closed(MasterLink link, ErrorDetail why);
+        void closed(MasterLink link, ErrorDetail reason);
     }
 
     private MasterLink(String address, Security security, Listener listener) {
@@ -106,7 +106,7 @@ final class MasterLink implements MasterStream {
         channel.shutdownNow();
     }
 
-    private final class Answers implements ClientResponseObserver<WorkerMessage, LeaderMessage> {
+    private final class ResponseObserver implements ClientResponseObserver<WorkerMessage, LeaderMessage> {
 
         private volatile boolean isClosed;
 

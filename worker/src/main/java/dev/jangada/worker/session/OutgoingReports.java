@@ -25,7 +25,7 @@ final class OutgoingReports {
 
     private static final int SMALL_ITEM_BYTES = 64;
     /** Ends of logs in a heartbeat, of a few KB each; others wait for the next. */
-    private static final int MOST_LOGS = 100;
+    private static final int MAX_LOGS = 100;
 
     private final Map<AttemptRef, HeldAttempt> changed = new LinkedHashMap<>();
     private final Set<AttemptRef> losses = new LinkedHashSet<>();
@@ -69,7 +69,7 @@ final class OutgoingReports {
         isSlotFreed = true;
     }
 
-    boolean hasNews() {
+    boolean hasUpdates() {
         return isSlotFreed || isUrgent || !losses.isEmpty();
     }
 
@@ -78,7 +78,7 @@ final class OutgoingReports {
         return changed.size();
     }
 
-    boolean hasSmallNews() {
+    boolean hasMinorUpdates() {
         return !changed.isEmpty();
     }
 
@@ -146,7 +146,7 @@ final class OutgoingReports {
 
     private static void addLogs(Collection<HeldAttempt> held, Report.Builder report) {
         for (HeldAttempt attempt : held) {
-            if (attempt.isRunning() && !attempt.isLogTold && report.getLogsCount() < MOST_LOGS) {
+            if (attempt.isRunning() && !attempt.isLogTold && report.getLogsCount() < MAX_LOGS) {
                 attempt.isLogTold = true;
                 report.addLogs(LogTail.newBuilder().setAttempt(attempt.attempt).setText(attempt.log));
             }

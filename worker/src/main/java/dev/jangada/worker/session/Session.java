@@ -36,7 +36,7 @@ public final class Session implements AutoCloseable {
     /** How long a worker that drains stays, for what the leader may have sent before it knew. */
     private static final long LEAVE_MILLIS = 200;
 
-    private static final int EVENTS_A_TURN = 1_000;
+    private static final int EVENTS_PER_ITERATION = 1_000;
 
     private final WorkerCore core;
     private final WorkerEnvironment place;
@@ -48,7 +48,7 @@ public final class Session implements AutoCloseable {
     private final Map<String, JobDescription> jobs = new LinkedHashMap<>();
     private final InboxReporter reporter;
     private final Telemetry telemetry;
-    private final Carrier carrier = new Carrier();
+    private final InstructionRunner instructionRunner = new InstructionRunner();
     private final Thread thread = new Thread(this::run, "session");
     private volatile List<String> masters;
     private @Nullable Executor executor;
@@ -70,13 +70,13 @@ public final class Session implements AutoCloseable {
                 core,
                 configuredMasters,
                 address -> MasterLink.open(address, place.security(), new LinkEvents()),
-                LeaderConnection.Pauses.of(
+                LeaderConnection.Backoff.of(
                         place.security().credentials().isPresent(),
                         () -> ThreadLocalRandom.current().nextLong(millis(ROUND_JITTER_MILLIS))),
                 message -> message.hasHello() ? telemetry.withHealth(message) : telemetry.withMetrics(message));
         this.masters = List.copyOf(configuredMasters);
         this.telemetry = telemetry;
-        this.reporter = new InboxReporter(core, inbox, this::finished, carrier::start);
+        this.reporter = new InboxReporter(core, inbox, this::finished, instructionRunner::start);
         thread.setDaemon(true);
     }
 
@@ -138,7 +138,7 @@ public final class Session implements AutoCloseable {
             leaderlessSince = now;
             silenceLogDue = now + millis(SILENCE_LOG_MILLIS);
             while (isRunning) {
-                turn();
+                runIteration();
             }
             leave();
             ended.complete(null);
@@ -156,11 +156,11 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    private void turn() throws InterruptedException {
+    private void runIteration() throws InterruptedException {
         now = System.nanoTime() - startNanos;
         Runnable event = inbox.poll(Math.max(0, nextDue() - now), TimeUnit.NANOSECONDS);
         now = System.nanoTime() - startNanos;
-        for (int i = 0; event != null && i < EVENTS_A_TURN; i++) {
+        for (int i = 0; event != null && i < EVENTS_PER_ITERATION; i++) {
             event.run();
             event = inbox.poll();
         }
@@ -172,8 +172,8 @@ public final class Session implements AutoCloseable {
                 leaveDue = now + millis(LEAVE_MILLIS);
             }
             logMissingLeader();
-            telemetry.turned(
-                    new Telemetry.Standing(core.isAttached(), isDraining, connection.trouble(), startNanos + now));
+            telemetry.updateStatus(new Telemetry.SessionStatus(
+                    core.isAttached(), isDraining, connection.lastError(), startNanos + now));
             if (isDraining && mayLeave()) {
                 drained.complete(null);
             }
@@ -206,7 +206,7 @@ public final class Session implements AutoCloseable {
                     "worker {} lost the leader of term {} at {}; attempts run on",
                     core.token().getWorker(),
                     core.term(),
-                    connection.trouble());
+                    connection.lastError());
         } else if (now >= silenceLogDue) {
             silenceLogDue = now + millis(SILENCE_LOG_MILLIS);
             LOG.warn(
@@ -214,7 +214,7 @@ public final class Session implements AutoCloseable {
                     core.token().getWorker(),
                     TimeUnit.NANOSECONDS.toSeconds(now - leaderlessSince),
                     masters,
-                    connection.trouble());
+                    connection.lastError());
         }
     }
 
@@ -223,15 +223,15 @@ public final class Session implements AutoCloseable {
         try {
             instructions = connection.received(from, message, now);
         } catch (IllegalArgumentException e) {
-            String why = "it sent what makes no sense: " + e.getMessage();
-            LOG.error("worker {}: the leader {}", core.token().getWorker(), why);
-            connection.reject(from, why, now);
+            String reason = "it sent what makes no sense: " + e.getMessage();
+            LOG.error("worker {}: the leader {}", core.token().getWorker(), reason);
+            connection.reject(from, reason, now);
             return;
         }
         if (message.getMastersCount() > 0 || message.hasWelcome()) {
             masters = connection.masters();
         }
-        instructions.forEach(instruction -> instruction.accept(carrier));
+        instructions.forEach(instruction -> instruction.accept(instructionRunner));
     }
 
     private void finished(Outcome outcome) {
@@ -269,13 +269,14 @@ public final class Session implements AutoCloseable {
         }
 
         @Override
-        public void closed(MasterLink from, ErrorDetail why) {
-            inbox.add(() -> connection.closed(from, why, now).forEach(instruction -> instruction.accept(carrier)));
+        public void closed(MasterLink from, ErrorDetail reason) {
+            inbox.add(() ->
+                    connection.closed(from, reason, now).forEach(instruction -> instruction.accept(instructionRunner)));
         }
     }
 
     /** Carries out what the core says. */
-    private final class Carrier implements Instruction.Visitor {
+    private final class InstructionRunner implements Instruction.Visitor {
 
         @Override
         public void attach(Instruction.Attach attach) {
@@ -315,7 +316,7 @@ public final class Session implements AutoCloseable {
         }
 
         @Override
-        public void learn(Instruction.Learn learn) {
+        public void updateMapOutputs(Instruction.UpdateMapOutputs learn) {
             current().mapOutputs(learn.changes());
         }
 
@@ -365,8 +366,8 @@ public final class Session implements AutoCloseable {
         @Override
         public void reconnect(Instruction.Reconnect reconnect) {
             if (reconnect.why().getCode() == ErrorCode.DATA_LOSS
-                    && !connection.trouble().equals(lastDataLoss)) {
-                lastDataLoss = connection.trouble();
+                    && !connection.lastError().equals(lastDataLoss)) {
+                lastDataLoss = connection.lastError();
                 LOG.error(
                         "worker {} keeps what it has and looks for a leader that has lost nothing. DATA LOSS at {}",
                         core.token().getWorker(),

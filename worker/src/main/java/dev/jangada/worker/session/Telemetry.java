@@ -2,7 +2,7 @@ package dev.jangada.worker.session;
 
 import com.codahale.metrics.Counter;
 import com.codahale.metrics.MetricRegistry;
-import dev.jangada.protocol.Probe;
+import dev.jangada.protocol.HealthProbe;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.ResourceUse;
 import dev.jangada.protocol.TraceIds;
@@ -17,7 +17,7 @@ import dev.jangada.protocol.v1.WorkerMessage;
 import dev.jangada.protocol.v1.WorkerMetrics;
 import dev.jangada.security.Security;
 import dev.jangada.worker.attempt.AttemptNames;
-import dev.jangada.worker.executor.Daemons;
+import dev.jangada.worker.executor.DaemonThreads;
 import dev.jangada.worker.local.LogReader;
 import dev.jangada.worker.local.WorkerDirectory;
 import dev.jangada.worker.shuffle.LinkProber;
@@ -55,16 +55,17 @@ public final class Telemetry implements AutoCloseable {
     private final Counter failed;
     private final Counter spilled;
     private final Counter shuffled;
-    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(2, Daemons.named("telemetry"));
-    private final StorageQueries storage = new StorageQueries();
+    private final ScheduledExecutorService threads =
+            Executors.newScheduledThreadPool(2, DaemonThreads.named("telemetry"));
+    private final StorageQueryPool storage = new StorageQueryPool();
     private final Semaphore queries = new Semaphore(WAITING_QUERIES);
-    private final AtomicReference<@Nullable WorkerMetrics> untold = new AtomicReference<>();
+    private final AtomicReference<@Nullable WorkerMetrics> unreported = new AtomicReference<>();
     private volatile Resources resources;
     private volatile String probeAddress = "";
-    private volatile Standing standing = new Standing(false, false, "none was asked yet", System.nanoTime());
+    private volatile SessionStatus status = new SessionStatus(false, false, "none was asked yet", System.nanoTime());
 
     /** Holds the state of the session at the last turn of its loop. */
-    record Standing(boolean isAttached, boolean isDraining, String trouble, long atNanos) {}
+    record SessionStatus(boolean isAttached, boolean isDraining, String problem, long atNanos) {}
 
     /** Measures {@code directory}, and counts in {@code registry}; {@code others} has what other parts of the worker measure. */
     public Telemetry(
@@ -73,7 +74,7 @@ public final class Telemetry implements AutoCloseable {
             Supplier<WorkerMetrics.Builder> others,
             RefusalCounter refusals,
             Security security) {
-        this.prober = new LinkProber(directory::clusterId, security, Daemons.named("link-probe"));
+        this.prober = new LinkProber(directory::clusterId, security, DaemonThreads.named("link-probe"));
         this.isEmbedded = !security.secret().isEmpty();
         this.refusals = refusals;
         this.directory = directory;
@@ -93,7 +94,7 @@ public final class Telemetry implements AutoCloseable {
 
     private void measure() {
         resources = measureResources();
-        untold.set(others.get()
+        unreported.set(others.get()
                 .setResources(resources)
                 .setAttemptsSucceeded(succeeded.getCount())
                 .setAttemptsFailed(failed.getCount())
@@ -101,7 +102,7 @@ public final class Telemetry implements AutoCloseable {
                 .setShuffleReadBytes(shuffled.getCount())
                 .setProbeAddress(probeAddress)
                 .setClockMillis(System.currentTimeMillis())
-                .setEnding(standing.isDraining())
+                .setEnding(status.isDraining())
                 .build());
     }
 
@@ -111,26 +112,26 @@ public final class Telemetry implements AutoCloseable {
     }
 
     /** Whether the process works at all; if not, only a restart helps. */
-    public Probe liveness() {
-        return new Probe()
+    public HealthProbe liveness() {
+        return new HealthProbe()
                 .check(
                         "session",
-                        System.nanoTime() - standing.atNanos() < STALLED.toNanos(),
+                        System.nanoTime() - status.atNanos() < STALLED.toNanos(),
                         "its loop runs",
                         "its loop has stood still for a minute");
     }
 
     /** Whether it can run tasks. */
-    public Probe readiness() {
-        Standing now = standing;
+    public HealthProbe readiness() {
+        SessionStatus now = status;
         return liveness()
-                .check("leader", now.isAttached(), "attached", "not attached; " + now.trouble())
+                .check("leader", now.isAttached(), "attached", "not attached; " + now.problem())
                 .check("shutdown", !now.isDraining(), "not asked for", "it drains, and then ends")
                 .disk(resources);
     }
 
-    void turned(Standing now) {
-        standing = now;
+    void updateStatus(SessionStatus now) {
+        status = now;
     }
 
     WorkerMessage withHealth(WorkerMessage hello) {
@@ -140,7 +141,7 @@ public final class Telemetry implements AutoCloseable {
     }
 
     WorkerMessage withMetrics(WorkerMessage report) {
-        WorkerMetrics metrics = untold.getAndSet(null);
+        WorkerMetrics metrics = unreported.getAndSet(null);
         return metrics == null
                 ? report
                 : report.toBuilder()

@@ -38,11 +38,11 @@ import java.util.stream.Stream;
 public final class WorkerCore {
 
     private static final long SPACING_MILLIS = 1;
-    private static final long GATHERING_MILLIS = 5;
+    private static final long BATCHING_MILLIS = 5;
     /** A leader relies on at most the last 20,000 locations that it sent. */
     private static final int MAX_LOCATIONS = 30_000;
 
-    private final Self self;
+    private final Identity self;
     private final OutgoingReports reports = new OutgoingReports();
     private final Map<AttemptRef, HeldAttempt> held = new LinkedHashMap<>();
     private final Set<AttemptRef> stopping = new LinkedHashSet<>();
@@ -72,14 +72,14 @@ public final class WorkerCore {
      * @param incarnation drawn at random when the process started
      * @param details what it offers
      */
-    public record Self(String worker, String incarnation, WorkerDetails details) {}
+    public record Identity(String worker, String incarnation, WorkerDetails details) {}
 
     /**
      * A worker that begins anew.
      *
      * @param clusterId the cluster that it belongs to; empty if it has not joined one yet
      */
-    public WorkerCore(Self self, String clusterId) {
+    public WorkerCore(Identity self, String clusterId) {
         this.self = self;
         this.clusterId = clusterId;
     }
@@ -184,10 +184,10 @@ public final class WorkerCore {
         return true;
     }
 
-    private void refused(ErrorDetail why, List<Instruction> out) {
+    private void refused(ErrorDetail reason, List<Instruction> out) {
         isAttached = false;
-        boolean isFinal = why.getCode() == ErrorCode.WRONG_CLUSTER || why.getCode() == ErrorCode.SUPERSEDED;
-        out.add(isFinal ? new Instruction.End(why) : new Instruction.Reconnect(why, false));
+        boolean isFinal = reason.getCode() == ErrorCode.WRONG_CLUSTER || reason.getCode() == ErrorCode.SUPERSEDED;
+        out.add(isFinal ? new Instruction.End(reason) : new Instruction.Reconnect(reason, false));
     }
 
     private void welcome(Welcome welcome, List<Instruction> out) {
@@ -209,7 +209,7 @@ public final class WorkerCore {
             locations.clear();
         }
         isAttached = true;
-        held.values().forEach(HeldAttempt::untell);
+        held.values().forEach(HeldAttempt::markUnreported);
         reports.begin(held.values(), losses.values());
         out.add(new Instruction.Attach(welcome, isNew));
     }
@@ -285,7 +285,7 @@ public final class WorkerCore {
             return false;
         }
         jobs.put(changes.getJob(), changes.getToVersion());
-        out.add(new Instruction.Learn(located(changes)));
+        out.add(new Instruction.UpdateMapOutputs(located(changes)));
         return true;
     }
 
@@ -433,13 +433,13 @@ public final class WorkerCore {
     }
 
     /** Whether there is something to report at once. */
-    public boolean hasNews() {
-        return isAttached && reports.hasNews();
+    public boolean hasUpdates() {
+        return isAttached && reports.hasUpdates();
     }
 
     /** Whether there is something to report soon: attempts that run now, and may be over in no time. */
-    public boolean hasSmallNews() {
-        return isAttached && reports.hasSmallNews();
+    public boolean hasMinorUpdates() {
+        return isAttached && reports.hasMinorUpdates();
     }
 
     /**
@@ -448,12 +448,12 @@ public final class WorkerCore {
      * assignment, and to the masters a small report costs about as much as a large one.
      */
     public long spacingMillis() {
-        return unfinished - self.details().getSlots() > reports.attempts() ? GATHERING_MILLIS : SPACING_MILLIS;
+        return unfinished - self.details().getSlots() > reports.attempts() ? BATCHING_MILLIS : SPACING_MILLIS;
     }
 
     /** The next report; empty when there is nothing to tell, or no leader to tell. */
     public Optional<WorkerMessage> nextReport() {
-        return hasNews() || hasSmallNews() ? Optional.of(report(reports.next(losses))) : Optional.empty();
+        return hasUpdates() || hasMinorUpdates() ? Optional.of(report(reports.next(losses))) : Optional.empty();
     }
 
     /** A report to show that the worker lives, with how far its attempts are; empty when no leader is there. */

@@ -24,12 +24,12 @@ public final class WorkerRefusedException extends Exception {
         return code;
     }
 
-    static WorkerRefusedException of(String worker, ErrorDetail why) {
+    static WorkerRefusedException of(String worker, ErrorDetail reason) {
         return new WorkerRefusedException(
-                why.getCode(),
-                why.getCode() == ErrorCode.SUPERSEDED
+                reason.getCode(),
+                reason.getCode() == ErrorCode.SUPERSEDED
                         ? "Another process runs as worker " + worker + ": stop that one, or give this one another id."
-                        : "Worker " + worker + " cannot join these masters: " + why.getMessage()
+                        : "Worker " + worker + " cannot join these masters: " + reason.getMessage()
                                 + "; check the addresses of the masters, or give the worker a new directory.");
     }
 }

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Encodes the header of each message of the data port (docs/formats/data-port.md). The checksum is there because a
+ * Encodes the header of each message of the data port (docs/internals/formats/data-port.md). The checksum is there because a
  * request with a flipped bit may ask for another partition, which no checksum of the answer would tell.
  *
  * @param length how many bytes the message has
@@ -17,7 +17,7 @@ record FrameHeader(int length, int crc32c) {
     static final int BYTES = 12;
 
     /** Far more than a message needs. */
-    static final int MOST_MESSAGE_BYTES = 4 << 10;
+    static final int MAX_MESSAGE_BYTES = 4 << 10;
 
     private static final int MAGIC = 0x4a47_4631; // "JGF1"
 
@@ -40,7 +40,7 @@ record FrameHeader(int length, int crc32c) {
     static FrameHeader decode(ByteBuffer bytes) throws FetchException {
         int magic = bytes.getInt();
         int length = bytes.getInt();
-        if (magic != MAGIC || length < 0 || length > MOST_MESSAGE_BYTES) {
+        if (magic != MAGIC || length < 0 || length > MAX_MESSAGE_BYTES) {
             throw FetchException.broken("what came is no message of a data port", null);
         }
         return new FrameHeader(length, bytes.getInt());

@@ -34,13 +34,13 @@ public final class LinkProber implements AutoCloseable {
     private static final int ERROR_LENGTH = 150;
 
     private final Supplier<String> clusterId;
-    private final ReaderTls tls;
+    private final ShuffleClientTls tls;
     private final ExecutorService threads;
 
     /** Probes with the worker's own certificate, if {@code security} has one. */
     public LinkProber(Supplier<String> clusterId, Security security, ThreadFactory factory) {
         this.clusterId = clusterId;
-        this.tls = security.credentials().map(ReaderTls::of).orElse(ReaderTls.NONE);
+        this.tls = security.credentials().map(ShuffleClientTls::of).orElse(ShuffleClientTls.NONE);
         this.threads = new ThreadPoolExecutor(0, MAX_THREADS, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), factory);
     }
 
@@ -71,18 +71,18 @@ public final class LinkProber implements AutoCloseable {
     private String error(ProbeTarget target) {
         try {
             if (target.getWorker().isEmpty()) {
-                HolderConnection.open(target.getAddress(), CONNECT_MILLIS).close();
+                ShuffleConnection.open(target.getAddress(), CONNECT_MILLIS).close();
                 return "";
             }
-            try (HolderConnection connection =
-                    HolderConnection.open(target.getAddress(), CONNECT_MILLIS, tls, target.getWorker())) {
-                connection.ask(FetchRequest.newBuilder()
+            try (ShuffleConnection connection =
+                    ShuffleConnection.open(target.getAddress(), CONNECT_MILLIS, tls, target.getWorker())) {
+                connection.request(FetchRequest.newBuilder()
                         .setProbe(true)
                         .setClusterId(clusterId.get())
                         .setHolder(WorkerToken.newBuilder().setWorker(target.getWorker()))
                         .build());
                 connection.flush();
-                return Outcomes.head(connection.answers().next().getRefusal(), ERROR_LENGTH);
+                return Outcomes.head(connection.responses().next().getRefusal(), ERROR_LENGTH);
             }
         } catch (UnknownHostException e) {
             return "the name does not resolve";

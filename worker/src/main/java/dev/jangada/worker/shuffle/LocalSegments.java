@@ -1,13 +1,13 @@
 package dev.jangada.worker.shuffle;
 
-import dev.jangada.engine.Segment;
 import dev.jangada.engine.run.Extent;
+import dev.jangada.engine.task.Segment;
 import dev.jangada.protocol.v1.WorkerLocation;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.worker.local.JobDirectory;
 import dev.jangada.worker.local.SandboxDirectory;
 import dev.jangada.worker.local.WorkerMarker;
-import dev.jangada.worker.shuffle.MapOutputTable.Place;
+import dev.jangada.worker.shuffle.MapOutputTable.Location;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ public final class LocalSegments {
 
     private final String machine;
     private final String clusterId;
-    private final RunFiles files;
+    private final RunFileCache files;
     /** Whether the directory of a holder on this machine is what it seems to be. */
     private final Map<WorkerLocation, Boolean> holders = new ConcurrentHashMap<>();
 
@@ -28,16 +28,16 @@ public final class LocalSegments {
     private final Map<WorkerToken, Path> sandbox;
 
     /** For a process on a machine, in a cluster. */
-    public LocalSegments(String machine, String clusterId, RunFiles files) {
+    public LocalSegments(String machine, String clusterId, RunFileCache files) {
         this(machine, clusterId, files, Map.of());
     }
 
     /** For an executor of the worker {@code self} that keeps its files in {@code directory}, which may be that of a sandbox. */
-    public LocalSegments(String machine, String clusterId, RunFiles files, WorkerToken self, Path directory) {
+    public LocalSegments(String machine, String clusterId, RunFileCache files, WorkerToken self, Path directory) {
         this(machine, clusterId, files, SandboxDirectory.contains(directory) ? Map.of(self, directory) : Map.of());
     }
 
-    private LocalSegments(String machine, String clusterId, RunFiles files, Map<WorkerToken, Path> sandbox) {
+    private LocalSegments(String machine, String clusterId, RunFileCache files, Map<WorkerToken, Path> sandbox) {
         this.sandbox = sandbox;
         this.machine = machine;
         this.clusterId = clusterId;
@@ -48,7 +48,7 @@ public final class LocalSegments {
      * A segment as part of a file of this machine; empty when the holder is on another one, or the file cannot be read
      * here, so that its holder has to be asked.
      */
-    public Optional<Segment> find(Place place, int partition) {
+    public Optional<Segment> find(Location place, int partition) {
         WorkerLocation holder = place.holder();
         if (!isHere(holder)) {
             return Optional.empty();

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class MapOutputTable {
 
     /** No job has more; a list that names more comes from no master. */
-    private static final int MAPS_MAX = 1_000_000;
+    private static final int MAX_MAPS = 1_000_000;
 
     private final String job;
     private final TaskStage stage;
@@ -55,7 +55,7 @@ public final class MapOutputTable {
      * @param attempt the map attempt
      * @param holder the worker that keeps it
      */
-    public record Place(AttemptRef attempt, WorkerLocation holder) {}
+    public record Location(AttemptRef attempt, WorkerLocation holder) {}
 
     /** The version; 0 before the first change. */
     public long version() {
@@ -79,7 +79,7 @@ public final class MapOutputTable {
             return;
         }
         for (HeldOutputs held : changes.getHeldList()) {
-            HeldOutputsCodec.unpack(held, (map, attempt) -> put(map, held.getHolder(), attempt));
+            HeldOutputsCodec.decode(held, (map, attempt) -> put(map, held.getHolder(), attempt));
         }
         for (int i = 0; i < changes.getLostCount(); i++) {
             put(changes.getLost(i), null, 0);
@@ -88,11 +88,11 @@ public final class MapOutputTable {
     }
 
     private void put(int map, @Nullable WorkerToken holder, int attempt) {
-        if (map < 0 || map >= MAPS_MAX) {
+        if (map < 0 || map >= MAX_MAPS) {
             throw new IllegalArgumentException("map " + map + " of " + job + " has an output: there is no such map");
         }
         if (map >= holders.length) {
-            int length = Math.min(MAPS_MAX, Math.max(map + 1, 2 * holders.length));
+            int length = Math.min(MAX_MAPS, Math.max(map + 1, 2 * holders.length));
             holders = Arrays.copyOf(holders, length);
             attempts = Arrays.copyOf(attempts, length);
         }
@@ -104,10 +104,10 @@ public final class MapOutputTable {
     }
 
     /** The current output of a map; empty while there is none. */
-    public Optional<Place> place(int map) {
+    public Optional<Location> location(int map) {
         WorkerToken holder = map < holders.length ? holders[map] : null;
         WorkerLocation location = holder == null ? null : workers.get(holder);
-        return location == null ? Optional.empty() : Optional.of(new Place(attempt(map), location));
+        return location == null ? Optional.empty() : Optional.of(new Location(attempt(map), location));
     }
 
     /**
@@ -120,15 +120,15 @@ public final class MapOutputTable {
 
     /** All of it, as a change from version 0. */
     public MapOutputs snapshot() {
-        Map<WorkerToken, HeldOutputsCodec.Packer> held = new LinkedHashMap<>();
+        Map<WorkerToken, HeldOutputsCodec.Encoder> held = new LinkedHashMap<>();
         for (int map = 0; map < holders.length; map++) {
             WorkerToken holder = holders[map];
             if (holder != null) {
-                held.computeIfAbsent(holder, HeldOutputsCodec.Packer::new).add(map, attempts[map]);
+                held.computeIfAbsent(holder, HeldOutputsCodec.Encoder::new).add(map, attempts[map]);
             }
         }
         MapOutputs.Builder all = MapOutputs.newBuilder().setJob(job).setToVersion(version);
-        held.values().forEach(packer -> all.addHeld(packer.pack()));
+        held.values().forEach(packer -> all.addHeld(packer.encode()));
         return all.addAllWorkers(workers.values()).build();
     }
 

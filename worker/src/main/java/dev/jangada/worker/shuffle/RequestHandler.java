@@ -29,9 +29,9 @@ final class RequestHandler extends SimpleChannelInboundHandler<FetchRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(RequestHandler.class);
 
     /** Twice what a reader asks for ahead. */
-    private static final int MOST_WAITING = 2 * HolderReader.REQUESTS_AHEAD;
+    private static final int MAX_WAITING = 2 * ShuffleClient.REQUESTS_AHEAD;
 
-    private static final int ANSWERS_AT_ONCE = 8;
+    private static final int MAX_CONCURRENT_RESPONSES = 8;
 
     /** Up to here header and content leave together, for the price of a copy. */
     private static final int SMALL_BYTES = 64 << 10;
@@ -46,8 +46,8 @@ final class RequestHandler extends SimpleChannelInboundHandler<FetchRequest> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, FetchRequest request) throws FetchException {
-        if (waiting.size() == MOST_WAITING) {
-            throw FetchException.broken("more than " + MOST_WAITING + " segments are asked for at once", null);
+        if (waiting.size() == MAX_WAITING) {
+            throw FetchException.broken("more than " + MAX_WAITING + " segments are asked for at once", null);
         }
         waiting.add(request);
     }
@@ -58,7 +58,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FetchRequest> {
     }
 
     private void answer(ChannelHandlerContext context) {
-        while (answering < ANSWERS_AT_ONCE && !waiting.isEmpty()) {
+        while (answering < MAX_CONCURRENT_RESPONSES && !waiting.isEmpty()) {
             answering++;
             write(context, waiting.remove()).addListener(written -> {
                 answering--;

@@ -1,7 +1,7 @@
 package dev.jangada.worker.shuffle;
 
-import dev.jangada.engine.Segment;
 import dev.jangada.engine.task.CancellationCheck;
+import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.protocol.v1.AttemptRef;
@@ -12,7 +12,7 @@ import dev.jangada.protocol.v1.WorkerLocation;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.worker.attempt.AttemptNames;
 import dev.jangada.worker.attempt.Outcomes;
-import dev.jangada.worker.shuffle.MapOutputTable.Place;
+import dev.jangada.worker.shuffle.MapOutputTable.Location;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -29,29 +29,29 @@ import java.util.stream.IntStream;
  * Supplies one attempt with its segments: files of this machine where they lie, others over the network from a few
  * holders in turn. Used by the attempt's thread.
  */
-public final class SegmentFetcher implements SegmentSupply {
+public final class SegmentFetcher implements SegmentSupplier {
 
     /** Holders that are read from in turn: while one sends, what the others have sent waits in the sockets. */
     private static final int HOLDERS_AT_ONCE = 4;
     /** How many holders are tried when one cannot be reached. */
     private static final int HOLDERS_TRIED = 4;
     /** How long to wait for a map that runs again, before the slot is given back. */
-    private static final long PATIENCE_MILLIS = 1_000;
+    private static final long OUTPUT_WAIT_MILLIS = 1_000;
 
     private final Request request;
     private final Access access;
     private final CancellationCheck cancellation;
     /** By map: where the segments lie that were supplied, or asked for. */
-    private final Map<Integer, Place> consumed = new HashMap<>();
+    private final Map<Integer, Location> consumed = new HashMap<>();
 
     /** Where the others lie, as of the known version: on this machine, or with other workers. */
-    private final Deque<Place> here = new ArrayDeque<>();
+    private final Deque<Location> localSegments = new ArrayDeque<>();
 
-    private final Map<WorkerLocation, Deque<Place>> elsewhere = new LinkedHashMap<>();
+    private final Map<WorkerLocation, Deque<Location>> remoteSegments = new LinkedHashMap<>();
     private long known = -1;
 
     /** Those that were asked, the one that is read next first. */
-    private final Map<WorkerLocation, HolderReader> readers = new LinkedHashMap<>();
+    private final Map<WorkerLocation, ShuffleClient> readers = new LinkedHashMap<>();
 
     /**
      * Names map outputs to fetch.
@@ -77,7 +77,7 @@ public final class SegmentFetcher implements SegmentSupply {
      * @param outputs where the outputs of the job lie
      * @param local those on this machine
      */
-    public record Access(String clusterId, JobOutputs outputs, LocalSegments local, ReaderTls tls) {}
+    public record Access(String clusterId, MapOutputTracker outputs, LocalSegments local, ShuffleClientTls tls) {}
 
     /** A source for one attempt. */
     public SegmentFetcher(Request request, Access access, CancellationCheck cancellation) {
@@ -91,8 +91,8 @@ public final class SegmentFetcher implements SegmentSupply {
         while (true) {
             cancellation.check();
             locate();
-            askAhead();
-            Place place = here.poll();
+            prefetch();
+            Location place = localSegments.poll();
             if (place == null) {
                 if (!readers.isEmpty()) {
                     return nextInTurn();
@@ -116,8 +116,8 @@ public final class SegmentFetcher implements SegmentSupply {
             return;
         }
         known = version;
-        here.clear();
-        elsewhere.clear();
+        localSegments.clear();
+        remoteSegments.clear();
         if (version < request.requiredVersion()) {
             return;
         }
@@ -126,49 +126,51 @@ public final class SegmentFetcher implements SegmentSupply {
         for (int i = 0; i < request.maps(); i++) {
             int map = request.from() + (int) ((first + (long) i) % request.maps());
             if (!consumed.containsKey(map)) {
-                access.outputs().place(map).ifPresent(this::sort);
+                access.outputs().location(map).ifPresent(this::sort);
             }
         }
     }
 
-    private void sort(Place place) {
+    private void sort(Location place) {
         if (access.local().isHere(place.holder())) {
-            here.add(place);
+            localSegments.add(place);
         } else {
             leaveToHolder(place);
         }
     }
 
-    private void leaveToHolder(Place place) {
-        elsewhere.computeIfAbsent(place.holder(), holder -> new ArrayDeque<>()).add(place);
+    private void leaveToHolder(Location place) {
+        remoteSegments
+                .computeIfAbsent(place.holder(), holder -> new ArrayDeque<>())
+                .add(place);
     }
 
     /** Sees to it that a few holders have something to send, and leaves those that have sent all. */
-    private void askAhead() {
+    private void prefetch() {
         readers.forEach(this::askMore);
-        readers.values().stream().filter(reader -> reader.asked() == 0).forEach(HolderReader::close);
+        readers.values().stream().filter(reader -> reader.asked() == 0).forEach(ShuffleClient::close);
         readers.values().removeIf(reader -> reader.asked() == 0);
         while (readers.size() < HOLDERS_AT_ONCE) {
-            Optional<WorkerLocation> next = elsewhere.keySet().stream()
+            Optional<WorkerLocation> next = remoteSegments.keySet().stream()
                     .filter(holder -> !readers.containsKey(holder))
                     .findFirst();
             if (next.isEmpty()) {
                 return;
             }
-            HolderReader reader = new HolderReader(next.get().getAddress(), access.tls(), access.outputs()::isLost);
+            ShuffleClient reader = new ShuffleClient(next.get().getAddress(), access.tls(), access.outputs()::isLost);
             readers.put(next.get(), reader);
             askMore(next.get(), reader);
         }
     }
 
-    private void askMore(WorkerLocation holder, HolderReader reader) {
-        Deque<Place> places = elsewhere.get(holder);
-        if (places == null || reader.asked() > HolderReader.REQUESTS_AHEAD / 2) {
+    private void askMore(WorkerLocation holder, ShuffleClient reader) {
+        Deque<Location> places = remoteSegments.get(holder);
+        if (places == null || reader.asked() > ShuffleClient.REQUESTS_AHEAD / 2) {
             return;
         }
         List<FetchRequest> requests = new ArrayList<>();
-        while (!places.isEmpty() && reader.asked() + requests.size() < HolderReader.REQUESTS_AHEAD) {
-            Place place = places.remove();
+        while (!places.isEmpty() && reader.asked() + requests.size() < ShuffleClient.REQUESTS_AHEAD) {
+            Location place = places.remove();
             consumed.put(place.attempt().getIndex(), place);
             requests.add(FetchRequest.newBuilder()
                     .setClusterId(access.clusterId())
@@ -178,15 +180,15 @@ public final class SegmentFetcher implements SegmentSupply {
                     .build());
         }
         if (places.isEmpty()) {
-            elsewhere.remove(holder);
+            remoteSegments.remove(holder);
         }
         reader.ask(requests);
     }
 
     private Segment nextInTurn() throws SegmentUnavailableException {
-        Iterator<Map.Entry<WorkerLocation, HolderReader>> inTurn =
+        Iterator<Map.Entry<WorkerLocation, ShuffleClient>> inTurn =
                 readers.entrySet().iterator();
-        Map.Entry<WorkerLocation, HolderReader> first = inTurn.next();
+        Map.Entry<WorkerLocation, ShuffleClient> first = inTurn.next();
         inTurn.remove();
         readers.put(first.getKey(), first.getValue());
         return first.getValue().next();
@@ -198,7 +200,7 @@ public final class SegmentFetcher implements SegmentSupply {
                 .findFirst()
                 .orElseThrow(
                         () -> new IllegalStateException("all segments were supplied, and another one is asked for"));
-        if (access.outputs().awaitAfter(known, PATIENCE_MILLIS) == known) {
+        if (access.outputs().awaitAfter(known, OUTPUT_WAIT_MILLIS) == known) {
             throw new OutputMissingException(missing);
         }
     }
@@ -206,26 +208,27 @@ public final class SegmentFetcher implements SegmentSupply {
     /** The version of the map outputs that the segments belong to. */
     public long consumedVersion() {
         return access.outputs()
-                .consumedVersion(consumed.values().stream().map(Place::attempt).toList());
+                .consumedVersion(
+                        consumed.values().stream().map(Location::attempt).toList());
     }
 
     @Override
-    public Optional<LostOutput> lost(int map, FetchErrorKind trouble, String cause) {
-        Place place = consumed.get(map);
-        return place == null ? Optional.empty() : Optional.of(lost(place, trouble, cause));
+    public Optional<LostOutput> lost(int map, FetchErrorKind problem, String cause) {
+        Location place = consumed.get(map);
+        return place == null ? Optional.empty() : Optional.of(lost(place, problem, cause));
     }
 
     /**
      * Tries to connect to other holders than that of a map, and tells of an output of each that cannot be reached. Asks
-     * at most {@link #HOLDERS_TRIED}, which takes at most so many times {@link HolderProbe#PATIENCE_MILLIS}.
+     * at most {@link #HOLDERS_TRIED}, which takes at most so many times {@link DataPortProbe#TIMEOUT_MILLIS}.
      */
     @Override
     public List<LostOutput> unreachableOthers(int map) {
-        Map<WorkerLocation, Place> others = new LinkedHashMap<>();
+        Map<WorkerLocation, Location> others = new LinkedHashMap<>();
         for (int other = request.from(); other < request.from() + request.maps(); other++) {
-            access.outputs().place(other).ifPresent(place -> others.putIfAbsent(place.holder(), place));
+            access.outputs().location(other).ifPresent(place -> others.putIfAbsent(place.holder(), place));
         }
-        Place asked = consumed.get(map);
+        Location asked = consumed.get(map);
         if (asked != null) {
             others.remove(asked.holder());
         }
@@ -233,27 +236,27 @@ public final class SegmentFetcher implements SegmentSupply {
         List<LostOutput> unreachable = new ArrayList<>();
         others.values().stream()
                 .limit(HOLDERS_TRIED)
-                .forEach(place -> HolderProbe.failure(place.holder().getAddress())
-                        .ifPresent(
-                                why -> unreachable.add(lost(place, FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE, why))));
+                .forEach(place -> DataPortProbe.failure(place.holder().getAddress())
+                        .ifPresent(reason ->
+                                unreachable.add(lost(place, FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE, reason))));
         return unreachable;
     }
 
-    private LostOutput lost(Place place, FetchErrorKind trouble, String cause) {
+    private LostOutput lost(Location place, FetchErrorKind problem, String cause) {
         WorkerToken holder = place.holder().getWorker();
         String message = AttemptNames.text(request.reader()) + " could not read it from worker " + holder.getWorker()
                 + " (epoch " + holder.getEpoch() + "): " + cause;
         return LostOutput.newBuilder()
                 .setReader(request.reader())
                 .setLost(place.attempt())
-                .setTrouble(trouble)
+                .setTrouble(problem)
                 .setCause(Outcomes.head(message, Outcomes.REASON_LENGTH))
                 .build();
     }
 
     @Override
     public void close() {
-        readers.values().forEach(HolderReader::close);
+        readers.values().forEach(ShuffleClient::close);
         readers.clear();
     }
 }

@@ -17,7 +17,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 
-/** The port at which other workers fetch map outputs (docs/formats/data-port.md). */
+/** The port at which other workers fetch map outputs (docs/internals/formats/data-port.md). */
 public final class ShuffleServer implements Closeable {
 
     /** A thread that sends a file waits for the disk when the file is not in memory, and its other connections with it. */
@@ -26,7 +26,7 @@ public final class ShuffleServer implements Closeable {
     private static final int IDLE_SECONDS = 300;
     private static final int WAITING_CONNECTIONS = 1024;
     /** Each may hold some open files. */
-    static final int MOST_CONNECTIONS = 4096;
+    static final int MAX_CONNECTIONS = 4096;
 
     private final Channel listening;
     private final EventLoopGroup threads;
@@ -36,8 +36,8 @@ public final class ShuffleServer implements Closeable {
         private final int most;
         private int open;
 
-        Acceptor(int most) {
-            this.most = most;
+        Acceptor(int maxCount) {
+            this.most = maxCount;
         }
 
         void opened(Channel connection) {
@@ -64,7 +64,7 @@ public final class ShuffleServer implements Closeable {
      * @throws IOException when the address cannot be bound
      */
     public static ShuffleServer start(InetSocketAddress address, ShuffleService service) throws IOException {
-        return start(address, service, MOST_CONNECTIONS);
+        return start(address, service, MAX_CONNECTIONS);
     }
 
     /** Serves so many connections at a time. */

@@ -21,8 +21,8 @@ import java.util.function.Supplier;
 public final class ShuffleService {
 
     private final Path directory;
-    private final RunFiles files;
-    private final DataPortGuard guard;
+    private final RunFileCache files;
+    private final DataPortAuthorizer guard;
     private final Supplier<Identity> identity;
     private final AtomicLong bytesServed = new AtomicLong();
 
@@ -45,7 +45,7 @@ public final class ShuffleService {
     record Found(FileChannel file, long position, long length, long total) {}
 
     /** Serves run files below a worker's directory. */
-    public ShuffleService(Path directory, RunFiles files, Supplier<Identity> identity, DataPortGuard guard) {
+    public ShuffleService(Path directory, RunFileCache files, Supplier<Identity> identity, DataPortAuthorizer guard) {
         this.guard = guard;
         this.directory = directory;
         this.files = files;
@@ -57,7 +57,7 @@ public final class ShuffleService {
         return bytesServed.get();
     }
 
-    DataPortGuard guard() {
+    DataPortAuthorizer guard() {
         return guard;
     }
 

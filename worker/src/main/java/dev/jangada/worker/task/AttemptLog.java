@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class AttemptLog extends OutputStream {
 
     /** The most bytes of each half. */
-    static final int MOST_BYTES = 1 << 20;
+    static final int MAX_BYTES = 1 << 20;
 
     private static final int TAIL_BYTES = 4 * Outcomes.LOG_TAIL_LENGTH;
 
@@ -48,12 +48,12 @@ public final class AttemptLog extends OutputStream {
             return;
         }
         try {
-            if (written + length > MOST_BYTES && written > 0) {
+            if (written + length > MAX_BYTES && written > 0) {
                 close();
                 Files.move(file, old(file), StandardCopyOption.REPLACE_EXISTING);
                 written = 0;
             }
-            int count = Math.min(length, MOST_BYTES);
+            int count = Math.min(length, MAX_BYTES);
             opened().write(bytes, offset + length - count, count);
             written += count;
         } catch (IOException e) {

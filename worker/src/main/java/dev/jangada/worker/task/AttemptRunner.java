@@ -1,16 +1,16 @@
 package dev.jangada.worker.task;
 
-import dev.jangada.api.PrintableText;
-import dev.jangada.api.plan.JobGraph;
-import dev.jangada.api.plan.JobPlan;
-import dev.jangada.api.plan.Position;
-import dev.jangada.engine.SharedResults;
+import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.engine.source.BroadcastReader;
 import dev.jangada.engine.task.CorruptSegmentException;
 import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.engine.task.TaskCancelledException;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.task.UserCodeException;
+import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
@@ -21,11 +21,18 @@ import dev.jangada.protocol.v1.Plan;
 import dev.jangada.protocol.v1.PoisonRecord;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WinningPart;
-import dev.jangada.storage.MountView;
+import dev.jangada.storage.MountNamespace;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageRetries;
+import dev.jangada.worker.attempt.AttemptControl;
+import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.attempt.Outcomes;
+import dev.jangada.worker.job.JobClasses;
+import dev.jangada.worker.job.JobInputs;
+import dev.jangada.worker.job.JobRuntime;
+import dev.jangada.worker.job.StagingAttemptNumbers;
+import dev.jangada.worker.job.StartedProcesses;
 import dev.jangada.worker.local.Trees;
 import dev.jangada.worker.shuffle.OutputMissingException;
 import java.io.IOException;
@@ -61,7 +68,7 @@ public final class AttemptRunner {
         this.attempt = assignment.getAttempt();
         this.control = control;
         this.listener = listener;
-        this.log = new AttemptLog(job.site().logs().attempt(attempt));
+        this.log = new AttemptLog(job.context().logs().attempt(attempt));
         this.sources = new AttemptSegments(job, attempt, control, listener);
     }
 
@@ -126,17 +133,17 @@ public final class AttemptRunner {
         boolean needsFiles = !graph.isMapOnly() && (!graph.isOneStep() || attempt.getStage() != TaskStage.PLAN);
         Path work =
                 needsFiles ? job.directory().makeWork(attempt) : job.directory().makeIdleWork();
-        try (Skips skips = Skips.of(job, assignment)) {
+        try (RecordSkipping skips = RecordSkipping.of(job, assignment)) {
             TaskEnvironment environment = new TaskEnvironment(
                     work,
-                    job.site().attemptMemoryBytes(),
+                    job.context().attemptMemoryBytes(),
                     job.paths().storage(),
                     job.output().area(),
-                    new ProgressSteps(attempt, listener),
+                    new ProgressThrottle(attempt, listener),
                     control,
                     skips.mode(),
                     sources,
-                    job.site().cache());
+                    job.context().cache());
             return runStep(graph, graphs, environment);
         } finally {
             if (needsFiles) {
@@ -147,18 +154,18 @@ public final class AttemptRunner {
 
     private AttemptOutcome runStep(JobGraph graph, Supplier<JobGraph> graphs, TaskEnvironment environment)
             throws TaskException, IOException {
-        SharedResults shared = new SharedResults(environment);
+        BroadcastReader shared = new BroadcastReader(environment);
         try {
             if (attempt.getStage() == TaskStage.PLAN) {
                 CheckpointAttempt.prune(job);
                 return new PlanAttempt(job, assignment, listener).run(graph, environment, shared);
             }
-            Position position = job.stepPlan().position();
+            PlanCursor position = job.stepPlan().position();
             if (job.stepPlan().isWhole()) {
                 job.paths().checkInputs(job, graph, attempt.getStage());
                 JobInputs inputs = JobInputs.of(job.request(), graph.inputNames(), position, environment.storage());
                 int number = job.privateNumber(attempt.getNumber());
-                return SmallJob.run(
+                return SingleTaskJob.run(
                         graphs,
                         inputs,
                         position,
@@ -168,7 +175,7 @@ public final class AttemptRunner {
             }
 
             graph.bind(position, shared);
-            JobPlan plan = graph.plan(position, job.job());
+            PhysicalStep plan = graph.step(position, job.job());
             if (plan.readsInputs()) {
                 job.paths().checkInputs(job, graph, attempt.getStage());
             }
@@ -196,7 +203,11 @@ public final class AttemptRunner {
         for (WinningPart winner : assignment.getWinnersList()) {
             var part = winner.getPart();
             parts.add(new PartSummary(
-                    part.getName(), PartNumbers.of(winner), part.getRecords(), part.getBytes(), part.getCrc32C()));
+                    part.getName(),
+                    StagingAttemptNumbers.of(winner),
+                    part.getRecords(),
+                    part.getBytes(),
+                    part.getCrc32C()));
         }
         try {
             job.output().publish(parts);
@@ -252,7 +263,7 @@ public final class AttemptRunner {
         if (isFetchFailure(thrown)) {
             return failed(FailureKind.FETCH, String.valueOf(thrown.getMessage()));
         }
-        FailureClassifier.FailureCause verdict = FailureClassifier.judge(thrown, job.site(), maySkip());
+        FailureClassifier.FailureCause verdict = FailureClassifier.classify(thrown, job.context(), maySkip());
         if (verdict.kind() != FailureKind.PERMANENT) {
             Throwable told =
                     thrown instanceof UserCodeException && thrown.getCause() != null ? thrown.getCause() : thrown;
@@ -293,7 +304,7 @@ public final class AttemptRunner {
     }
 
     private Outcome failed(FailureKind kind, String message) {
-        boolean mayBeHidden = System.getProperty(MountView.PROPERTY) != null
+        boolean mayBeHidden = System.getProperty(MountNamespace.PROPERTY) != null
                 && message.matches("(?s).*(Read-only file|[Pp]ermission|AccessDenied|link to nothing).*");
         String hint = " (the sandbox of jobs also keeps them from the cluster's own files)";
         return Outcomes.failed(attempt, kind, mayBeHidden ? message.replaceFirst("\\.?$", hint) : message, log.tail());

@@ -1,19 +1,22 @@
 package dev.jangada.worker.task;
 
-import dev.jangada.api.plan.JobPlan;
-import dev.jangada.engine.Segment;
 import dev.jangada.engine.task.CorruptSegmentException;
+import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.SegmentUnavailableException;
-import dev.jangada.engine.task.StepParts;
+import dev.jangada.engine.task.StepResultParts;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.PhysicalStep;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FetchErrorKind;
 import dev.jangada.protocol.v1.StoredResult;
+import dev.jangada.worker.attempt.AttemptControl;
+import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.attempt.CheckpointPart;
+import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.shuffle.FetchException;
-import dev.jangada.worker.shuffle.RunFiles;
+import dev.jangada.worker.shuffle.RunFileCache;
 import dev.jangada.worker.shuffle.SegmentFetcher;
-import dev.jangada.worker.shuffle.SegmentSupply;
+import dev.jangada.worker.shuffle.SegmentSupplier;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
@@ -25,13 +28,13 @@ import org.jspecify.annotations.Nullable;
  * Opens what an attempt reads from workers or a checkpoint: the outputs of its step's maps, and what earlier steps have left. Reports what can't be
  * read. Used by the attempt's thread.
  */
-final class AttemptSegments implements StepParts {
+final class AttemptSegments implements StepResultParts {
     private final JobRuntime job;
     private final AttemptRef attempt;
     private final AttemptControl control;
     private final AttemptListener listener;
     /** What was opened last, and is at fault if something can't be read. */
-    private @Nullable StepSegments opened;
+    private @Nullable CompositeSegments opened;
 
     private @Nullable SegmentFetcher ofMaps;
 
@@ -43,15 +46,15 @@ final class AttemptSegments implements StepParts {
     }
 
     /** The segments of a reduce. */
-    StepSegments ofReduce(JobPlan plan, long requiredVersion) {
-        StepSegments segments = new StepSegments();
+    CompositeSegments ofReduce(PhysicalStep plan, long requiredVersion) {
+        CompositeSegments segments = new CompositeSegments();
         int maps = job.planned().getMaps();
         if (maps > 0) {
             SegmentFetcher.Request wanted = new SegmentFetcher.Request(attempt, maps, requiredVersion);
             ofMaps = new SegmentFetcher(wanted, job.segments(), control);
             segments.add(ofMaps, 0, maps);
         }
-        for (String step : plan.merged()) {
+        for (String step : plan.mergedSteps()) {
             int parts = count(step);
             if (parts > 0) {
                 segments.add(fetcher(step, attempt.getIndex(), 0, parts), 0, parts);
@@ -66,7 +69,7 @@ final class AttemptSegments implements StepParts {
         return ofMaps == null ? job.outputs().version() : ofMaps.consumedVersion();
     }
 
-    private SegmentSupply fetcher(String step, int partition, int from, int parts) {
+    private SegmentSupplier fetcher(String step, int partition, int from, int parts) {
         SegmentFetcher.Request wanted = new SegmentFetcher.Request(attempt, partition, from, parts, 1);
         return stored(step).isPresent()
                 ? new CheckpointSegments(job, step, wanted)
@@ -82,8 +85,8 @@ final class AttemptSegments implements StepParts {
     }
 
     /** The whole run file of a part, as one segment. */
-    StepSegments whole(CheckpointPart part) {
-        opened = new StepSegments().add(fetcher(part.step(), RunFiles.WHOLE, part.part(), 1), part.part(), 1);
+    CompositeSegments whole(CheckpointPart part) {
+        opened = new CompositeSegments().add(fetcher(part.step(), RunFileCache.WHOLE, part.part(), 1), part.part(), 1);
         return opened;
     }
 
@@ -94,7 +97,7 @@ final class AttemptSegments implements StepParts {
 
     @Override
     public Opened open(List<String> steps, int part) {
-        StepSegments segments = new StepSegments();
+        CompositeSegments segments = new CompositeSegments();
         steps.forEach(step -> segments.add(fetcher(step, 0, part, 1), part, 1));
         opened = segments;
         return new Opened() {
@@ -113,7 +116,7 @@ final class AttemptSegments implements StepParts {
     /** Reports an output as lost if that is why the attempt failed. */
     void report(Throwable thrown) {
         if (thrown instanceof SegmentUnavailableException e) {
-            report(e.mapIndex(), trouble(e), reason(e));
+            report(e.mapIndex(), describeProblem(e), reason(e));
         } else if (thrown instanceof CorruptSegmentException e) {
             OptionalInt map = e.mapIndex();
             if (map.isPresent()) {
@@ -122,13 +125,13 @@ final class AttemptSegments implements StepParts {
         }
     }
 
-    private void report(int segment, FetchErrorKind trouble, String cause) {
-        StepSegments read = opened;
+    private void report(int segment, FetchErrorKind problem, String cause) {
+        CompositeSegments read = opened;
         if (control.isStopped() || read == null) {
             return;
         }
-        read.lost(segment, trouble, cause).ifPresent(listener::lost);
-        if (trouble == FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE) {
+        read.lost(segment, problem, cause).ifPresent(listener::lost);
+        if (problem == FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE) {
             // Is it that holder, or this worker that reaches nobody? The masters can tell if they know of the others.
             read.unreachableOthers(segment).forEach(listener::lost);
         }
@@ -142,7 +145,7 @@ final class AttemptSegments implements StepParts {
     }
 
     /** Only a holder that could not be asked leaves it open whether the output is lost. */
-    private static FetchErrorKind trouble(SegmentUnavailableException e) {
+    private static FetchErrorKind describeProblem(SegmentUnavailableException e) {
         return e.getCause() instanceof FetchException fetch && !fetch.isGone()
                 ? FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE
                 : FetchErrorKind.FETCH_ERROR_KIND_MISSING;

@@ -1,8 +1,8 @@
 package dev.jangada.worker.task;
 
-import dev.jangada.engine.Segment;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.task.CorruptSegmentException;
+import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.protocol.TraceIds;
@@ -11,9 +11,11 @@ import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.MapOutcome;
 import dev.jangada.protocol.v1.StepDescription;
 import dev.jangada.storage.StorageException;
+import dev.jangada.worker.attempt.AttemptControl;
 import dev.jangada.worker.attempt.CheckpointPart;
+import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.local.Trees;
-import dev.jangada.worker.shuffle.RunFiles;
+import dev.jangada.worker.shuffle.RunFileCache;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -65,12 +67,12 @@ final class CheckpointAttempt {
     AttemptOutcome run(AttemptSegments sources) throws TaskException, IOException, InterruptedException {
         CheckpointPart part = CheckpointPart.copiedBy(job.description().getStep(), attempt.getIndex());
         Path work = job.directory().makeWork(attempt);
-        try (StepSegments segments = sources.whole(part)) {
+        try (CompositeSegments segments = sources.whole(part)) {
             Segment whole = segments.next();
             copy(whole instanceof Segment.InFile here ? here.file() : download((Segment.Streamed) whole, work), part);
         } catch (SegmentUnavailableException e) {
             if (String.valueOf(e.getMessage())
-                    .endsWith("has no partition " + RunFiles.WHOLE)) { // The part is not lost.
+                    .endsWith("has no partition " + RunFileCache.WHOLE)) { // The part is not lost.
                 throw StorageException.permanent(
                         "The worker that holds " + part.file() + " is of a release without checkpoints; upgrade it.",
                         e);

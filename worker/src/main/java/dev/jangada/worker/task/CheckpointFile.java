@@ -1,10 +1,10 @@
 package dev.jangada.worker.task;
 
-import dev.jangada.engine.Segment;
 import dev.jangada.engine.run.Extent;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.CorruptSegmentException;
+import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.storage.CheckpointFiles;
 import dev.jangada.storage.JobIdentity;
@@ -21,7 +21,7 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * Writes and reads one file of a checkpoint: an index, and the segments of a run file. docs/formats/checkpoint.md has the format.
+ * Writes and reads one file of a checkpoint: an index, and the segments of a run file. docs/internals/formats/checkpoint.md has the format.
  *
  * @param files those of the job
  * @param job whose it is

@@ -1,21 +1,22 @@
 package dev.jangada.worker.task;
 
-import dev.jangada.engine.Segment;
+import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.protocol.v1.FetchErrorKind;
 import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.worker.attempt.CheckpointPart;
 import dev.jangada.worker.attempt.Outcomes;
+import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.shuffle.FetchException;
 import dev.jangada.worker.shuffle.SegmentFetcher;
-import dev.jangada.worker.shuffle.SegmentSupply;
+import dev.jangada.worker.shuffle.SegmentSupplier;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
 /** Supplies an attempt with segments of a result that lies in the job's checkpoint. Used by the attempt's thread. */
-final class CheckpointSegments implements SegmentSupply {
+final class CheckpointSegments implements SegmentSupplier {
 
     private final JobRuntime job;
     private final String step;
@@ -39,11 +40,11 @@ final class CheckpointSegments implements SegmentSupply {
     }
 
     @Override
-    public Optional<LostOutput> lost(int index, FetchErrorKind trouble, String cause) {
+    public Optional<LostOutput> lost(int index, FetchErrorKind problem, String cause) {
         return Optional.of(LostOutput.newBuilder()
                 .setReader(wanted.reader())
                 .setLost(new CheckpointPart(step, index).reference())
-                .setTrouble(trouble)
+                .setTrouble(problem)
                 .setCause(Outcomes.head(cause, Outcomes.REASON_LENGTH))
                 .build());
     }

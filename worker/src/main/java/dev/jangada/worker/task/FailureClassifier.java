@@ -1,13 +1,15 @@
 package dev.jangada.worker.task;
 
-import dev.jangada.api.JobDefinitionException;
-import dev.jangada.api.plan.LinkageAdvice;
-import dev.jangada.api.plan.Throwables;
+import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.task.UserCodeException;
+import dev.jangada.planner.loader.LinkageAdvice;
+import dev.jangada.planner.transform.Throwables;
 import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.storage.StorageException;
 import dev.jangada.worker.artifact.ArtifactException;
+import dev.jangada.worker.job.ExecutorContext;
+import dev.jangada.worker.job.JobLoader;
 import java.io.IOException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Classifies a thrown exception for the attempt: whose fault it is, in one sentence. */
 final class FailureClassifier {
 
-    private static final int DEEPEST = 20;
+    private static final int MAX_CAUSE_DEPTH = 20;
 
     private FailureClassifier() {}
 
@@ -32,7 +34,7 @@ final class FailureClassifier {
      *
      * @param maySkip whether the job may leave out a record at which its code fails again and again
      */
-    static FailureCause judge(Throwable thrown, TaskSite site, boolean maySkip) {
+    static FailureCause classify(Throwable thrown, ExecutorContext context, boolean maySkip) {
         String newerJava = JobLoader.newerJava(thrown);
         if (newerJava != null) {
             return new FailureCause(FailureKind.PERMANENT, newerJava);
@@ -41,14 +43,14 @@ final class FailureClassifier {
             return new FailureCause(FailureKind.PERMANENT, message(thrown) + advice(thrown));
         }
         if (thrown instanceof UserCodeException) {
-            boolean isHopeless = thrown.getCause() instanceof JobDefinitionException && !maySkip;
+            boolean isPermanent = thrown.getCause() instanceof JobDefinitionException && !maySkip;
             return new FailureCause(
-                    isHopeless ? FailureKind.PERMANENT : FailureKind.USER_CODE, message(thrown) + advice(thrown));
+                    isPermanent ? FailureKind.PERMANENT : FailureKind.USER_CODE, message(thrown) + advice(thrown));
         }
         if (thrown instanceof ArtifactException) {
             return new FailureCause(FailureKind.ENVIRONMENT, message(thrown));
         }
-        String disk = trouble(thrown, site);
+        String disk = trouble(thrown, context);
         if (disk != null) {
             return new FailureCause(FailureKind.ENVIRONMENT, disk);
         }
@@ -73,7 +75,7 @@ final class FailureClassifier {
     }
 
     private static String advice(Throwable thrown) {
-        return LinkageAdvice.on(thrown).map(remedy -> "; " + remedy).orElse("");
+        return LinkageAdvice.forFailure(thrown).map(remedy -> "; " + remedy).orElse("");
     }
 
     private static String message(Throwable thrown) {
@@ -82,14 +84,14 @@ final class FailureClassifier {
     }
 
     /** What is wrong with the worker's own disk; null if nothing is said of that. Storage names what it fails at itself. */
-    private static @Nullable String trouble(Throwable thrown, TaskSite site) {
-        String worker = site.worker().getWorker();
+    private static @Nullable String trouble(Throwable thrown, ExecutorContext context) {
+        String worker = context.worker().getWorker();
         if (isSaid(thrown, "no space left") || isSaid(thrown, "quota exceeded")) {
-            return "the disk of worker " + worker + " is full (" + site.directory()
+            return "the disk of worker " + worker + " is full (" + context.directory()
                     + "): free some space there, or give the worker a larger disk";
         }
         if (isSaid(thrown, "read-only file system")) {
-            return "the disk of worker " + worker + " is read-only (" + site.directory()
+            return "the disk of worker " + worker + " is read-only (" + context.directory()
                     + "): check the disk and mount it writable, or stop the worker";
         }
         return null;
@@ -97,7 +99,7 @@ final class FailureClassifier {
 
     private static boolean isSaid(Throwable thrown, String words) {
         int depth = 0;
-        for (Throwable t = thrown; t != null && depth < DEEPEST; t = t.getCause(), depth++) {
+        for (Throwable t = thrown; t != null && depth < MAX_CAUSE_DEPTH; t = t.getCause(), depth++) {
             String message = t.getMessage();
             if (t instanceof StorageException) {
                 return false;
@@ -114,7 +116,7 @@ final class FailureClassifier {
     /** The error that says that the heap is exhausted, anywhere among the causes. */
     static @Nullable OutOfMemoryError outOfMemory(Throwable thrown) {
         int depth = 0;
-        for (Throwable t = thrown; t != null && depth < DEEPEST; t = t.getCause(), depth++) {
+        for (Throwable t = thrown; t != null && depth < MAX_CAUSE_DEPTH; t = t.getCause(), depth++) {
             if (t instanceof OutOfMemoryError error) {
                 return error;
             }

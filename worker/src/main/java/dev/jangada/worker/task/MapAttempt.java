@@ -1,6 +1,5 @@
 package dev.jangada.worker.task;
 
-import dev.jangada.api.plan.JobPlan;
 import dev.jangada.engine.MapResult;
 import dev.jangada.engine.MapRunner;
 import dev.jangada.engine.MapTask;
@@ -8,10 +7,12 @@ import dev.jangada.engine.input.Split;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.PhysicalStep;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.MapOutcome;
+import dev.jangada.worker.job.JobRuntime;
 import java.io.IOException;
 
 /** Runs a map task: a split becomes a run file that this worker keeps, or a part of the output. */
@@ -25,7 +26,7 @@ final class MapAttempt {
         this.assignment = assignment;
     }
 
-    AttemptOutcome run(JobPlan plan, TaskEnvironment environment) throws TaskException, IOException {
+    AttemptOutcome run(PhysicalStep plan, TaskEnvironment environment) throws TaskException, IOException {
         AttemptRef attempt = assignment.getAttempt();
         Split split = Split.decode(assignment.getSplit().toByteArray());
         MapTask task = new MapTask(

@@ -26,8 +26,8 @@ public final class OutputCapture {
     public static synchronized void install(PrintStream elsewhere, @Nullable PrintStream echo) {
         if (!installed) {
             PrintStream err = System.err;
-            System.setOut(new Lasting(new Router(elsewhere, echo)));
-            System.setErr(new Lasting(new Router(err, echo)));
+            System.setOut(new UnclosableStream(new Router(elsewhere, echo)));
+            System.setErr(new UnclosableStream(new Router(err, echo)));
             installed = true;
         }
     }
@@ -43,9 +43,9 @@ public final class OutputCapture {
     }
 
     /** Stays open when user code closes it: later attempts, and the host of an embedded cluster, print there too. */
-    private static final class Lasting extends PrintStream {
+    private static final class UnclosableStream extends PrintStream {
 
-        Lasting(Router router) {
+        UnclosableStream(Router router) {
             super(router, true, StandardCharsets.UTF_8);
         }
 

@@ -1,19 +1,19 @@
 package dev.jangada.worker.task;
 
 import com.google.protobuf.ByteString;
-import dev.jangada.api.plan.JobGraph;
-import dev.jangada.api.plan.JobPlan;
-import dev.jangada.api.plan.NextStep;
-import dev.jangada.api.plan.Position;
-import dev.jangada.api.plan.StepResults;
-import dev.jangada.engine.PlanRequest;
-import dev.jangada.engine.PlanResult;
-import dev.jangada.engine.Planner;
 import dev.jangada.engine.input.Split;
+import dev.jangada.engine.source.SplitRequest;
+import dev.jangada.engine.split.SplitPlan;
+import dev.jangada.engine.split.SplitPlanner;
 import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.Counters;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.graph.StepResults;
+import dev.jangada.planner.physical.NextStep;
+import dev.jangada.planner.physical.PlanCursor;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
@@ -25,6 +25,11 @@ import dev.jangada.protocol.v1.StepDescription;
 import dev.jangada.protocol.v1.StepLabel;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.storage.Storage;
+import dev.jangada.worker.attempt.AttemptListener;
+import dev.jangada.worker.job.JobInputs;
+import dev.jangada.worker.job.JobRuntime;
+import dev.jangada.worker.job.PathFingerprints;
+import dev.jangada.worker.job.StepPlan;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -51,14 +56,14 @@ final class PlanAttempt {
     private final AttemptListener listener;
 
     /** What the planner of the job's first step saw at its paths; empty for a job without paths. */
-    private Optional<PlannerView> view;
+    private Optional<PathFingerprints> view;
 
     PlanAttempt(JobRuntime job, Assignment assignment, AttemptListener listener) {
         this.job = job;
         this.attempt = assignment.getAttempt();
-        this.slots = Math.max(job.site().slots(), assignment.getClusterSlots());
+        this.slots = Math.max(job.context().slots(), assignment.getClusterSlots());
         this.listener = listener;
-        this.view = PlannerView.in(job.description());
+        this.view = PathFingerprints.in(job.description());
     }
 
     AttemptOutcome run(JobGraph graph, TaskEnvironment environment, StepResults shared)
@@ -66,12 +71,13 @@ final class PlanAttempt {
 
         StepDescription step = job.description().getStep();
         JobInputs.Listing wholeInput = null;
-        Position position = Position.decode(PlannerView.skip(step.getFrom().toByteArray()));
+        PlanCursor position =
+                PlanCursor.decode(PathFingerprints.skip(step.getFrom().toByteArray()));
         if (position.partitions() == 0) {
             JobInputs.Listing listing = begin(graph, environment.storage());
             wholeInput = listing.distinct();
             long bytes = listing.bytes();
-            if (!job.description().hasStep() && SmallJob.is(graph, job.request(), bytes)) {
+            if (!job.description().hasStep() && SingleTaskJob.appliesTo(graph, job.request(), bytes)) {
                 return AttemptOutcome.newBuilder()
                         .setPlanned(planned(graph, 0, 1, StepPlan.whole(listing.start(1, graph)))
                                 .setInputFiles(wholeInput.count())
@@ -83,21 +89,21 @@ final class PlanAttempt {
         }
         JobInputs inputs = JobInputs.of(job.request(), graph.inputNames(), position, environment.storage());
         environment.cancellation().check();
-        PlanRequest listed = new PlanRequest(inputs.patterns(), position.partitions(), 0, slots);
-        position = Planner.resolve(graph, position, step.getCountersMap(), shared, listed, environment);
+        SplitRequest listed = new SplitRequest(inputs.patterns(), position.partitions(), 0, slots);
+        position = SplitPlanner.resolve(graph, position, step.getCountersMap(), shared, listed, environment);
         graph.bind(position, shared);
-        JobPlan plan = graph.plan(position, job.job());
+        PhysicalStep plan = graph.step(position, job.job());
         if (plan.readsInputs() && job.description().hasStep()) {
             job.paths().checkInputs(job, graph, TaskStage.PLAN);
             inputs.checkUnchanged(position);
         }
         int reduces = plan.reduces(position.partitions());
-        PlanResult result = Planner.plan(plan, new PlanRequest(inputs.patterns(), reduces, 0, slots), environment);
+        SplitPlan result = SplitPlanner.plan(plan, new SplitRequest(inputs.patterns(), reduces, 0, slots), environment);
         if (result.ranges().partitions() > 1) {
             job.classes().sampled(job.job());
         }
         sendSplits(result.splits());
-        Position told = graph.isOneStep() ? Position.START : position;
+        PlanCursor told = graph.isOneStep() ? PlanCursor.START : position;
         Plan.Builder planned = planned(graph, result.splits().size(), reduces, new StepPlan(result.ranges(), told))
                 .setInputFiles(result.files())
                 .setInputBytes(result.inputBytes());
@@ -107,7 +113,7 @@ final class PlanAttempt {
                 planned.setInputFiles(wholeInput.count()).setInputBytes(wholeInput.bytes());
             }
         }
-        Counters counters = Counters.of(Counter.LOOPS_UNSETTLED, graph.unsettled());
+        Counters counters = Counters.of(Counter.LOOPS_UNCONVERGED, graph.unconvergedLoops());
         return outcome(ResultMessages.counted(counters), planned.build(), plan.next());
     }
 
@@ -124,11 +130,11 @@ final class PlanAttempt {
         return ByteString.copyFrom(view.map(seen -> seen.before(bytes)).orElse(bytes));
     }
 
-    private static StepLabel label(JobGraph graph, JobPlan plan, Position at) {
+    private static StepLabel label(JobGraph graph, PhysicalStep plan, PlanCursor at) {
         StepLabel.Builder label =
-                StepLabel.newBuilder().setCall(plan.label().call().toString());
+                StepLabel.newBuilder().setCall(plan.label().callSite().toString());
         graph.stepsAfter(at).ifPresent(label::setLeft);
-        plan.label().loop().ifPresent(loop -> label.setRound(at.round() + 1).setMostRounds(loop.most()));
+        plan.label().loop().ifPresent(loop -> label.setRound(at.iteration() + 1).setMostRounds(loop.maxIterations()));
         return label.build();
     }
 
@@ -137,8 +143,8 @@ final class PlanAttempt {
             return outcome.setPlanned(plan).build();
         }
         FollowingStep following = FollowingStep.newBuilder()
-                .setFrom(withView(next.get().position().encode()))
-                .addAllKeeps(next.get().keeps())
+                .setFrom(withView(next.get().cursor().encode()))
+                .addAllKeeps(next.get().retainedSteps())
                 .build();
         return outcome.setPlannedStep(dev.jangada.protocol.v1.StepPlan.newBuilder()
                         .setPlan(plan)
@@ -148,7 +154,7 @@ final class PlanAttempt {
 
     /** Lists the inputs before anything is made, so that a wrong one leaves no trace at the output. */
     private JobInputs.Listing begin(JobGraph graph, Storage storage) throws IOException {
-        JobInputs inputs = JobInputs.of(job.request(), graph.inputNames(), Position.START, storage);
+        JobInputs inputs = JobInputs.of(job.request(), graph.inputNames(), PlanCursor.START, storage);
         JobInputs.Listing listing = inputs.list();
         if (job.description().hasStep()) {
             return seen(inputs, listing);
@@ -161,16 +167,16 @@ final class PlanAttempt {
 
     private JobInputs.Listing seen(JobInputs inputs, JobInputs.Listing listing) throws IOException {
         if (job.request().hasOutput() || !inputs.patterns().isEmpty()) {
-            view = Optional.of(PlannerView.of(job.site(), inputs, listing));
+            view = Optional.of(PathFingerprints.of(job.context(), inputs, listing));
         }
         return listing;
     }
 
     /** A job that begins again after a loss reads what it read the first time, or its output would depend on the loss. */
-    private static Position agreed(Position start, JobGraph graph, TaskEnvironment environment) throws IOException {
+    private static PlanCursor agreed(PlanCursor start, JobGraph graph, TaskEnvironment environment) throws IOException {
         return graph.isOneStep() || !graph.writes()
                 ? start
-                : Position.decode(environment.output().createNote(START_NOTE, start.encode()));
+                : PlanCursor.decode(environment.output().createWriteOnce(START_NOTE, start.encode()));
     }
 
     /** How many reduces each step has. */
@@ -179,8 +185,8 @@ final class PlanAttempt {
         if (asked != 0) {
             return asked;
         }
-        long most = (long) REDUCES_PER_SLOT * slots;
-        return (int) Math.max(1, Math.min(most, (inputBytes + BYTES_PER_REDUCE - 1) / BYTES_PER_REDUCE));
+        long maxCount = (long) REDUCES_PER_SLOT * slots;
+        return (int) Math.max(1, Math.min(maxCount, (inputBytes + BYTES_PER_REDUCE - 1) / BYTES_PER_REDUCE));
     }
 
     private void sendSplits(List<Split> splits) {

@@ -1,13 +1,13 @@
 package dev.jangada.worker.task;
 
-import dev.jangada.api.plan.JobPlan;
-import dev.jangada.engine.PartName;
 import dev.jangada.engine.ReduceResult;
 import dev.jangada.engine.ReduceRunner;
-import dev.jangada.engine.ReduceTask;
 import dev.jangada.engine.run.RunFile;
+import dev.jangada.engine.sink.PartName;
+import dev.jangada.engine.task.ReduceTask;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.PhysicalStep;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.AttemptRef;
@@ -15,6 +15,7 @@ import dev.jangada.protocol.v1.HotKey;
 import dev.jangada.protocol.v1.KeptOutcome;
 import dev.jangada.protocol.v1.Part;
 import dev.jangada.protocol.v1.ReduceOutcome;
+import dev.jangada.worker.job.JobRuntime;
 import java.io.IOException;
 
 /** Runs a reduce task: a partition of every map output becomes a part of the output, or of what later steps read. */
@@ -30,9 +31,9 @@ final class ReduceAttempt {
         this.sources = sources;
     }
 
-    AttemptOutcome run(JobPlan plan, TaskEnvironment environment) throws TaskException, IOException {
+    AttemptOutcome run(PhysicalStep plan, TaskEnvironment environment) throws TaskException, IOException {
         AttemptRef attempt = assignment.getAttempt();
-        try (StepSegments segments = sources.ofReduce(plan, assignment.getRequiredVersion())) {
+        try (CompositeSegments segments = sources.ofReduce(plan, assignment.getRequiredVersion())) {
             ReduceTask task = new ReduceTask(
                     attempt.getIndex(),
                     job.privateNumber(attempt.getNumber()),

@@ -2,6 +2,7 @@ package dev.jangada.worker.task;
 
 import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.storage.StorageRetries;
+import dev.jangada.worker.attempt.AttemptControl;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 

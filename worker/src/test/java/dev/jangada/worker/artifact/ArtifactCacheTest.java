@@ -44,7 +44,7 @@ class ArtifactCacheTest {
     }
 
     @Test
-    void fetchesAgainWhatIsDamaged() throws Exception {
+    void refetchesACorruptJar() throws Exception {
         ArtifactCache cache = cache(JAR);
         Path jar = cache.paths(List.of(digest())).get(0);
         byte[] damaged = JAR.clone();
@@ -67,7 +67,7 @@ class ArtifactCacheTest {
     }
 
     @Test
-    void deletesWhatIsNeitherNeededNorUsedLately() throws Exception {
+    void deletesUnusedJars() throws Exception {
         ArtifactCache cache = cache(JAR);
         Path jar = cache.paths(List.of(digest())).get(0);
 

@@ -39,7 +39,7 @@ class ProcessDirectoryIT {
     }
 
     @Test
-    void memoryOfAKilledProcessIsGivenBackAndThatOfALivingOneLeftAlone() throws Exception {
+    void onlyTheDirectoryOfAKilledProcessIsDeleted() throws Exception {
         Process neighbour = neighbour();
         try (BufferedReader said = neighbour.inputReader(StandardCharsets.UTF_8);
                 ProcessDirectory first = ProcessDirectory.take(fileSystem)) {
@@ -61,7 +61,7 @@ class ProcessDirectoryIT {
     }
 
     @Test
-    void whatPeopleHaveNamedIsLeftAlone() throws IOException {
+    void filesWithOtherNamesAreKept() throws IOException {
         Path theirs = Files.createDirectory(fileSystem.resolve("jangada-cluster"));
         Files.createFile(fileSystem.resolve("jangada-cluster.lock"));
 

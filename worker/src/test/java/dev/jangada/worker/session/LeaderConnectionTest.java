@@ -21,9 +21,9 @@ class LeaderConnectionTest {
 
     private final List<FakeStream> streams = new ArrayList<>();
     private final WorkerCore core =
-            new WorkerCore(new WorkerCore.Self("w1", "life", WorkerDetails.getDefaultInstance()), "");
+            new WorkerCore(new WorkerCore.Identity("w1", "life", WorkerDetails.getDefaultInstance()), "");
     private final LeaderConnection connection = new LeaderConnection(
-            core, MASTERS, this::open, LeaderConnection.Pauses.of(true, () -> 0), UnaryOperator.identity());
+            core, MASTERS, this::open, LeaderConnection.Backoff.of(true, () -> 0), UnaryOperator.identity());
     private long now;
 
     private static final class FakeStream implements MasterStream {

@@ -32,13 +32,13 @@ class LeaderMessagesFuzzTest {
     static Stream<byte[]> messages() {
         WorkerToken holder =
                 WorkerToken.newBuilder().setWorker("w2").setEpoch(1).build();
-        HeldOutputsCodec.Packer held = new HeldOutputsCodec.Packer(holder);
+        HeldOutputsCodec.Encoder held = new HeldOutputsCodec.Encoder(holder);
         held.add(0, 0);
         held.add(300, 1);
         MapOutputs outputs = MapOutputs.newBuilder()
                 .setJob(JOB)
                 .setToVersion(3)
-                .addHeld(held.pack())
+                .addHeld(held.encode())
                 .addLost(1)
                 .addWorkers(WorkerLocation.newBuilder().setWorker(holder).setAddress("h:1"))
                 .build();
@@ -57,7 +57,7 @@ class LeaderMessagesFuzzTest {
     @MethodSource("messages")
     @FuzzTest(maxDuration = "2m")
     void message(byte[] bytes) {
-        WorkerCore core = new WorkerCore(new WorkerCore.Self("w1", "a", WorkerDetails.getDefaultInstance()), "c1");
+        WorkerCore core = new WorkerCore(new WorkerCore.Identity("w1", "a", WorkerDetails.getDefaultInstance()), "c1");
         core.hello();
         core.receive(LeaderMessage.newBuilder()
                 .setTerm(3)
@@ -72,7 +72,7 @@ class LeaderMessagesFuzzTest {
             return;
         }
         for (Instruction instruction : instructions) {
-            if (instruction instanceof Instruction.Learn learn) {
+            if (instruction instanceof Instruction.UpdateMapOutputs learn) {
                 learn(learn.changes());
             }
         }

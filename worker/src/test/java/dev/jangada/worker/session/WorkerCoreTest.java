@@ -1,8 +1,8 @@
 package dev.jangada.worker.session;
 
-import static dev.jangada.worker.session.CoreStory.committed;
-import static dev.jangada.worker.session.CoreStory.map;
-import static dev.jangada.worker.session.CoreStory.reduce;
+import static dev.jangada.worker.session.WorkerCoreHarness.committed;
+import static dev.jangada.worker.session.WorkerCoreHarness.map;
+import static dev.jangada.worker.session.WorkerCoreHarness.reduce;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -52,13 +52,13 @@ class WorkerCoreTest {
                 .addHeld(HeldOutputs.newBuilder().setHolder(HOLDER).addMaps((int) to));
     }
 
-    private static CoreStory working() {
-        return new CoreStory("c1").connect().welcome(3, 1).reports();
+    private static WorkerCoreHarness working() {
+        return new WorkerCoreHarness("c1").connect().welcome(3, 1).reports();
     }
 
     @Test
     void remembersTheLastLogEntryThatItHasSeenUntilALeaderWelcomesItWithLess() {
-        WorkerCore core = new CoreStory("c1").core();
+        WorkerCore core = new WorkerCoreHarness("c1").core();
         assertThat(core.hello().getHello().getSeenIndex()).isZero();
         core.receive(at(7, 3).setWelcome(Welcome.newBuilder().setClusterId("c1").setEpoch(1))
                 .build());
@@ -79,7 +79,7 @@ class WorkerCoreTest {
 
     @Test
     void joinsRunsReportsAndIsSettled() {
-        CoreStory story = new CoreStory("")
+        WorkerCoreHarness story = new WorkerCoreHarness("")
                 .connect()
                 .welcome(3, 1)
                 .reports()
@@ -114,8 +114,9 @@ class WorkerCoreTest {
 
     @Test
     void outcomesGatherWhileMoreAttemptsWaitForASlotThanHaveEnded() {
-        AttemptRef[] maps = IntStream.range(0, 8).mapToObj(CoreStory::map).toArray(AttemptRef[]::new);
-        CoreStory story = working();
+        AttemptRef[] maps =
+                IntStream.range(0, 8).mapToObj(WorkerCoreHarness::map).toArray(AttemptRef[]::new);
+        WorkerCoreHarness story = working();
         WorkerCore core = story.core();
         assertThat(core.spacingMillis()).isEqualTo(1);
         story.directive(3, "assign", assign(maps));
@@ -136,7 +137,7 @@ class WorkerCoreTest {
 
     @Test
     void failoverKeepsAttemptsAndSendsUnsettledOutcomesAgainOnce() {
-        CoreStory story = working()
+        WorkerCoreHarness story = working()
                 .directive(3, "assign", assign(map(0), map(1)))
                 .started(map(1))
                 .finished(committed(map(0)))
@@ -176,7 +177,8 @@ class WorkerCoreTest {
 
     @Test
     void messagesOfALowerTermAreDroppedAndTheirSenderLeft() {
-        CoreStory story = working().directive(2, "assign", assign(map(0))).heartbeat();
+        WorkerCoreHarness story =
+                working().directive(2, "assign", assign(map(0))).heartbeat();
 
         assertThat(story.toString()).endsWith("> term=2 assign\nreconnect elsewhere\n> heartbeat\n");
         assertThat(story.core().term()).isEqualTo(3);
@@ -184,15 +186,15 @@ class WorkerCoreTest {
 
     @Test
     void welcomeOfALowerTermIsDropped() {
-        CoreStory story = working().loseStream().connect().welcome(2, 1);
+        WorkerCoreHarness story = working().loseStream().connect().welcome(2, 1);
 
         assertThat(story.toString()).endsWith("> welcome term=2 epoch=1 cluster=c1\nreconnect elsewhere\n");
         assertThat(story.core().isAttached()).isFalse();
     }
 
     @Test
-    void fencedWorkerStopsEverythingAndBeginsAnew() {
-        CoreStory story = working()
+    void fencedWorkerStopsEverythingAndRegistersAgain() {
+        WorkerCoreHarness story = working()
                 .directive(3, "assign", assign(map(0)))
                 .finished(committed(map(0)))
                 .directive(3, "fenced", Directive.newBuilder().setFenced(true))
@@ -216,8 +218,8 @@ class WorkerCoreTest {
     }
 
     @Test
-    void anotherEpochInTheWelcomeVoidsWhatIsHeld() {
-        CoreStory story = working()
+    void newEpochInTheWelcomeDiscardsHeldAttempts() {
+        WorkerCoreHarness story = working()
                 .directive(3, "assign", assign(map(0)))
                 .loseStream()
                 .connect()
@@ -229,13 +231,14 @@ class WorkerCoreTest {
 
     @Test
     void wrongClusterAndSupersededAreFinalOtherRefusalsAreNot() {
-        assertThat(new CoreStory("c1").connect().welcome(1, 1, "c2").toString()).endsWith("end WRONG_CLUSTER\n");
-        assertThat(new CoreStory("c1")
+        assertThat(new WorkerCoreHarness("c1").connect().welcome(1, 1, "c2").toString())
+                .endsWith("end WRONG_CLUSTER\n");
+        assertThat(new WorkerCoreHarness("c1")
                         .connect()
                         .refuse(ErrorCode.SUPERSEDED, "")
                         .toString())
                 .endsWith("end SUPERSEDED\n");
-        assertThat(new CoreStory("c1")
+        assertThat(new WorkerCoreHarness("c1")
                         .connect()
                         .refuse(ErrorCode.NOT_LEADER, "m2:1")
                         .toString())
@@ -244,7 +247,7 @@ class WorkerCoreTest {
 
     @Test
     void stoppedAttemptKeepsItsSlotUntilItEndsAndIsNotReported() {
-        CoreStory story = working()
+        WorkerCoreHarness story = working()
                 .directive(3, "assign", assign(map(0), map(1)))
                 .directive(3, "stop", Directive.newBuilder().addStop(map(0)))
                 .heartbeat()
@@ -263,7 +266,7 @@ class WorkerCoreTest {
 
     @Test
     void cleaningUpBeginsWhenTheJobsPlanHasEnded() {
-        CoreStory story = working()
+        WorkerCoreHarness story = working()
                 .directive(3, "plan", assign(PLAN, map(0)))
                 .directive(3, "clean up", assign(ABORT).addStop(PLAN).addStop(map(0)))
                 .finished(Outcomes.released(map(0), "stopped"))
@@ -284,7 +287,7 @@ class WorkerCoreTest {
 
     @Test
     void cleaningUpThatWaitsIsForgottenWithItsJob() {
-        CoreStory story = working()
+        WorkerCoreHarness story = working()
                 .directive(3, "plan", assign(PLAN))
                 .directive(3, "stop", Directive.newBuilder().addStop(PLAN))
                 .directive(3, "clean up", assign(ABORT))
@@ -303,7 +306,7 @@ class WorkerCoreTest {
 
     @Test
     void cleaningUpThatWaitsIsVoidWithItsEpoch() {
-        CoreStory story = working()
+        WorkerCoreHarness story = working()
                 .directive(3, "plan", assign(PLAN))
                 .directive(3, "clean up", assign(ABORT).addStop(PLAN))
                 .directive(3, "fence", Directive.newBuilder().setFenced(true))
@@ -314,14 +317,15 @@ class WorkerCoreTest {
 
     @Test
     void assigningAgainStartsNothing() {
-        CoreStory story = working().directive(3, "assign", assign(map(0))).directive(3, "assign", assign(map(0)));
+        WorkerCoreHarness story =
+                working().directive(3, "assign", assign(map(0))).directive(3, "assign", assign(map(0)));
 
         assertThat(story.toString()).endsWith("> term=3 assign\ndescribe job-1\n");
     }
 
     @Test
     void forgottenJobStopsItsAttempts() {
-        CoreStory story = working()
+        WorkerCoreHarness story = working()
                 .directive(3, "assign", assign(map(0)))
                 .directive(3, "forget", Directive.newBuilder().addForgetJobs("job-1"));
 
@@ -332,10 +336,10 @@ class WorkerCoreTest {
     }
 
     @Test
-    void mapOutputsGetTheLocationsThatWereToldEarlier() {
+    void mapOutputsUseLocationsReceivedEarlier() {
         WorkerLocation location =
                 WorkerLocation.newBuilder().setWorker(HOLDER).setAddress("h:1").build();
-        CoreStory story = working()
+        WorkerCoreHarness story = working()
                 .directive(
                         3,
                         "outputs",
@@ -349,7 +353,7 @@ class WorkerCoreTest {
 
     @Test
     void knownMapOutputsAreSkippedAndMissingOnesAskedFor() {
-        CoreStory story = working()
+        WorkerCoreHarness story = working()
                 .directive(3, "outputs", assign(reduce(0)).addMapOutputs(outputs(0, 5)))
                 .directive(3, "old", Directive.newBuilder().addMapOutputs(outputs(3, 5)))
                 .directive(3, "gap", Directive.newBuilder().addMapOutputs(outputs(7, 8)))
@@ -365,13 +369,13 @@ class WorkerCoreTest {
     }
 
     @Test
-    void lostOutputIsToldAgainUntilSettled() {
+    void lostOutputIsReportedUntilAcknowledged() {
         LostOutput lost = LostOutput.newBuilder()
                 .setReader(reduce(0))
                 .setLost(map(3))
                 .setCause("gone")
                 .build();
-        CoreStory story = working().directive(3, "assign", assign(reduce(0)));
+        WorkerCoreHarness story = working().directive(3, "assign", assign(reduce(0)));
         story.core().lost(lost);
         story.finished(Outcomes.failed(reduce(0), FailureKind.FETCH, "gone", ""))
                 .reports()
@@ -392,7 +396,7 @@ class WorkerCoreTest {
 
     @Test
     void splitsGoOutInOrderInReportsOfBoundedSizeBeforeTheirOutcome() {
-        CoreStory story = working().directive(3, "assign", assign(PLAN));
+        WorkerCoreHarness story = working().directive(3, "assign", assign(PLAN));
         ByteString split = ByteString.copyFrom(new byte[300 << 10]);
         for (int i = 0; i < 5; i++) {
             story.core()
@@ -412,11 +416,11 @@ class WorkerCoreTest {
     }
 
     @Test
-    void startsAreSmallNewsAndProgressAndSignsOfLifeWaitForTheHeartbeat() {
-        CoreStory story = working().directive(3, "assign", assign(map(0)));
+    void startsAreMinorUpdatesAndProgressWaitsForTheHeartbeat() {
+        WorkerCoreHarness story = working().directive(3, "assign", assign(map(0)));
         story.started(map(0));
-        assertThat(story.core().hasNews()).isFalse();
-        assertThat(story.core().hasSmallNews()).isTrue();
+        assertThat(story.core().hasUpdates()).isFalse();
+        assertThat(story.core().hasMinorUpdates()).isTrue();
         story.core().progress(map(0), 0.5);
         story.heartbeat().heartbeat();
         story.core().alive(map(0));
@@ -435,8 +439,8 @@ class WorkerCoreTest {
     }
 
     @Test
-    void drainingIsSaidInEveryReport() {
-        CoreStory story = working();
+    void everyReportCarriesTheDrainingFlag() {
+        WorkerCoreHarness story = working();
         story.core().drain();
         story.reports().heartbeat();
 
@@ -445,7 +449,7 @@ class WorkerCoreTest {
 
     @Test
     void namesThatAreNotSafeInPathsAreRefused() {
-        CoreStory story = working();
+        WorkerCoreHarness story = working();
         AttemptRef evil = AttemptNames.ref("../../etc", TaskStage.MAP, 0, 0);
 
         assertThatThrownBy(() -> story.directive(

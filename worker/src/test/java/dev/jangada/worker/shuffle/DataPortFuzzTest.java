@@ -74,7 +74,7 @@ class DataPortFuzzTest {
     @MethodSource("answers")
     @FuzzTest(maxDuration = TIME)
     void answers(byte[] bytes) {
-        AnswerStream answers = new AnswerStream(new ByteArrayInputStream(bytes));
+        ResponseStream answers = new ResponseStream(new ByteArrayInputStream(bytes));
         byte[] content = new byte[1 << 10];
         long read = 0;
         try {

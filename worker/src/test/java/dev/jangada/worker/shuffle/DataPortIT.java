@@ -5,10 +5,10 @@ import static dev.jangada.worker.TestJobs.reduce;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.jangada.engine.Segment;
 import dev.jangada.engine.run.Extent;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.run.RunWriter;
+import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.v1.AttemptRef;
@@ -57,9 +57,9 @@ class DataPortIT {
     private ShuffleService serviceOf(String worker) {
         return new ShuffleService(
                 Path.of(worker),
-                new RunFiles(),
+                new RunFileCache(),
                 () -> new ShuffleService.Identity("c1", HOLDER),
-                new DataPortGuard(Security.NONE, new RefusalCounter()));
+                new DataPortAuthorizer(Security.NONE, new RefusalCounter()));
     }
 
     @BeforeEach
@@ -138,7 +138,7 @@ class DataPortIT {
         return bytes.array();
     }
 
-    private void assertAllCome(HolderReader reader) throws Exception {
+    private void assertAllCome(ShuffleClient reader) throws Exception {
         for (int i = 0; i < RECORDS.length; i++) {
             Segment.Streamed segment = reader.next();
             assertThat(segment.mapIndex()).isEqualTo(i);
@@ -153,7 +153,7 @@ class DataPortIT {
 
     @Test
     void segmentsAskedForTogetherComeInTheirOrder() throws Exception {
-        try (HolderReader reader = new HolderReader("127.0.0.1:" + server.port(), ReaderTls.NONE)) {
+        try (ShuffleClient reader = new ShuffleClient("127.0.0.1:" + server.port(), ShuffleClientTls.NONE)) {
             reader.ask(all());
             assertAllCome(reader);
             reader.ask(all());
@@ -162,11 +162,11 @@ class DataPortIT {
     }
 
     @Test
-    void whoComesWhenAllConnectionsAreTakenWaitsForOneToEnd() throws Exception {
+    void clientWaitsWhenAllConnectionsAreTaken() throws Exception {
         InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (ShuffleServer narrow = ShuffleServer.start(anyPort, service, 1);
-                HolderReader second = new HolderReader("127.0.0.1:" + narrow.port(), ReaderTls.NONE)) {
-            try (HolderReader first = new HolderReader("127.0.0.1:" + narrow.port(), ReaderTls.NONE)) {
+                ShuffleClient second = new ShuffleClient("127.0.0.1:" + narrow.port(), ShuffleClientTls.NONE)) {
+            try (ShuffleClient first = new ShuffleClient("127.0.0.1:" + narrow.port(), ShuffleClientTls.NONE)) {
                 first.ask(all());
                 assertAllCome(first);
                 long servedOnce = service.bytesServed();
@@ -180,9 +180,9 @@ class DataPortIT {
     }
 
     @Test
-    void brokenConnectionIsFollowedByOneThatGoesOnWhereItBroke() throws Exception {
+    void fetchResumesAfterABrokenConnection() throws Exception {
         try (CuttingRelay relay = new CuttingRelay(server.port(), 400_000);
-                HolderReader reader = new HolderReader(relay.address(), ReaderTls.NONE)) {
+                ShuffleClient reader = new ShuffleClient(relay.address(), ShuffleClientTls.NONE)) {
             reader.ask(all());
             assertAllCome(reader);
             // 1.8 MB: no connection brings more than 400 kB, and nothing that was read comes again
@@ -191,9 +191,9 @@ class DataPortIT {
     }
 
     @Test
-    void holderIsUnreachableWhenNoTryBringsAnything() throws Exception {
+    void holderIsUnreachableWhenNoRetryMakesProgress() throws Exception {
         try (CuttingRelay relay = new CuttingRelay(server.port(), 5);
-                HolderReader reader = new HolderReader(relay.address(), ReaderTls.NONE)) {
+                ShuffleClient reader = new ShuffleClient(relay.address(), ShuffleClientTls.NONE)) {
             reader.ask(all());
             assertThatThrownBy(reader::next)
                     .isInstanceOf(SegmentUnavailableException.class)
@@ -201,19 +201,19 @@ class DataPortIT {
                     .isInstanceOfSatisfying(
                             FetchException.class, e -> assertThat(e.isGone()).isFalse())
                     .hasMessageContaining(relay.address());
-            assertThat(relay.connections()).isEqualTo(HolderReader.TRIES);
+            assertThat(relay.connections()).isEqualTo(ShuffleClient.MAX_TRIES);
         }
     }
 
     @Test
     void refusalLeavesTheConnectionToTheOthers() throws Exception {
         Files.delete(runFile(0));
-        try (HolderConnection connection = HolderConnection.open("127.0.0.1:" + server.port(), 1_000)) {
-            connection.ask(request(map(0)));
-            connection.ask(request(map(1)));
+        try (ShuffleConnection connection = ShuffleConnection.open("127.0.0.1:" + server.port(), 1_000)) {
+            connection.request(request(map(0)));
+            connection.request(request(map(1)));
             connection.flush();
-            assertThat(connection.answers().next().getRefusal()).contains("there is no file");
-            assertThat(connection.answers().next().getTotalBytes()).isEqualTo(written(1).length);
+            assertThat(connection.responses().next().getRefusal()).contains("there is no file");
+            assertThat(connection.responses().next().getTotalBytes()).isEqualTo(written(1).length);
         }
     }
 
@@ -238,9 +238,9 @@ class DataPortIT {
     }
 
     @Test
-    void whoAsksForTooMuchAtOnceIsLeft() {
+    void clientWithTooManyRequestsIsDisconnected() {
         EmbeddedChannel connection = new EmbeddedChannel(new RequestHandler(service));
-        Object[] many = Collections.nCopies(2 * HolderReader.REQUESTS_AHEAD + 1, request(map(1)))
+        Object[] many = Collections.nCopies(2 * ShuffleClient.REQUESTS_AHEAD + 1, request(map(1)))
                 .toArray();
         connection.writeInbound(many);
         assertThat(connection.isOpen()).isFalse();

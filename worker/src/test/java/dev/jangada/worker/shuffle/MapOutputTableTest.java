@@ -33,11 +33,11 @@ class MapOutputTableTest {
     }
 
     private static HeldOutputs held(int firstMap, int... attempts) {
-        HeldOutputsCodec.Packer held = new HeldOutputsCodec.Packer(HOLDER);
+        HeldOutputsCodec.Encoder held = new HeldOutputsCodec.Encoder(HOLDER);
         for (int i = 0; i < attempts.length; i++) {
             held.add(firstMap + i, attempts[i]);
         }
-        return held.pack();
+        return held.encode();
     }
 
     @Test
@@ -46,8 +46,8 @@ class MapOutputTableTest {
         table.apply(made(0, 1, 7));
 
         assertThat(table.version()).isEqualTo(2);
-        assertThat(table.place(0).orElseThrow().attempt()).isEqualTo(AttemptNames.ref("job-1", TaskStage.MAP, 0, 0));
-        assertThat(table.place(2)).isEmpty();
+        assertThat(table.location(0).orElseThrow().attempt()).isEqualTo(AttemptNames.ref("job-1", TaskStage.MAP, 0, 0));
+        assertThat(table.location(2)).isEmpty();
     }
 
     @Test
@@ -56,7 +56,7 @@ class MapOutputTableTest {
     }
 
     @Test
-    void lostOutputHasNoPlaceAndIsNoPartOfLaterVersions() {
+    void lostOutputHasNoLocationInLaterVersions() {
         table.apply(changes(0, 2).addHeld(held(0, 0, 0)).build());
         table.apply(changes(2, 3).addLost(0).build());
         table.apply(made(3, 4, 1));
@@ -65,7 +65,7 @@ class MapOutputTableTest {
                 .isEqualTo(2);
         assertThat(table.lastVersionOf(AttemptNames.ref("job-1", TaskStage.MAP, 0, 1)))
                 .isEqualTo(4);
-        assertThat(table.place(0).orElseThrow().attempt().getNumber()).isEqualTo(1);
+        assertThat(table.location(0).orElseThrow().attempt().getNumber()).isEqualTo(1);
     }
 
     @Test
@@ -88,9 +88,9 @@ class MapOutputTableTest {
         copy.apply(table.snapshot());
 
         assertThat(copy.version()).isEqualTo(3);
-        assertThat(copy.place(0)).isPresent().isEqualTo(table.place(0));
-        assertThat(copy.place(1)).isEmpty();
-        assertThat(copy.place(70_000)).isPresent().isEqualTo(table.place(70_000));
+        assertThat(copy.location(0)).isPresent().isEqualTo(table.location(0));
+        assertThat(copy.location(1)).isEmpty();
+        assertThat(copy.location(70_000)).isPresent().isEqualTo(table.location(70_000));
     }
 
     @Test

@@ -12,7 +12,7 @@ import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.security.Security;
 import dev.jangada.worker.TestJobs;
 import dev.jangada.worker.local.LogReader;
-import dev.jangada.worker.local.OutputMemory;
+import dev.jangada.worker.local.MapOutputMemory;
 import dev.jangada.worker.local.SandboxDirectory;
 import dev.jangada.worker.local.WorkerDirectory;
 import java.io.IOException;
@@ -38,7 +38,7 @@ class SandboxLinksTest {
     private Path directory;
 
     private SandboxDirectory sandbox(String job) throws IOException {
-        SandboxDirectory sandbox = SandboxDirectory.create(directory, OutputMemory.NONE);
+        SandboxDirectory sandbox = SandboxDirectory.create(directory, MapOutputMemory.NONE);
         sandbox.assign(job);
         return sandbox;
     }
@@ -69,9 +69,9 @@ class SandboxLinksTest {
 
             ShuffleService service = new ShuffleService(
                     directory,
-                    new RunFiles(),
+                    new RunFileCache(),
                     () -> new ShuffleService.Identity("c1", SELF),
-                    new DataPortGuard(Security.NONE, new RefusalCounter()));
+                    new DataPortAuthorizer(Security.NONE, new RefusalCounter()));
             FetchRequest fetch = FetchRequest.newBuilder()
                     .setClusterId("c1")
                     .setHolder(SELF)

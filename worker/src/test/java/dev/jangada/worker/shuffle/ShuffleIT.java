@@ -7,9 +7,9 @@ import static dev.jangada.worker.TestJobs.reduce;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.jangada.engine.Segment;
 import dev.jangada.engine.run.Extent;
 import dev.jangada.engine.run.RunFile;
+import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.SegmentUnavailableException;
 import dev.jangada.protocol.HeldOutputsCodec;
 import dev.jangada.protocol.RefusalCounter;
@@ -28,15 +28,15 @@ import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.security.Security;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.OutputArea;
-import dev.jangada.storage.Storages;
+import dev.jangada.storage.routing.Storages;
 import dev.jangada.worker.TestJobs;
+import dev.jangada.worker.attempt.AttemptControl;
+import dev.jangada.worker.attempt.AttemptListener;
+import dev.jangada.worker.job.ExecutorContext;
+import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.local.JobDirectory;
 import dev.jangada.worker.local.WorkerDirectory;
-import dev.jangada.worker.task.AttemptControl;
-import dev.jangada.worker.task.AttemptListener;
 import dev.jangada.worker.task.AttemptRunner;
-import dev.jangada.worker.task.JobRuntime;
-import dev.jangada.worker.task.TaskSite;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -95,9 +95,9 @@ class ShuffleIT {
         }
         ShuffleService service = new ShuffleService(
                 holder.path(),
-                new RunFiles(),
+                new RunFileCache(),
                 () -> new ShuffleService.Identity(served, server),
-                new DataPortGuard(Security.NONE, new RefusalCounter()));
+                new DataPortAuthorizer(Security.NONE, new RefusalCounter()));
         ShuffleServer listening =
                 ShuffleServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), service);
         opened.add(listening);
@@ -112,10 +112,10 @@ class ShuffleIT {
     }
 
     private JobRuntime runtime(WorkerToken self, String directory, String machine) {
-        TaskSite site = new TaskSite(self, machine, root.resolve(directory), 2, 4 << 20);
+        ExecutorContext context = new ExecutorContext(self, machine, root.resolve(directory), 2, 4 << 20);
         return new JobRuntime(
                 TestJobs.describe(request, MAPS, 2),
-                new JobRuntime.Surroundings(site, digests -> List.of(), new RunFiles()));
+                new JobRuntime.SharedResources(context, digests -> List.of(), new RunFileCache()));
     }
 
     private Outcome run(JobRuntime job, Assignment assignment) {
@@ -131,11 +131,11 @@ class ShuffleIT {
                         .setAddress(address)
                         .setMachine("here")
                         .setDirectory(root.resolve("w1").toString()));
-        HeldOutputsCodec.Packer held = new HeldOutputsCodec.Packer(HOLDER);
+        HeldOutputsCodec.Encoder held = new HeldOutputsCodec.Encoder(HOLDER);
         for (int map = 0; map < MAPS; map++) {
             held.add(map, 0);
         }
-        return outputs.addHeld(held.pack()).build();
+        return outputs.addHeld(held.encode()).build();
     }
 
     private Outcome reduceOn(String machine) {
@@ -158,12 +158,12 @@ class ShuffleIT {
     }
 
     private SegmentFetcher fetcher(String machine) {
-        JobOutputs known = new JobOutputs(JOB);
+        MapOutputTracker known = new MapOutputTracker(JOB);
         known.apply(outputs());
         return new SegmentFetcher(
                 new SegmentFetcher.Request(reduce(0), MAPS, MAPS),
                 new SegmentFetcher.Access(
-                        "c1", known, new LocalSegments(machine, "c1", new RunFiles()), ReaderTls.NONE),
+                        "c1", known, new LocalSegments(machine, "c1", new RunFileCache()), ShuffleClientTls.NONE),
                 new AttemptControl());
     }
 
@@ -322,11 +322,11 @@ class ShuffleIT {
         assertRefused("another cluster");
     }
 
-    private void assertRefused(String why) {
+    private void assertRefused(String reason) {
         try (SegmentFetcher segments = fetcher("elsewhere")) {
             assertThatThrownBy(segments::next)
                     .isInstanceOf(SegmentUnavailableException.class)
-                    .hasMessageContaining(why);
+                    .hasMessageContaining(reason);
         }
     }
 
@@ -356,9 +356,9 @@ class ShuffleIT {
     }
 
     private static HeldOutputs output(int map, WorkerToken holder) {
-        HeldOutputsCodec.Packer held = new HeldOutputsCodec.Packer(holder);
+        HeldOutputsCodec.Encoder held = new HeldOutputsCodec.Encoder(holder);
         held.add(map, 0);
-        return held.pack();
+        return held.encode();
     }
 
     private static WorkerToken token(String worker) {

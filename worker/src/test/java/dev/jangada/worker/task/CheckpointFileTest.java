@@ -3,15 +3,15 @@ package dev.jangada.worker.task;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.jangada.engine.Segment;
 import dev.jangada.engine.run.Extent;
 import dev.jangada.engine.run.RunFile;
 import dev.jangada.engine.task.CorruptSegmentException;
+import dev.jangada.engine.task.Segment;
 import dev.jangada.protocol.v1.Pruning;
 import dev.jangada.protocol.v1.StepDescription;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.OutputArea;
-import dev.jangada.storage.Storages;
+import dev.jangada.storage.routing.Storages;
 import dev.jangada.worker.attempt.CheckpointPart;
 import dev.jangada.worker.shuffle.FetchException;
 import java.io.IOException;

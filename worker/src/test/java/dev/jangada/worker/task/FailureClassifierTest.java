@@ -2,12 +2,13 @@ package dev.jangada.worker.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.api.JobDefinitionException;
+import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.engine.task.TaskIoException;
 import dev.jangada.engine.task.UserCodeException;
 import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.storage.StorageException;
+import dev.jangada.worker.job.ExecutorContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
@@ -15,12 +16,12 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class FailureClassifierTest {
-    private static final TaskSite SITE =
-            new TaskSite(WorkerToken.newBuilder().setWorker("w1").build(), "here", Path.of("/var/lib/w1"), 1, 1 << 20);
+    private static final ExecutorContext SITE = new ExecutorContext(
+            WorkerToken.newBuilder().setWorker("w1").build(), "here", Path.of("/var/lib/w1"), 1, 1 << 20);
 
     @Test
     void aFullDiskIsNamedWithItsWorkerAndTheRemedy() {
-        assertThat(FailureClassifier.judge(new IOException("No space left on device"), SITE, false))
+        assertThat(FailureClassifier.classify(new IOException("No space left on device"), SITE, false))
                 .isEqualTo(new FailureClassifier.FailureCause(
                         FailureKind.ENVIRONMENT,
                         "the disk of worker w1 is full (/var/lib/w1): free some space there, or give the worker a"
@@ -30,15 +31,15 @@ class FailureClassifierTest {
     @Test
     void aFullDiskOfTheOutputIsNotTakenForTheWorkers() {
         String sentence = "Cannot write /out/part: No space left on device; free some space there.";
-        IOException full = StorageException.passing(sentence, new IOException("No space left on device"));
-        assertThat(FailureClassifier.judge(new TaskIoException(full), SITE, false))
+        IOException full = StorageException.temporary(sentence, new IOException("No space left on device"));
+        assertThat(FailureClassifier.classify(new TaskIoException(full), SITE, false))
                 .isEqualTo(new FailureClassifier.FailureCause(FailureKind.ENVIRONMENT, sentence));
     }
 
     @Test
     void aReadOnlyDiskIsNamedWithItsWorkerAndTheRemedy() {
         IOException deep = new FileSystemException("/var/lib/w1/x", null, "Read-only file system");
-        assertThat(FailureClassifier.judge(new UncheckedIOException(deep), SITE, false))
+        assertThat(FailureClassifier.classify(new UncheckedIOException(deep), SITE, false))
                 .isEqualTo(new FailureClassifier.FailureCause(
                         FailureKind.ENVIRONMENT,
                         "the disk of worker w1 is read-only (/var/lib/w1): check the disk and mount it writable, or"
@@ -46,13 +47,13 @@ class FailureClassifierTest {
     }
 
     @Test
-    void whatNoOtherAttemptCanMendIsNotTriedAgainUnlessItsRecordMayBeSkipped() {
+    void permanentFailureIsRetriedOnlyIfItsRecordMayBeSkipped() {
         Throwable thrown = UserCodeException.atRecord(
                 "the map function failed at",
                 0,
                 "file a.txt, byte offset 0",
                 new JobDefinitionException("use another pattern"));
-        assertThat(FailureClassifier.judge(thrown, SITE, false).kind()).isEqualTo(FailureKind.PERMANENT);
-        assertThat(FailureClassifier.judge(thrown, SITE, true).kind()).isEqualTo(FailureKind.USER_CODE);
+        assertThat(FailureClassifier.classify(thrown, SITE, false).kind()).isEqualTo(FailureKind.PERMANENT);
+        assertThat(FailureClassifier.classify(thrown, SITE, true).kind()).isEqualTo(FailureKind.USER_CODE);
     }
 }

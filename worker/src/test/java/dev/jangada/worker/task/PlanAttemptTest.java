@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.JobDefinitionException;
+import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.engine.input.Split;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
@@ -22,10 +22,15 @@ import dev.jangada.protocol.v1.WorkerToken;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.Manifest;
 import dev.jangada.storage.OutputArea;
-import dev.jangada.storage.Storages;
+import dev.jangada.storage.routing.Storages;
 import dev.jangada.worker.TestJobs;
 import dev.jangada.worker.artifact.ArtifactException;
-import dev.jangada.worker.shuffle.RunFiles;
+import dev.jangada.worker.attempt.AttemptControl;
+import dev.jangada.worker.attempt.AttemptListener;
+import dev.jangada.worker.job.ArtifactPaths;
+import dev.jangada.worker.job.ExecutorContext;
+import dev.jangada.worker.job.JobRuntime;
+import dev.jangada.worker.shuffle.RunFileCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,7 +114,7 @@ class PlanAttemptTest {
 
     private Outcome plan(JobRequest.Builder request, int clusterSlots) {
         WorkerToken self = WorkerToken.newBuilder().setWorker("w1").setEpoch(1).build();
-        TaskSite site = new TaskSite(self, "here", root.resolve("w1"), 2, 1 << 20);
+        ExecutorContext context = new ExecutorContext(self, "here", root.resolve("w1"), 2, 1 << 20);
         JobDescription description = JobDescription.newBuilder()
                 .setJob(TestJobs.JOB)
                 .setClusterId("c1")
@@ -117,7 +122,7 @@ class PlanAttemptTest {
                 .setRequest(request)
                 .build();
         try (JobRuntime job =
-                new JobRuntime(description, new JobRuntime.Surroundings(site, artifacts, new RunFiles()))) {
+                new JobRuntime(description, new JobRuntime.SharedResources(context, artifacts, new RunFileCache()))) {
             Assignment assignment = Assignment.newBuilder()
                     .setAttempt(TestJobs.plan())
                     .setClusterSlots(clusterSlots)

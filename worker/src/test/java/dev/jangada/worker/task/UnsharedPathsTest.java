@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.jangada.data.DataSetAddress;
-import dev.jangada.data.Home;
+import dev.jangada.data.Warehouse;
 import dev.jangada.protocol.v1.Assignment;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.FailureKind;
@@ -16,9 +16,13 @@ import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.PlanChunk;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerToken;
-import dev.jangada.storage.InputUpload;
+import dev.jangada.storage.upload.InputUpload;
 import dev.jangada.worker.TestJobs;
-import dev.jangada.worker.shuffle.RunFiles;
+import dev.jangada.worker.attempt.AttemptControl;
+import dev.jangada.worker.attempt.AttemptListener;
+import dev.jangada.worker.job.ExecutorContext;
+import dev.jangada.worker.job.JobRuntime;
+import dev.jangada.worker.shuffle.RunFileCache;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,9 +96,9 @@ class UnsharedPathsTest {
     private Outcome run(String worker, String machine, Assignment.Builder assignment) throws IOException {
         WorkerToken self =
                 WorkerToken.newBuilder().setWorker(worker).setEpoch(1).build();
-        TaskSite site = new TaskSite(self, machine, root.resolve(worker), 1, 16 << 20);
-        try (JobRuntime runtime =
-                new JobRuntime(job, new JobRuntime.Surroundings(site, digests -> artifacts, new RunFiles()))) {
+        ExecutorContext context = new ExecutorContext(self, machine, root.resolve(worker), 1, 16 << 20);
+        try (JobRuntime runtime = new JobRuntime(
+                job, new JobRuntime.SharedResources(context, digests -> artifacts, new RunFileCache()))) {
             return new AttemptRunner(runtime, assignment.build(), new AttemptControl(), new Splits(splits)).run();
         }
     }
@@ -123,7 +127,7 @@ class UnsharedPathsTest {
         write("c", "two\n");
         InputUpload upload = new InputUpload();
         String input = upload.add(root.resolve("in").toString(), "in");
-        for (byte[] artifact : upload.pack()) {
+        for (byte[] artifact : upload.write()) {
             artifacts.add(Files.write(root.resolve("artifact-" + artifacts.size()), artifact));
         }
         replace("in");
@@ -186,10 +190,10 @@ class UnsharedPathsTest {
     }
 
     @Test
-    void dataSetOfTheSameNameInAnotherHomeFails() throws IOException {
-        Home home = Home.at(root.resolve("in").toString());
+    void dataSetOfTheSameNameInAnotherWarehouseFails() throws IOException {
+        Warehouse home = Warehouse.at(root.resolve("in").toString());
         home.data("set", String.class, String.class).putAll(Map.of("key", "alpha"));
-        plan(new DataSetAddress(home.place(), "set", false).toString());
+        plan(new DataSetAddress(home.location(), "set", false).toString());
         replace("in");
         home.data("set", String.class, String.class).putAll(Map.of("key", "beta"));
 

@@ -1,0 +1,54 @@
+package dev.jangada.api.internal.codec;
+
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.text.Utf8;
+
+/** Takes the columns of a line in turn. Used by one thread. */
+public final class ColumnReader {
+    private final Utf8 line;
+    private final ColumnLayout names;
+    private int at;
+    private int taken;
+
+    /** Reads a line whose number of columns is right. */
+    ColumnReader(Utf8 line, ColumnLayout names) {
+        this.line = line;
+        this.names = names;
+    }
+
+    boolean hasNext() {
+        return at <= line.length();
+    }
+
+    /** Whether one empty column is all that is left. */
+    boolean endsEmpty() {
+        return at == line.length();
+    }
+
+    public Utf8 next() {
+        int tab = line.indexOf((byte) '\t', at);
+        int end = tab < 0 ? line.length() : tab;
+        Utf8 column = line.slice(at, end);
+        at = end + 1;
+        taken++;
+        return column;
+    }
+
+    /** Passes over the next columns if all of them are empty. */
+    boolean skipEmpty(int columns) {
+        int end = at + columns - 1;
+        for (int i = at; i <= end && i < line.length(); i++) {
+            if (line.byteAt(i) != '\t') {
+                return false;
+            }
+        }
+        at = end + 1;
+        taken += columns;
+        return true;
+    }
+
+    /** The column that was taken last is not what it has to be. */
+    public JobDefinitionException invalidColumn(Utf8 column, IllegalArgumentException why) {
+        return names.invalidColumn(taken, column, why);
+    }
+}

@@ -1,0 +1,72 @@
+package dev.jangada.api.internal.codec;
+
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.type.ComponentCodecs;
+import dev.jangada.api.type.ScalarCodec;
+import dev.jangada.api.type.Type;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Encodes a Map as the List of its entries, sorted by their encoded keys: so equal maps are encoded alike. */
+public final class MapCodec extends ListCodec {
+    private final ComponentCodecs component;
+    private final FieldCodec key;
+
+    /** Whether keys are equal exactly if their encodings are, so that a plain hash map finds them. */
+    private final boolean equalsFollowsEncoding;
+
+    private record Entry(Object key, Object value) {}
+
+    public MapCodec(ComponentCodecs component, FieldCodec key, FieldCodec value) {
+        super(
+                "Map<" + key.typeName() + ", " + value.typeName() + ">",
+                component,
+                RecordCodec.of(Entry.class, List.of(key, value)));
+        this.component = component;
+        this.key = key;
+        this.equalsFollowsEncoding = key instanceof ScalarCodec single && (Object) single.type() != Type.DOUBLE;
+    }
+
+    @Override
+    public void encode(Object value, ByteSink out) {
+        Map<byte[], Entry> sorted = new TreeMap<>(Arrays::compareUnsigned);
+        int start = out.length();
+        ((Map<?, ?>) value).forEach((eachKey, eachValue) -> {
+            key.encode(component.present(eachKey), out);
+            byte[] encoded = Arrays.copyOfRange(out.bytes(), start, out.length());
+            out.truncate(start);
+            if (sorted.put(encoded, new Entry(eachKey, component.present(eachValue))) != null) {
+                throw new IllegalArgumentException(
+                        component + " has two keys that are encoded alike, as 0.0 and -0.0 are: " + eachKey);
+            }
+        });
+        super.encode(sorted.values(), out);
+    }
+
+    /** In the order of the keys, so that what user code makes of them is the same each time. */
+    @Override
+    Object of(List<Object> elements) {
+        if (!equalsFollowsEncoding) {
+            List<Map.Entry<Object, Object>> entries = elements.stream()
+                    .map(element -> Map.entry(((Entry) element).key(), ((Entry) element).value()))
+                    .toList();
+            // encode has refused duplicates.
+            return new EncodedKeyMap<>(key.typeName(), key::encode, entries, duplicate -> {});
+        }
+        Map<Object, Object> map = new LinkedHashMap<>();
+        for (Object element : elements) {
+            Entry entry = (Entry) element;
+            map.put(entry.key(), entry.value());
+        }
+        return Collections.unmodifiableMap(map);
+    }
+
+    @Override
+    public void nameColumns(String name, ColumnLayout names) {
+        names.rejectMap(name);
+    }
+}

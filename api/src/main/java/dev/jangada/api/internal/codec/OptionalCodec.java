@@ -1,0 +1,69 @@
+package dev.jangada.api.internal.codec;
+
+import dev.jangada.api.text.ByteSink;
+import java.util.Optional;
+
+/**
+ * Encodes an Optional as a mark, and its value if there is one.
+ *
+ * @param element encodes the value
+ */
+public record OptionalCodec(FieldCodec element) implements FieldCodec {
+
+    @Override
+    public String typeName() {
+        return "Optional<" + element.typeName() + ">";
+    }
+
+    @Override
+    public void encode(Object value, ByteSink out) {
+        Optional<?> optional = (Optional<?>) value;
+        if (optional.isEmpty()) {
+            out.write(ABSENT);
+        } else {
+            out.write(PRESENT);
+            element.encode(optional.get(), out);
+        }
+    }
+
+    @Override
+    public int end(byte[] bytes, int at, int end) {
+        if (at >= end) {
+            return -1;
+        }
+        return bytes[at] == ABSENT ? at + 1 : element.end(bytes, at + 1, end);
+    }
+
+    @Override
+    public Object decode(FieldReader in) {
+        return in.readMarker() == ABSENT ? Optional.empty() : Optional.of(element.decode(in));
+    }
+
+    @Override
+    public int columns() {
+        return element.columns();
+    }
+
+    /** Whether a List in it is missing or empty could not be seen. */
+    @Override
+    public void nameColumns(String name, ColumnLayout names) {
+        element.nameColumns(name, names);
+        names.requireNoList();
+    }
+
+    @Override
+    public void writeColumns(byte[] bytes, int from, int to, ColumnWriter out) {
+        if (bytes[from] == ABSENT) {
+            out.skip(columns());
+            return;
+        }
+        int start = out.length();
+        element.writeColumns(bytes, from + 1, to, out);
+        out.requireText(start);
+    }
+
+    @Override
+    public Object read(ColumnReader line) {
+        return line.skipEmpty(columns()) ? Optional.empty() : Optional.of(element.read(line));
+    }
+}

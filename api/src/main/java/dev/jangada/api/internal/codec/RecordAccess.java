@@ -1,0 +1,102 @@
+package dev.jangada.api.internal.codec;
+
+import dev.jangada.api.text.ByteSink;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Takes records of one class apart and makes them. The compiler sees through a method handle only if it is a constant, so there is a
+ * copy of {@link RecordHandles} for each class of records, in which the handles of that class are constants.
+ */
+interface RecordAccess {
+    /** The handles that a copy of {@link RecordHandles} has. */
+    record Handles(MethodHandle encode, MethodHandle decode, MethodHandle read) {}
+
+    /** Appends the encoding of a record. */
+    void encode(Object record, ByteSink out);
+
+    /** Takes a record from its encoding. */
+    Object decode(FieldReader in);
+
+    /** Takes a record from the columns of a line. */
+    Object read(ColumnReader line);
+
+    /** The access to records with these components, for which there is a constructor. */
+    static RecordAccess of(List<RecordField> fields, MethodHandle constructor) {
+        MethodHandles.Lookup lookup = MethodHandles.lookup();
+        try (InputStream code = Objects.requireNonNull(RecordAccess.class.getResourceAsStream("RecordHandles.class"))) {
+            Handles handles = new Handles(
+                    encode(lookup, fields),
+                    make(lookup, fields, checked(lookup, fields, constructor), "decode", FieldReader.class),
+                    make(lookup, fields, constructor, "read", ColumnReader.class));
+            Class<?> copy = lookup.defineHiddenClassWithClassData(code.readAllBytes(), handles, true)
+                    .lookupClass();
+            return (RecordAccess) copy.getDeclaredConstructor().newInstance();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("a class of the program itself can't be copied", e);
+        }
+    }
+
+    /** Encodes one component after the other. */
+    private static MethodHandle encode(MethodHandles.Lookup lookup, List<RecordField> fields)
+            throws ReflectiveOperationException {
+        MethodHandle all = MethodHandles.empty(MethodType.methodType(void.class, Object.class, ByteSink.class));
+        MethodHandle encode = lookup.findVirtual(
+                RecordField.class,
+                "encode",
+                MethodType.methodType(void.class, Object.class, Object.class, ByteSink.class));
+        for (int i = fields.size() - 1; i >= 0; i--) {
+            RecordField field = fields.get(i);
+            all = MethodHandles.foldArguments(all, MethodHandles.foldArguments(encode.bindTo(field), field.getter()));
+        }
+        return all;
+    }
+
+    /** Calls the constructor, and then {@link RecordField#checkUnchanged} for each component. */
+    private static MethodHandle checked(MethodHandles.Lookup lookup, List<RecordField> fields, MethodHandle constructor)
+            throws ReflectiveOperationException {
+        MethodHandle make = constructor.asType(constructor.type().changeReturnType(Object.class));
+        MethodHandle checkKept = lookup.findVirtual(
+                RecordField.class,
+                "checkKept",
+                MethodType.methodType(void.class, Object.class, Object.class, Object.class));
+        // Takes the record and all components, and returns the record.
+        MethodHandle all = MethodHandles.dropArguments(
+                MethodHandles.identity(Object.class), 1, make.type().parameterList());
+        for (int i = 0; i < fields.size(); i++) {
+            RecordField field = fields.get(i);
+            MethodHandle check = MethodHandles.foldArguments(checkKept.bindTo(field), field.getter())
+                    .asType(MethodType.methodType(
+                            void.class, Object.class, make.type().parameterType(i)));
+            all = MethodHandles.foldArguments(
+                    all, MethodHandles.permuteArguments(check, all.type().changeReturnType(void.class), 0, i + 1));
+        }
+        return MethodHandles.foldArguments(all, make);
+    }
+
+    /** Calls the constructor with what a method of the codings takes from a source for one component after the other. */
+    private static MethodHandle make(
+            MethodHandles.Lookup lookup,
+            List<RecordField> fields,
+            MethodHandle constructor,
+            String method,
+            Class<?> source)
+            throws ReflectiveOperationException {
+        MethodHandle take = lookup.findVirtual(FieldCodec.class, method, MethodType.methodType(Object.class, source));
+        MethodHandle make = MethodHandles.dropArguments(constructor, fields.size(), source);
+        for (int i = fields.size() - 1; i >= 0; i--) {
+            MethodHandle component = take.bindTo(fields.get(i).codec())
+                    .asType(MethodType.methodType(constructor.type().parameterType(i), source));
+            make = MethodHandles.foldArguments(make, i, component);
+        }
+        return make.asType(MethodType.methodType(Object.class, source));
+    }
+}

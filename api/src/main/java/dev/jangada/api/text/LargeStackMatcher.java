@@ -1,0 +1,76 @@
+package dev.jangada.api.text;
+
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.internal.text.PrintableText;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.regex.Pattern;
+
+/**
+ * Matches regular expressions in a thread with a large stack. Java's matcher calls itself for each repetition of a group, so a long
+ * text exhausts the stack of an ordinary thread. Memory is taken only for as much of the stack as is used, until the thread ends.
+ */
+final class LargeStackMatcher {
+    private static final long STACK_BYTES = 128L << 20;
+
+    private LargeStackMatcher() {}
+
+    static boolean find(Pattern pattern, CharSequence text) {
+        CompletableFuture<Boolean> found = new CompletableFuture<>();
+        Thread thread = new Thread(
+                null,
+                () -> {
+                    try {
+                        found.complete(pattern.matcher(new InterruptibleText(text, 0, text.length()))
+                                .find());
+                    } catch (RuntimeException | StackOverflowError e) {
+                        found.completeExceptionally(e);
+                    }
+                },
+                "deep-match",
+                STACK_BYTES);
+        thread.setDaemon(true);
+        try {
+            thread.start();
+            return found.get();
+        } catch (InterruptedException e) {
+            thread.interrupt();
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while a long text was matched", e);
+        } catch (ExecutionException | OutOfMemoryError e) { // the latter if there can be no such thread
+            throw new JobDefinitionException(
+                    "the pattern '" + PrintableText.ofLine(pattern.pattern()) + "' exhausts the stack on a text of "
+                            + text.length()
+                            + " characters, since Java's regular expressions go deeper with each repetition of a"
+                            + " group: repeat a set of characters instead, [ab]* for (a|b)*, or make the repetition possessive,"
+                            + " (a|b)*+",
+                    e);
+        }
+    }
+
+    /** Ends the match, which knows of no interrupts, when the thread is interrupted. */
+    private record InterruptibleText(CharSequence text, int from, int to) implements CharSequence {
+        @Override
+        public int length() {
+            return to - from;
+        }
+
+        @Override
+        public char charAt(int index) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new IllegalStateException("interrupted");
+            }
+            return text.charAt(from + index);
+        }
+
+        @Override
+        public CharSequence subSequence(int start, int end) {
+            return new InterruptibleText(text, from + start, from + end);
+        }
+
+        @Override
+        public String toString() {
+            return text.subSequence(from, to).toString();
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package dev.jangada.api.text;
+
+import java.util.Arrays;
+
+/**
+ * A set of texts that keeps a copy of their bytes in memory of its own, so views can be added as they are. A text costs 32 to 64
+ * bytes, and if it has more than 15, its own besides. It is for what a map function must know of one record, such as the words that
+ * a document has shown already. Used by one thread.
+ *
+ * <p>A text of up to 15 bytes is all in its slot, so that to look for it costs one cache miss.
+ */
+public final class Utf8Set {
+
+    private static final int INITIAL_CAPACITY = 1 << 6;
+    private static final int MAX_ARRAY_LENGTH = Integer.MAX_VALUE - 8;
+    /** Longs in a slot. */
+    private static final int SLOT = 2;
+
+    private static final int INLINE = SLOT * Long.BYTES - 1;
+    /** Where the length of a short text is in its second long, plus one. */
+    private static final int LENGTH_SHIFT = Long.SIZE - Byte.SIZE;
+    /** There for a longer text, whose number is below it, from 1 on; its first long is its hash. */
+    private static final long OUT_OF_LINE = 0xffL << LENGTH_SHIFT;
+
+    /** Open addressing. The second long of a free slot is 0. */
+    private long[] slots = new long[INITIAL_CAPACITY * SLOT];
+
+    private int size;
+
+    /** Longer texts one after the other. */
+    private byte[] bytes = new byte[INITIAL_CAPACITY];
+    /** Where each of them ends; the next one begins there. */
+    private int[] ends = new int[INITIAL_CAPACITY];
+
+    private int outOfLineCount;
+
+    /**
+     * Adds a text.
+     *
+     * @return whether it was not there yet
+     * @throws IllegalStateException when texts longer than 15 bytes have 2 GiB together
+     */
+    public boolean add(Utf8 text) {
+        boolean inline = text.length() <= INLINE;
+        long first = inline ? word(text, 0) : text.hashCode();
+        long second = inline ? second(text) : OUT_OF_LINE;
+        int slot = inline ? find(first, second) : find(text, first);
+        if (slots[slot + 1] != 0) {
+            return false;
+        }
+        slots[slot] = first;
+        slots[slot + 1] = inline ? second : OUT_OF_LINE | append(text);
+        if (++size > slots.length / (2 * SLOT)) {
+            grow();
+        }
+        return true;
+    }
+
+    /** Whether a text was added. */
+    public boolean contains(Utf8 text) {
+        int slot = text.length() <= INLINE ? find(word(text, 0), second(text)) : find(text, text.hashCode());
+        return slots[slot + 1] != 0;
+    }
+
+    /** How many texts there are. */
+    public int size() {
+        return size;
+    }
+
+    /** Removes all texts and keeps the memory for others. */
+    public void clear() {
+        Arrays.fill(slots, 0);
+        size = 0;
+        outOfLineCount = 0;
+    }
+
+    private static long word(Utf8 text, int from) {
+        return Tokenizers.word(text.bytes(), text.offset() + from, text.length() - from);
+    }
+
+    private static long second(Utf8 text) {
+        return word(text, Long.BYTES) | (text.length() + 1L) << LENGTH_SHIFT;
+    }
+
+    /** The slot of a short text, or the free one that it would take. */
+    private int find(long first, long second) {
+        int slot = home(first, second);
+        while (slots[slot + 1] != 0 && (slots[slot] != first || slots[slot + 1] != second)) {
+            slot = next(slot);
+        }
+        return slot;
+    }
+
+    /** The slot of a longer text, or the free one that it would take. */
+    private int find(Utf8 text, long hash) {
+        int slot = home(hash, OUT_OF_LINE);
+        while (slots[slot + 1] != 0
+                && !(slots[slot] == hash && isOutOfLine(slots[slot + 1]) && isEqual((int) slots[slot + 1], text))) {
+            slot = next(slot);
+        }
+        return slot;
+    }
+
+    private int home(long first, long second) {
+        return (int) Tokenizers.hash(first, second) & (slots.length - SLOT);
+    }
+
+    private int next(int slot) {
+        return (slot + SLOT) & (slots.length - SLOT);
+    }
+
+    private static boolean isOutOfLine(long second) {
+        return (second & OUT_OF_LINE) == OUT_OF_LINE;
+    }
+
+    private boolean isEqual(int number, Utf8 text) {
+        int from = text.offset();
+        return Arrays.equals(bytes, start(number), ends[number - 1], text.bytes(), from, from + text.length());
+    }
+
+    private int start(int number) {
+        return number == 1 ? 0 : ends[number - 2];
+    }
+
+    /** Copies a longer text; returns its number. */
+    private int append(Utf8 text) {
+        int start = start(outOfLineCount + 1);
+        long end = (long) start + text.length();
+        if (end > MAX_ARRAY_LENGTH) {
+            throw new IllegalStateException("a Utf8Set holds at most 2 GiB of long texts");
+        }
+        if (end > bytes.length) {
+            bytes = Arrays.copyOf(bytes, (int) Math.min(MAX_ARRAY_LENGTH, Math.max(end, bytes.length * 2L)));
+        }
+        if (outOfLineCount == ends.length) {
+            ends = Arrays.copyOf(ends, outOfLineCount * 2);
+        }
+        System.arraycopy(text.bytes(), text.offset(), bytes, start, text.length());
+        ends[outOfLineCount++] = (int) end;
+        return outOfLineCount;
+    }
+
+    private void grow() {
+        long[] old = slots;
+        slots = new long[old.length * 2];
+        for (int from = 0; from < old.length; from += SLOT) {
+            long second = old[from + 1];
+            if (second != 0) {
+                int slot = home(old[from], isOutOfLine(second) ? OUT_OF_LINE : second);
+                while (slots[slot + 1] != 0) {
+                    slot = next(slot);
+                }
+                slots[slot] = old[from];
+                slots[slot + 1] = second;
+            }
+        }
+    }
+}

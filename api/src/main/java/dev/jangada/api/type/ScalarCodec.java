@@ -1,0 +1,96 @@
+package dev.jangada.api.type;
+
+import dev.jangada.api.internal.codec.ColumnLayout;
+import dev.jangada.api.internal.codec.ColumnReader;
+import dev.jangada.api.internal.codec.ColumnWriter;
+import dev.jangada.api.internal.codec.EscapedBytes;
+import dev.jangada.api.internal.codec.FieldCodec;
+import dev.jangada.api.internal.codec.FieldReader;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.text.Utf8;
+
+/**
+ * Encodes a component that is one column in text, by the type of its values. A record, since the compiler trusts the fields of those
+ * to stay as they are, see {@code RecordHandles}.
+ *
+ * @param typeName the type as it is declared
+ * @param type the type of the values
+ * @param decoder of that type: one is enough for all threads, since those of these types have no state
+ * @param isEscaped whether it is text that others follow, so that its end has to be seen
+ */
+public record ScalarCodec(String typeName, ScalarType<Object> type, Type.Decoder<Object> decoder, boolean isEscaped)
+        implements FieldCodec {
+
+    /** A coding is used only with values of the class that it is chosen for. */
+    @SuppressWarnings("unchecked")
+    public static ScalarCodec of(String typeName, ScalarType<?> type, boolean isLast) {
+        ScalarType<Object> erased = (ScalarType<Object>) type;
+        return new ScalarCodec(typeName, erased, erased.decoder(), !isLast && type.length() == ScalarType.ANY_LENGTH);
+    }
+
+    @Override
+    public void encode(Object value, ByteSink out) {
+        int start = out.length();
+        type.encode(value, out);
+        if (isEscaped) {
+            EscapedBytes.escape(out, start);
+        }
+    }
+
+    @Override
+    public int end(byte[] bytes, int at, int end) {
+        if (isEscaped) {
+            return EscapedBytes.end(bytes, at, end);
+        }
+        return type.length() == ScalarType.ANY_LENGTH ? end : at + type.length();
+    }
+
+    @Override
+    public Object decode(FieldReader in) {
+        byte[] bytes = in.bytes();
+        int next = end(bytes, in.position(), in.end());
+        int from = in.advanceTo(next);
+        if (!isEscaped) {
+            return decode(bytes, from, next);
+        } else if (EscapedBytes.hasNoEscapes(bytes, from, next)) {
+            return decode(bytes, from, next - EscapedBytes.END_BYTES);
+        }
+        byte[] plain = EscapedBytes.unescape(bytes, from, next);
+        return decode(plain, 0, plain.length);
+    }
+
+    private Object decode(byte[] bytes, int from, int to) {
+        Object value = decoder.decode(bytes, from, to - from);
+        return value instanceof Utf8 view ? view.copy() : value;
+    }
+
+    @Override
+    public int columns() {
+        return 1;
+    }
+
+    @Override
+    public void nameColumns(String name, ColumnLayout names) {
+        names.add(name);
+    }
+
+    @Override
+    public void writeColumns(byte[] bytes, int from, int to, ColumnWriter out) {
+        if (isEscaped) {
+            byte[] plain = EscapedBytes.unescape(bytes, from, to);
+            type.render(plain, 0, plain.length, out.next());
+        } else {
+            type.render(bytes, from, to - from, out.next());
+        }
+    }
+
+    @Override
+    public Object read(ColumnReader line) {
+        Utf8 column = line.next();
+        try {
+            return type.parse(column);
+        } catch (IllegalArgumentException e) {
+            throw line.invalidColumn(column, e);
+        }
+    }
+}

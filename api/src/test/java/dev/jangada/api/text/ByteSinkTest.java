@@ -1,0 +1,63 @@
+package dev.jangada.api.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class ByteSinkTest {
+
+    @Test
+    void writesStringsOfAnyLengthAndScriptAsTheJdkDoes() {
+        Random random = new Random(7);
+        ByteSink sink = new ByteSink(1);
+        ByteArrayOutputStream expected = new ByteArrayOutputStream();
+        for (int i = 0; i < 20_000; i++) {
+            String text = text(random);
+            sink.writeUtf8(text);
+            expected.writeBytes(text.getBytes(StandardCharsets.UTF_8));
+            if (i % 50 == 0) {
+                assertThat(sink.bytes()).startsWith(expected.toByteArray());
+                assertThat(sink.length()).isEqualTo(expected.size());
+                sink.clear();
+                expected.reset();
+            }
+        }
+    }
+
+    /** The JDK writes a question mark for each, so that words which differ would be counted as one. */
+    @Test
+    void rejectsUnpairedSurrogates() {
+        ByteSink sink = new ByteSink(1);
+
+        for (String text : List.of("\ud83d", "smile \ud83d", "\ude00 smile", "a\ud83d\ud83d\ude00")) {
+            assertThatThrownBy(() -> sink.writeUtf8(text))
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageContaining("half a character (\\ud");
+            assertThatThrownBy(() -> Utf8.of(text)).isInstanceOf(IllegalArgumentException.class);
+        }
+        assertThat(sink.length()).isZero();
+
+        sink.writeUtf8("\ud83d\ude00");
+        assertThat(sink.length()).isEqualTo(4);
+    }
+
+    /** Mostly ASCII; else with a character of any other kind somewhere. */
+    private static String text(Random random) {
+        StringBuilder text = new StringBuilder();
+        int length = random.nextInt(random.nextBoolean() ? 10 : 40);
+        for (int i = 0; i < length; i++) {
+            text.append((char) random.nextInt(128));
+        }
+        if (length > 0 && random.nextInt(4) == 0) {
+            int bits = 8 + random.nextInt(9);
+            char any = (char) random.nextInt(1 << bits);
+            text.setCharAt(random.nextInt(length), Character.isSurrogate(any) ? 'ä' : any);
+        }
+        return text.toString();
+    }
+}

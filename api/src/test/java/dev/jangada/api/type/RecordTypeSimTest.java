@@ -1,0 +1,114 @@
+package dev.jangada.api.type;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.text.Utf8;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Records of random classes: their encodings compare as they do, and both these and lines of text give them back. */
+class RecordTypeSimTest {
+    private static final long SEED = 20261222;
+    private static final int CLASSES = 60;
+    private static final int PAIRS = 200;
+
+    @TempDir
+    private Path directory;
+
+    @SuppressWarnings("unchecked")
+    private static RecordType<Record> type(Class<? extends Record> record) {
+        return (RecordType<Record>) Type.record(record);
+    }
+
+    private static byte[] encoded(RecordType<Record> type, Object record) {
+        ByteSink sink = new ByteSink(16);
+        type.encode((Record) record, sink);
+        return Arrays.copyOf(sink.bytes(), sink.length());
+    }
+
+    @Test
+    void randomRecordsKeepTheirOrderAndRoundTrip() throws Exception {
+        System.out.println("RecordTypeSimTest seed " + SEED);
+        Random random = new Random(SEED);
+        List<Class<? extends Record>> classes = RandomRecords.compile(CLASSES, random, directory);
+        RandomValues values = new RandomValues(random);
+        int lines = 0;
+        for (Class<? extends Record> each : classes) {
+            RecordType<Record> type = type(each);
+            if (random.nextBoolean()) {
+                seeMany(type, values.any(each));
+            }
+            for (int i = 0; i < PAIRS; i++) {
+                Object a = values.any(each);
+                Object b = values.like(each, Optional.of(a));
+                assertOrder(type, each, a, b);
+                lines += assertComesBack(type, each, a) ? 1 : 0;
+                damage(type, encoded(type, a), random);
+            }
+        }
+        assertThat(lines).as("records that text can show").isGreaterThan(CLASSES * PAIRS / 10);
+    }
+
+    /** So that records of the class are encoded and made in the way that is for many. */
+    private static void seeMany(RecordType<Record> type, Object value) {
+        for (int i = 0; i < 2_000; i++) {
+            encoded(type, value);
+        }
+    }
+
+    private static void assertOrder(RecordType<Record> type, Class<?> record, Object a, Object b) {
+        byte[] first = encoded(type, a);
+        byte[] second = encoded(type, b);
+        assertThat(Integer.signum(Arrays.compareUnsigned(first, second)))
+                .as("%s: %s and %s", type.name(), a, b)
+                .isEqualTo(Integer.signum(RandomValues.compare(record, a, b)));
+    }
+
+    /** Whether text can show the record, too. */
+    private static boolean assertComesBack(RecordType<Record> type, Class<?> record, Object value) {
+        byte[] encoded = encoded(type, value);
+        Object decoded = type.decoder().decode(encoded, 0, encoded.length);
+        assertThat(RandomValues.compare(record, decoded, value))
+                .as("%s: %s from %s", type.name(), decoded, value)
+                .isZero();
+        try {
+            type.checkText(true);
+        } catch (JobDefinitionException e) {
+            assertThat(e).hasMessageContaining("can't be a line of text: its component c");
+            return false;
+        }
+        ByteSink line = new ByteSink(16);
+        int columns = type.renderColumns(encoded, 0, encoded.length, line);
+        String text = new String(line.bytes(), 0, line.length(), StandardCharsets.ISO_8859_1);
+        if (columns != text.chars().filter(c -> c == '\t').count() + 1 || text.endsWith("\r")) {
+            return false; // The engine refuses the first, and the second is how lines from Windows end.
+        }
+        Object read = type.parse(Utf8.wrap(line.bytes(), 0, line.length()));
+        assertThat(RandomValues.compare(record, read, value))
+                .as("%s: %s from the line %s", type.name(), read, text)
+                .isZero();
+        return true;
+    }
+
+    /** Whatever the bytes are: they are some record, or are refused. */
+    private static void damage(RecordType<Record> type, byte[] encoded, Random random) {
+        byte[] damaged = Arrays.copyOf(encoded, random.nextInt(encoded.length + 2));
+        if (damaged.length > 0) {
+            damaged[random.nextInt(damaged.length)] = (byte) (random.nextInt(4) - 1);
+        }
+        try {
+            type.decoder().decode(damaged, 0, damaged.length);
+            type.render(damaged, 0, damaged.length, new ByteSink(16));
+        } catch (IllegalArgumentException e) {
+            assertThat(e).message().containsPattern("end too early|is no int|has no constant|there is no second");
+        }
+    }
+}

@@ -1,0 +1,244 @@
+package dev.jangada.api.type;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.text.Utf8;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Records survive encoding, and their encodings compare as their components do in turn. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class RecordTypeTest {
+    private static final long SEED = 4711;
+    private static final int PAIRS = 20_000;
+
+    @SuppressWarnings("ArrayRecordComponent") // what is tested
+    private record All(String text, byte[] bytes, long number, int small, double real, boolean flag, Utf8 rest) {}
+
+    private record Visit(String user, long time) {}
+
+    private static final RecordType<All> ALL = Type.record(All.class);
+    private static final Comparator<All> ORDER = Comparator.comparing(
+                    (All all) -> all.text().getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned)
+            .thenComparing(All::bytes, Arrays::compareUnsigned)
+            .thenComparing(All::number)
+            .thenComparing(All::small)
+            .thenComparing(All::real, Double::compare)
+            .thenComparing(All::flag)
+            .thenComparing(All::rest);
+
+    private static <T> byte[] encoded(Type<T> type, T value) {
+        ByteSink sink = new ByteSink(16);
+        type.encode(value, sink);
+        return Arrays.copyOf(sink.bytes(), sink.length());
+    }
+
+    /** Short texts of few different bytes, so that beginnings are shared and 0x00, 0x01 and 0xFF are frequent. */
+    private static byte[] bytes(Random random) {
+        byte[] alphabet = {0, 1, 2, 'a', (byte) 0xfe, (byte) 0xff};
+        byte[] bytes = new byte[random.nextInt(4)];
+        for (int i = 0; i < bytes.length; i++) {
+            bytes[i] = alphabet[random.nextInt(alphabet.length)];
+        }
+        return bytes;
+    }
+
+    private static String text(Random random) {
+        char[] alphabet = {0, 1, 'a', '\u00ff', '\u20ac'};
+        StringBuilder text = new StringBuilder();
+        for (int i = random.nextInt(4); i > 0; i--) {
+            text.append(alphabet[random.nextInt(alphabet.length)]);
+        }
+        return text.toString();
+    }
+
+    private static All random(Random random) {
+        long[] numbers = {Long.MIN_VALUE, -1, 0, 1, Long.MAX_VALUE};
+        double[] reals = {Double.NEGATIVE_INFINITY, -1.5, 0.0, 1e300, Double.NaN};
+        return new All(
+                text(random),
+                bytes(random),
+                numbers[random.nextInt(numbers.length)],
+                random.nextInt(3) - 1,
+                reals[random.nextInt(reals.length)],
+                random.nextBoolean(),
+                Utf8.wrap(bytes(random)));
+    }
+
+    @Test
+    void encodingsCompareAsComponentsDo() {
+        System.out.println("RecordTypeTest seed " + SEED);
+        Random random = new Random(SEED);
+        for (int i = 0; i < PAIRS; i++) {
+            All a = random(random);
+            All b = random(random);
+            assertThat(Integer.signum(Arrays.compareUnsigned(encoded(ALL, a), encoded(ALL, b))))
+                    .as("%s and %s", a, b)
+                    .isEqualTo(Integer.signum(ORDER.compare(a, b)));
+        }
+    }
+
+    /** Workers of two versions share a job while a cluster is upgraded. */
+    @Test
+    void encodingsAreStable() {
+        All all = new All("a\0", new byte[] {1}, -1, 1, -2.0, true, Utf8.of("b\0"));
+        assertThat(HexFormat.of().formatHex(encoded(ALL, all)))
+                .isEqualTo("6100010000" + "010000" + "7fffffffffffffff" + "8000000000000001" + "3fffffffffffffff" + "01"
+                        + "6200");
+        record New(Kind kind, Instant time, Optional<Visit> visit, List<String> tags, Map<Integer, Boolean> flags) {}
+        New nested = new New(
+                Kind.B, Instant.ofEpochSecond(-1, 256), Optional.of(new Visit("u", 0)), List.of("t"), Map.of(1, true));
+        assertThat(HexFormat.of().formatHex(encoded(Type.record(New.class), nested)))
+                .isEqualTo("0001" + "7fffffffffffffff00000100" + "01" + "750000" + "8000000000000000" + "01" + "740000"
+                        + "00" + "01" + "8000000000000001" + "01" + "00");
+    }
+
+    private enum Kind {
+        A,
+        B
+    }
+
+    @Test
+    void recordsSurviveEncoding() {
+        Random random = new Random(SEED);
+        Type.Decoder<All> decoder = ALL.decoder();
+        for (int i = 0; i < PAIRS; i++) {
+            All all = random(random);
+            byte[] encoded = encoded(ALL, all);
+            assertThat(ORDER.compare(decoder.decode(encoded, 0, encoded.length), all))
+                    .isZero();
+        }
+    }
+
+    @Test
+    void aRecordIsShownWithTabs() {
+        Type<Visit> visits = Type.record(Visit.class);
+        byte[] encoded = encoded(visits, new Visit("zoe", -7));
+        ByteSink shown = new ByteSink(16);
+        visits.render(encoded, 0, encoded.length, shown);
+        assertThat(Utf8.wrap(shown.bytes(), 0, shown.length())).hasToString("zoe\t-7");
+        assertThat(visits.name()).isEqualTo("Visit(String user, long time)");
+    }
+
+    private record Odd(String name, Set<String> list) {}
+
+    private record None() {}
+
+    private record Bare(@SuppressWarnings("rawtypes") List list) {}
+
+    private record Pair<A>(A first, long second) {}
+
+    private record Pairs(Pair<String> pair) {}
+
+    private record Arrayed(Map<byte[], Long> counts) {}
+
+    private record Tree(String name, List<Tree> children) {}
+
+    private record Hen(Optional<Egg> egg) {}
+
+    private record Egg(Map<String, Hen> hens) {}
+
+    static Stream<Arguments> whatCannotBe() {
+        return Stream.of(
+                Arguments.of(Odd.class, "component list of record", "Odd: its type java.util.Set", "use String"),
+                Arguments.of(None.class, "None is no record with components", ""),
+                Arguments.of(Bare.class, "component list", "has to say of what it is, such as List<String>"),
+                Arguments.of(Pairs.class, "component first of record", "Pair: its type A has no order that is known"),
+                Arguments.of(Arrayed.class, "component counts", "use Utf8 for its keys"),
+                Arguments.of(Tree.class, "component children", "a Tree would contain others without end"),
+                Arguments.of(Hen.class, "component hens", "a Hen would contain others without end"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("whatCannotBe")
+    void unsupportedComponentsAreNamed(Class<? extends Record> record, String component, String reason) {
+        assertThatThrownBy(() -> Type.record(record))
+                .isInstanceOf(JobDefinitionException.class)
+                .hasMessageContainingAll(component, reason);
+    }
+
+    private record Tagged(Visit visit, List<String> tags, Map<String, Long> counts) {}
+
+    @Test
+    void nullComponentsAreNamed() {
+        Map<String, Long> counts = new HashMap<>();
+        counts.put("a", nothing());
+        Visit visit = new Visit("zoe", 1);
+        assertNamed(
+                new Tagged(new Visit(nothing(), 1), List.of(), Map.of()),
+                "component user of Visit[user=null, time=1] is null");
+        assertNamed(new Tagged(visit, nothing(), Map.of()), "component tags of Tagged[");
+        assertNamed(
+                new Tagged(visit, Arrays.asList("a", nothing()), Map.of()),
+                "component tags of record",
+                "Tagged has null in it");
+        assertNamed(new Tagged(visit, List.of(), counts), "component counts of record", "Tagged has null in it");
+    }
+
+    private static void assertNamed(Tagged tagged, String... message) {
+        assertThatThrownBy(() -> encoded(Type.record(Tagged.class), tagged))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll(message);
+    }
+
+    private record Counts(Map<Double, Long> counts) {}
+
+    @Test
+    void equalMapsAreEncodedAlikeAndKeysThatBecomeOneAreRefused() {
+        Map<Double, Long> counts = new LinkedHashMap<>();
+        counts.put(2.0, 1L);
+        counts.put(0.0, 2L);
+        Type<Counts> type = Type.record(Counts.class);
+        assertThat(encoded(type, new Counts(counts))).isEqualTo(encoded(type, new Counts(new TreeMap<>(counts))));
+        counts.put(-0.0, 3L);
+        assertThatThrownBy(() -> encoded(type, new Counts(counts)))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("two keys that are encoded alike");
+    }
+
+    @SuppressWarnings({"NullAway", "TypeParameterUnusedInFormals"})
+    private static <T> T nothing() {
+        return null;
+    }
+
+    @Test
+    void aNumberThatIsNoIntIsRefused() {
+        record Small(int number) {}
+        byte[] large = encoded(Type.LONG, Integer.MAX_VALUE + 1L);
+        assertThatThrownBy(() -> Type.record(Small.class).decoder().decode(large, 0, large.length))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessage("2147483648 is no int");
+    }
+
+    @Test
+    void damagedBytesAreRefused() {
+        Type.Decoder<Visit> decoder = Type.record(Visit.class).decoder();
+        byte[] whole = encoded(Type.record(Visit.class), new Visit("zoe", 1));
+        for (int length = 0; length < whole.length; length++) {
+            int cut = length;
+            assertThatThrownBy(() -> decoder.decode(whole, 0, cut))
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageContaining("end too early");
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package dev.jangada.chaos.check;
+
+import dev.jangada.chaos.fault.Roles;
+import dev.jangada.client.Jangada;
+import dev.jangada.client.JangadaException;
+import dev.jangada.client.MastersStatus;
+import dev.jangada.client.MastersStatus.Master;
+import dev.jangada.client.WorkerStatus;
+import dev.jangada.client.address.HostPort;
+import dev.jangada.client.address.MasterAddresses;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** Describes the health of a cluster as its clients see it. Thread-safe. */
+public final class HealthProbe {
+    private static final Duration CALL_TIMEOUT = Duration.ofMillis(1_500);
+    private static final long POLL_MILLIS = 250;
+    private static final Set<String> ACTIVE_ROLES = Set.of("LEADER", "FOLLOWER");
+
+    private final String addresses;
+    private final List<String> masters;
+    private final List<String> workers;
+
+    /**
+     * Of a cluster that should have these nodes.
+     *
+     * @param addresses where its masters are
+     * @param masters their ids
+     * @param workers the ids of its workers
+     */
+    public HealthProbe(String addresses, List<String> masters, List<String> workers) {
+        this.addresses = addresses;
+        this.masters = List.copyOf(masters);
+        this.workers = List.copyOf(workers);
+    }
+
+    /** A client with little patience. */
+    private Jangada connect() {
+        return Jangada.over(MasterAddresses.parse(addresses), CALL_TIMEOUT, CALL_TIMEOUT);
+    }
+
+    /** The masters as one of them sees them: the one that knows of the leader of the latest term; empty if none answers. */
+    public Optional<MastersStatus> masters() {
+        MasterAddresses all = MasterAddresses.parse(addresses);
+        List<MastersStatus> views = new ArrayList<>();
+        for (HostPort address : all.addresses()) {
+            Optional<MastersStatus> view = masters(new MasterAddresses(List.of(address), all.security()));
+            if (view.filter(HealthProbe::isComplete).isPresent()) {
+                return view;
+            }
+            view.ifPresent(views::add);
+        }
+        return views.stream()
+                .max(Comparator.comparingLong(
+                        status -> leader(status).map(Master::term).orElse(0L)));
+    }
+
+    /** Whether every master has just told the one who was asked what it is: then the others can add nothing. */
+    private static boolean isComplete(MastersStatus view) {
+        return leader(view).isPresent()
+                && view.masters().stream().allMatch(master -> master.alive() && ACTIVE_ROLES.contains(master.role()));
+    }
+
+    private static Optional<MastersStatus> masters(MasterAddresses one) {
+        try (Jangada client = Jangada.over(one, CALL_TIMEOUT, CALL_TIMEOUT)) {
+            return Optional.of(client.masters());
+        } catch (JangadaException e) {
+            return Optional.empty(); // down, or cut off
+        }
+    }
+
+    private static Optional<Master> leader(MastersStatus status) {
+        return status.masters().stream()
+                .filter(master -> master.role().equals("LEADER") && master.alive())
+                .max(Comparator.comparingLong(Master::term));
+    }
+
+    /** Who is who now, as far as any master knows. One that was cut off may still call itself leader: the term decides. */
+    public Roles roles() {
+        Optional<String> leader = masters().flatMap(HealthProbe::leader).map(Master::id);
+        List<String> followers = new ArrayList<>(masters);
+        leader.ifPresent(followers::remove);
+        return new Roles(leader, followers, workers);
+    }
+
+    /** What is not as it should be, a few words each; empty if the cluster is whole. */
+    public List<String> problems() {
+        List<String> missing = new ArrayList<>();
+        try (Jangada client = connect()) {
+            Map<String, String> roles = client.masters().masters().stream()
+                    .collect(Collectors.toMap(Master::id, master -> master.alive() ? master.role() : "CLOSED"));
+            masters.stream()
+                    .filter(master -> !ACTIVE_ROLES.contains(roles.getOrDefault(master, "UNKNOWN")))
+                    .forEach(master -> missing.add(master + " is " + roles.getOrDefault(master, "UNKNOWN")));
+            if (!roles.containsValue("LEADER")) {
+                missing.add("nobody leads");
+            }
+            Set<String> attached = client.workers().stream()
+                    .filter(worker -> worker.attached() && worker.state().equals("ACTIVE"))
+                    .map(WorkerStatus::id)
+                    .collect(Collectors.toSet());
+            workers.stream()
+                    .filter(worker -> !attached.contains(worker))
+                    .forEach(worker -> missing.add(worker + " is not with the leader"));
+        } catch (JangadaException e) {
+            missing.add(String.valueOf(e.getMessage()));
+        }
+        return missing;
+    }
+
+    /**
+     * Waits until nothing is missing.
+     *
+     * @return what is still missing when the patience is over; empty if the cluster is whole
+     */
+    public List<String> awaitHealthy(Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        List<String> missing = problems();
+        try {
+            while (!missing.isEmpty() && System.nanoTime() < deadline) {
+                TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+                missing = problems();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return missing;
+    }
+}

@@ -1,0 +1,114 @@
+package dev.jangada.cli;
+
+import dev.jangada.cli.cluster.LocalClusterException;
+import dev.jangada.cli.config.SettingsException;
+import dev.jangada.cli.terminal.CommandException;
+import dev.jangada.cli.terminal.ExitCode;
+import dev.jangada.cli.terminal.InterruptHook;
+import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.client.InterruptedCallException;
+import dev.jangada.client.InvalidJobException;
+import dev.jangada.client.JangadaException;
+import dev.jangada.client.JobCancelledException;
+import dev.jangada.client.NoLeaderException;
+import dev.jangada.client.WaitTimedOutException;
+import dev.jangada.storage.StorageException;
+import picocli.CommandLine;
+import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/** Turns what went wrong into one sentence and an exit code; shows a stack trace only when asked to. */
+final class ErrorHandler implements IExecutionExceptionHandler, IParameterExceptionHandler {
+    private final Terminal terminal;
+
+    ErrorHandler(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public int handleParseException(ParameterException e, String[] args) {
+        CommandLine command = e.getCommandLine();
+        terminal.printMessage(message(e));
+        if (e instanceof UnmatchedArgumentException unmatched) {
+            UnmatchedArgumentException.printSuggestions(unmatched, Terminal.writer(terminal.err()));
+        }
+        terminal.err().println("See: " + command.getCommandSpec().qualifiedName() + " --help");
+        return ExitCode.USAGE;
+    }
+
+    private static String message(ParameterException e) {
+        String message = e.getMessage() == null ? e.toString() : e.getMessage();
+        return message.isEmpty() ? message : Character.toLowerCase(message.charAt(0)) + message.substring(1);
+    }
+
+    @Override
+    public int handleExecutionException(Exception e, CommandLine command, ParseResult result) {
+        boolean verbose = isVerbose(result);
+        if (InterruptHook.isEnding()) {
+            return ExitCode.INTERRUPTED;
+        }
+        if (hasUserMessage(e)) {
+            terminal.printMessage(String.valueOf(e.getMessage()));
+        } else {
+            terminal.printMessage("this should not have happened: " + e + (verbose ? "" : " (--verbose shows where)"));
+        }
+        if (verbose) {
+            e.printStackTrace(terminal.err());
+        }
+        return exitCode(e);
+    }
+
+    /** What to say when the process itself cannot go on. */
+    static String describe(Error e) {
+        if (e instanceof OutOfMemoryError && String.valueOf(e.getMessage()).contains("native thread")) {
+            return "the system lets this process have no more threads: raise the limit of the user (ulimit -u) or of the"
+                    + " container (--pids-limit), 500 are enough";
+        }
+        if (e instanceof OutOfMemoryError) {
+            return "this process ran out of memory (" + e.getMessage()
+                    + "): give it more, such as JANGADA_JAVA_OPTS=-Xmx2g";
+        }
+        return "this should not have happened: " + e;
+    }
+
+    private static boolean hasUserMessage(Exception e) {
+        return e instanceof CommandException
+                || e instanceof JangadaException
+                || e instanceof StorageException
+                || e instanceof LocalClusterException
+                || e instanceof SettingsException;
+    }
+
+    static int exitCode(Exception e) {
+        if (e instanceof CommandException known) {
+            return known.exitCode();
+        } else if (e instanceof SettingsException) {
+            return ExitCode.USAGE;
+        } else if (e instanceof NoLeaderException) {
+            return ExitCode.NO_LEADER;
+        } else if (e instanceof JobCancelledException) {
+            return ExitCode.CANCELLED;
+        } else if (e instanceof WaitTimedOutException) {
+            return ExitCode.TIMED_OUT;
+        } else if (e instanceof InterruptedCallException) {
+            return ExitCode.INTERRUPTED;
+        } else if (e instanceof InvalidJobException invalid && invalid.fault() == InvalidJobException.Fault.REQUEST) {
+            return ExitCode.USAGE;
+        }
+        return ExitCode.FAILED;
+    }
+
+    private static boolean isVerbose(ParseResult result) {
+        for (ParseResult level = result; ; level = level.subcommand()) {
+            if (level.hasMatchedOption("--verbose")) {
+                return true;
+            }
+            if (!level.hasSubcommand()) {
+                return false;
+            }
+        }
+    }
+}

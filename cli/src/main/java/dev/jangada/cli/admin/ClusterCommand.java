@@ -1,0 +1,273 @@
+package dev.jangada.cli.admin;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import dev.jangada.cli.cluster.ClusterLayout;
+import dev.jangada.cli.cluster.ClusterLayout.MasterNode;
+import dev.jangada.cli.cluster.LocalCluster;
+import dev.jangada.cli.cluster.LocalSecurity;
+import dev.jangada.cli.options.OutputOption;
+import dev.jangada.cli.options.WarehouseOption;
+import dev.jangada.cli.render.Table;
+import dev.jangada.cli.terminal.CommandException;
+import dev.jangada.cli.terminal.ExitCode;
+import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.protocol.v1.ListMastersResponse;
+import dev.jangada.protocol.v1.MasterInfo;
+import dev.jangada.protocol.v1.WorkerInfo;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code jangada cluster}. */
+@Command(
+        name = "cluster",
+        addMethodSubcommands = false,
+        description =
+                "Keep a cluster of processes on this machine, to try things on: masters m1, m2 ..., workers w1 ...",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  jangada cluster start --dir /tmp/jangada --masters 3 --workers 2",
+            "  jangada cluster kill m2 --dir /tmp/jangada",
+            "  jangada cluster restart m2 --dir /tmp/jangada",
+            "  jangada cluster stop --dir /tmp/jangada"
+        })
+public final class ClusterCommand {
+    private static final int DEFAULT_MASTERS = 3;
+    private static final int DEFAULT_WORKERS = 2;
+    private static final String DEFAULT_EXECUTOR = "process";
+
+    private final Terminal terminal;
+
+    public ClusterCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    /** Holds the options that name a cluster's directory. */
+    static final class DirectoryOption {
+        @Option(
+                names = "--dir",
+                paramLabel = "DIR",
+                description = "where the cluster is kept (default: ${DEFAULT-VALUE})",
+                defaultValue = "${sys:user.home}/.jangada/cluster")
+        private Path directory = Path.of("");
+
+        @SuppressWarnings("UnusedVariable") // read by whoever reports an error
+        @Option(names = "--verbose", description = "say more, with stack traces")
+        private boolean verbose;
+    }
+
+    /** Holds the options for the size of a new cluster. */
+    static final class SizeOptions {
+        @Option(names = "--masters", paramLabel = "N", description = "number of masters, an odd one (default: 3)")
+        private @Nullable Integer masters;
+
+        @Option(names = "--workers", paramLabel = "N", description = "number of workers (default: 2)")
+        private @Nullable Integer workers;
+
+        @Option(
+                names = "--slots",
+                paramLabel = "N",
+                description = "attempts at a time for each worker (default: its cores)")
+        private @Nullable Integer slots;
+
+        @Option(
+                names = "--executor",
+                paramLabel = "process|in-process",
+                description = "where the code of jobs runs: in a JVM for each job (default), or in the worker's own")
+        private @Nullable String executor;
+
+        boolean isGiven() {
+            return masters != null || workers != null || slots != null || executor != null;
+        }
+
+        LocalCluster.Size size() {
+            int masterCount = masters == null ? DEFAULT_MASTERS : masters;
+            int workerCount = workers == null ? DEFAULT_WORKERS : workers;
+            String where = executor == null ? DEFAULT_EXECUTOR : executor;
+            if (masterCount < 1 || masterCount > 9 || masterCount % 2 == 0) {
+                throw CommandException.usage("--masters is 1, 3, 5, 7 or 9, not " + masterCount
+                        + ": an even number survives no more failures than one less");
+            }
+            if (workerCount < 0 || workerCount > 99) {
+                throw CommandException.usage("--workers is 0 to 99, not " + workerCount);
+            }
+            if (slots != null && slots < 1) {
+                throw CommandException.usage("--slots is at least 1, not " + slots);
+            }
+            if (!where.equals("process") && !where.equals("in-process")) {
+                throw CommandException.usage("--executor is process or in-process, not " + where);
+            }
+            return new LocalCluster.Size(masterCount, workerCount, slots == null ? 0 : slots, where);
+        }
+    }
+
+    @Command(name = "start", description = "Start a cluster, or what does not run of one; prints what --masters needs.")
+    void start(
+            @Mixin DirectoryOption place,
+            @Mixin SizeOptions extent,
+            @Mixin WarehouseOption home,
+            @Option(
+                            names = "--security",
+                            paramLabel = "certificates|none",
+                            description =
+                                    "none lets everybody on this machine in (default: certificates, which it makes)")
+                    @Nullable
+                    SecurityOptions security) {
+        LocalCluster cluster =
+                LocalCluster.openOrCreate(place.directory, extent.size(), extent.isGiven(), terminal::printMessage);
+        if (home.isGiven() || cluster.plan().home().isEmpty()) {
+            cluster.keepDataIn(home.find(terminal, Optional.empty()).location());
+        }
+        if (!cluster.secure(
+                        security == null ? LocalSecurity.isSecureByDefault() : security == SecurityOptions.CERTIFICATES)
+                && security != null) {
+            throw new CommandException(ExitCode.FAILED, "the cluster runs with other security: stop it first");
+        }
+        List<String> started = cluster.start();
+        if (started.isEmpty()) {
+            terminal.printMessage("the cluster in " + cluster.directory() + " runs already");
+        }
+        printAddresses(cluster);
+    }
+
+    enum SecurityOptions {
+        CERTIFICATES,
+        NONE
+    }
+
+    private void printAddresses(LocalCluster cluster) {
+        ClusterLayout plan = cluster.plan();
+        terminal.printMessage("kept in " + cluster.directory() + "; console: "
+                + cluster.security().console(plan.masters().get(0).http()));
+        cluster.warnings().forEach(warning -> terminal.printMessage("WARNING: " + warning));
+        terminal.out().println(cluster.masters());
+        terminal.out().flush();
+    }
+
+    @Command(name = "stop", description = "End all processes, with no wait for jobs; their data stays.")
+    void stop(@Mixin DirectoryOption place) {
+        LocalCluster cluster = LocalCluster.open(place.directory, terminal::printMessage);
+        List<String> stopped = cluster.stop();
+        terminal.printMessage(
+                stopped.isEmpty()
+                        ? "nothing of the cluster in " + cluster.directory() + " was running"
+                        : "stopped " + String.join(", ", stopped));
+    }
+
+    @Command(name = "kill", description = "End processes by SIGKILL.")
+    void kill(
+            @Parameters(paramLabel = "NAME", arity = "1..*", description = "such as m2 or w1") List<String> names,
+            @Mixin DirectoryOption place) {
+        LocalCluster cluster = LocalCluster.open(place.directory, terminal::printMessage);
+        cluster.requireNames(names);
+        for (String name : names) {
+            terminal.printMessage(cluster.kill(name) ? "killed " + name : name + " was not running");
+        }
+    }
+
+    @Command(
+            name = "restart",
+            description = "End processes gently, one after the other, and start each again with its data.")
+    void restart(
+            @Parameters(paramLabel = "NAME", arity = "0..*", description = "such as m2; all if left out") @Nullable
+                    List<String> names,
+            @Mixin DirectoryOption place) {
+        LocalCluster cluster = LocalCluster.open(place.directory, terminal::printMessage);
+        if (names == null || names.isEmpty()) {
+            cluster.restartAll();
+        } else {
+            cluster.requireNames(names);
+            names.forEach(cluster::restart);
+        }
+        printAddresses(cluster);
+    }
+
+    @Command(name = "status", description = "Show the processes and their roles.")
+    void status(@Mixin DirectoryOption place, @Mixin OutputOption form) {
+        LocalCluster cluster = LocalCluster.open(place.directory, terminal::printMessage);
+        List<Row> rows = rows(cluster);
+        if (form.json()) {
+            terminal.out().println(json(cluster, rows));
+            terminal.out().flush();
+            return;
+        }
+        Table table = new Table("NAME", "PID#", "STATE", "ADDRESS", "LOG");
+        rows.forEach(row -> table.row(
+                row.name(),
+                row.pid().isPresent() ? row.pid().getAsLong() : "",
+                row.state(),
+                row.address(),
+                cluster.directory().resolve("logs").resolve(row.name() + ".log")));
+        table.print(terminal.out());
+    }
+
+    /** One process as it is now. */
+    private record Row(String name, OptionalLong pid, String state, String address) {}
+
+    private static List<Row> rows(LocalCluster cluster) {
+        Optional<ListMastersResponse> masters = cluster.askMasters();
+        List<WorkerInfo> workers = masters.isPresent() ? cluster.askWorkers() : List.of();
+        List<Row> rows = new ArrayList<>();
+        for (MasterNode master : cluster.plan().masters()) {
+            String role = masters.stream()
+                    .flatMap(response -> response.getMastersList().stream())
+                    .filter(info -> info.getId().equals(master.id()))
+                    .map(MasterInfo::getRole)
+                    .findFirst()
+                    .orElse("RUNNING");
+            rows.add(row(cluster, master.id(), role, master.api()));
+        }
+        for (String worker : cluster.plan().workers()) {
+            String state = workers.stream()
+                    .filter(info -> info.getId().equals(worker))
+                    .map(info -> info.getAttached() ? info.getState() : "DETACHED")
+                    .findFirst()
+                    .orElse("RUNNING");
+            rows.add(row(cluster, worker, state, ""));
+        }
+        return rows;
+    }
+
+    private static Row row(LocalCluster cluster, String name, String stateIfRunning, String address) {
+        Optional<Long> pid = cluster.pid(name);
+        return new Row(
+                name,
+                pid.map(OptionalLong::of).orElse(OptionalLong.empty()),
+                pid.isPresent() ? stateIfRunning : "STOPPED",
+                address);
+    }
+
+    private static String json(LocalCluster cluster, List<Row> rows) {
+        StringWriter text = new StringWriter();
+        try (JsonGenerator json = new JsonFactory().createGenerator(text).useDefaultPrettyPrinter()) {
+            json.writeStartObject();
+            json.writeStringField("directory", cluster.directory().toString());
+            json.writeStringField("masters", cluster.masters());
+            json.writeArrayFieldStart("processes");
+            for (Row row : rows) {
+                json.writeStartObject();
+                json.writeStringField("name", row.name());
+                json.writeNumberField("pid", row.pid().orElse(0));
+                json.writeStringField("state", row.state());
+                json.writeStringField("address", row.address());
+                json.writeEndObject();
+            }
+            json.writeEndArray();
+            json.writeEndObject();
+        } catch (IOException e) {
+            throw new UncheckedIOException("writing JSON to memory failed", e);
+        }
+        return text.toString();
+    }
+}

@@ -1,0 +1,84 @@
+package dev.jangada.cli.admin;
+
+import com.google.protobuf.Message;
+import dev.jangada.protocol.v1.Argument;
+import dev.jangada.protocol.v1.AttemptInfo;
+import dev.jangada.protocol.v1.JobInfo;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Removes from answers and logs what may be secret. What users' code and data can have written is left out whole, for nobody can
+ * tell a secret there; in the rest, values of arguments and what looks like a password are replaced.
+ */
+final class Redactor {
+    private static final String REDACTED = "(left out)";
+    private static final Set<String> FIELDS = Set.of("value", "failure_log_tail");
+
+    /** Shorter values would match everywhere. */
+    private static final int MIN_SECRET_LENGTH = 6;
+
+    /** The first group of each stays. */
+    private static final List<Pattern> FORMS = List.of(
+            Pattern.compile(
+                    "(?s)((?:Exception|Error)\\b|can't help:|last as \\S+ on \\S+:|last on \\S+:|is FAILED \\(\\w+\\):).+"),
+            Pattern.compile("(?s)(key )[\"'].+"),
+            Pattern.compile("(://)[^/@\\s]+(?=@)"),
+            Pattern.compile("(?i)((?:password|passwd|secret|token|signature|credential|key)\\w*=)[^\\s&;,]+"));
+
+    /** A line that a server has begun itself, or a frame of a stack; others go on with a message that may be a user's. */
+    private static final Pattern OWN_LINE =
+            Pattern.compile("\\d{4}-\\d\\d-\\d\\dT.* level=.*|\\{\"time\".*|\tat [\\w.$/@<>]+\\(.*\\)");
+
+    private final List<String> secrets;
+
+    Redactor(List<JobInfo> jobs) {
+        secrets = jobs.stream()
+                .flatMap(job -> job.getArgumentsList().stream())
+                .map(Argument::getValue)
+                .filter(value -> value.length() >= MIN_SECRET_LENGTH)
+                .distinct()
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .toList();
+    }
+
+    Message of(Message message) {
+        Message.Builder clean = message.toBuilder();
+        message.getAllFields()
+                .forEach((field, value) -> clean.setField(
+                        field,
+                        value instanceof String && FIELDS.contains(field.getName()) ? REDACTED : ofValue(value)));
+        return clean.build();
+    }
+
+    private Object ofValue(Object value) {
+        if (value instanceof List<?> list) {
+            return list.stream().map(this::ofValue).toList();
+        } else if (value instanceof AttemptInfo attempt && attempt.getState().equals("FAILED")) {
+            return of(attempt.toBuilder().setEndReason(REDACTED).build());
+        } else if (value instanceof Message message) {
+            return of(message);
+        }
+        return value instanceof String text ? ofText(text) : value;
+    }
+
+    String ofLog(String log) {
+        return log.lines()
+                .map(line -> !OWN_LINE.matcher(line).matches() ? REDACTED : line.startsWith("\t") ? line : ofText(line))
+                .collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    private String ofText(String text) {
+        String clean = text;
+        for (Pattern form : FORMS) {
+            clean = form.matcher(clean).replaceAll("$1 " + REDACTED);
+        }
+        for (String secret : secrets) {
+            clean = clean.replace(secret, REDACTED);
+        }
+        return clean;
+    }
+}

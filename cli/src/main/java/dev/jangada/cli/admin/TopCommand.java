@@ -1,0 +1,69 @@
+package dev.jangada.cli.admin;
+
+import dev.jangada.cli.options.ClusterOptions;
+import dev.jangada.cli.options.ClusterReader;
+import dev.jangada.cli.render.Format;
+import dev.jangada.cli.render.StatusReport;
+import dev.jangada.cli.terminal.ExitCode;
+import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.protocol.v1.JobInfo;
+import dev.jangada.protocol.v1.ListJobsRequest;
+import dev.jangada.protocol.v1.StatusResponse;
+import dev.jangada.protocol.v1.WorkerInfo;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code jangada top}. */
+@Command(name = "top", description = "Show the busiest workers and the live jobs each second, until Ctrl-C.")
+public final class TopCommand implements Callable<Integer> {
+    private static final String CLEAR = "\u001b[H\u001b[J";
+    private static final int ROWS = 10;
+
+    @Option(names = "--once", description = "show one screen and end, as without a terminal")
+    private boolean once;
+
+    @Mixin
+    private ClusterOptions options = new ClusterOptions();
+
+    private final Terminal terminal;
+
+    public TopCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        try (ClusterReader cluster = new ClusterReader(terminal, options)) {
+            boolean isLive = !once && terminal.interactive();
+            cluster.follow(() -> {
+                StatusResponse status = cluster.status();
+                List<WorkerInfo> workers = cluster.workers().getWorkersList().stream()
+                        .sorted(Comparator.comparingInt(WorkerInfo::getLiveAttempts)
+                                .reversed())
+                        .limit(ROWS)
+                        .toList();
+                List<JobInfo> jobs = cluster.jobs(
+                        ListJobsRequest.newBuilder().setState("LIVE").setLimit(ROWS));
+                if (isLive) {
+                    terminal.err().print(CLEAR);
+                    terminal.err().flush();
+                }
+                terminal.out()
+                        .println(Format.dateTime(Instant.now()) + "  " + Format.count(status.getLiveJobs(), "live job")
+                                + ", " + Format.count(status.getReadyTasks(), "task") + " waiting");
+                StatusReport.print("", status.getVerdict(), terminal.out());
+                terminal.out().println();
+                StatusReport.load(workers).print(terminal.out());
+                terminal.out().println();
+                StatusReport.jobs(jobs).print(terminal.out());
+                return !isLive;
+            });
+            return ExitCode.SUCCEEDED;
+        }
+    }
+}

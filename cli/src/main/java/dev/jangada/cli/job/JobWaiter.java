@@ -1,0 +1,138 @@
+package dev.jangada.cli.job;
+
+import dev.jangada.cli.options.OutputOption;
+import dev.jangada.cli.render.JobReport;
+import dev.jangada.cli.render.ProgressView;
+import dev.jangada.cli.terminal.ExitCode;
+import dev.jangada.cli.terminal.InterruptHook;
+import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.client.Jangada;
+import dev.jangada.client.JangadaException;
+import dev.jangada.client.JobStatus;
+import dev.jangada.client.WaitTimedOutException;
+import dev.jangada.client.internal.rpc.JobWatch;
+import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.client.internal.rpc.StatusDecoder;
+import dev.jangada.protocol.v1.JobInfo;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Waits for one job in the foreground and reports its end. */
+final class JobWaiter {
+    /** Of a job that has had no attempt by then, it says what that waits for. */
+    private static final int BEGIN_SECONDS = 5;
+
+    private final Terminal terminal;
+    private final MasterClient client;
+    private final String job;
+    private final Optional<String> commandSuffix;
+    private Consumer<JobStatus> successReport;
+    private boolean mustConverge;
+    private Runnable successCheck = () -> {};
+    private volatile boolean isWaiting;
+
+    /**
+     * Waits for nothing yet.
+     *
+     * @param commandSuffix what follows the job in commands about it, if the cluster outlives this process
+     */
+    JobWaiter(Terminal terminal, MasterClient client, String job, Optional<String> commandSuffix) {
+        this.terminal = terminal;
+        this.client = client;
+        this.job = job;
+        this.commandSuffix = commandSuffix;
+        this.successReport = end -> JobReport.success(end, terminal.out());
+    }
+
+    /** Replaces the usual summary of a job that has succeeded. */
+    JobWaiter reportingSuccess(Consumer<JobStatus> report) {
+        successReport = report;
+        return this;
+    }
+
+    /** Takes a loop that has not settled for a failure, which the exit code says. */
+    JobWaiter requireConvergence(boolean isWanted) {
+        mustConverge = isWanted;
+        return this;
+    }
+
+    /** Runs a check before a success is reported. The check throws if the success must not be reported. */
+    JobWaiter onSuccess(Runnable check) {
+        successCheck = check;
+        return this;
+    }
+
+    /** Waits, reports, and returns the exit code. */
+    int await(Optional<Duration> limit, OutputOption form, boolean verbose) {
+        ProgressView progress = ProgressView.of(terminal);
+        if (commandSuffix.isPresent()) {
+            CompletableFuture.delayedExecutor(BEGIN_SECONDS, TimeUnit.SECONDS).execute(this::explainDelayedStart);
+        }
+        try {
+            JobInfo end = client.watch(
+                    job,
+                    new JobWatch.Options(
+                            limit,
+                            Jangada.WAIT_TIMEOUT,
+                            info -> {
+                                JobStatus status = StatusDecoder.job(info);
+                                isWaiting = status.attempts().started() == 0 && !status.isTerminal();
+                                progress.onStatus(status);
+                            },
+                            progress::onNotice));
+            progress.finish();
+            return InterruptHook.isEnding() ? ExitCode.INTERRUPTED : report(end, form, verbose);
+        } catch (WaitTimedOutException e) {
+            progress.finish();
+            terminal.printMessage(
+                    e.getMessage() + commandSuffix.map(this::resumeHint).orElse(""));
+            return ExitCode.TIMED_OUT;
+        } finally {
+            isWaiting = false;
+            progress.finish();
+        }
+    }
+
+    private void explainDelayedStart() {
+        try {
+            if (isWaiting) {
+                client.explain(job).getWaitingList().forEach(terminal::printMessage);
+            }
+        } catch (JangadaException | IllegalStateException e) {
+            // The wait meets the same, or is over.
+        }
+    }
+
+    /** What a person can do about a job that goes on without this process. */
+    String resumeHint(String suffix) {
+        return ". Watch it: jangada jobs watch " + job + suffix + "  Cancel it: jangada jobs cancel " + job + suffix;
+    }
+
+    private int report(JobInfo info, OutputOption form, boolean verbose) {
+        JobStatus end = StatusDecoder.job(info);
+        if (end.state() == dev.jangada.client.JobState.SUCCEEDED) {
+            successCheck.run();
+        }
+        form.print(terminal, info, () -> {
+            if (end.state() == dev.jangada.client.JobState.SUCCEEDED) {
+                successReport.accept(end);
+            }
+        });
+        return switch (end.state()) {
+            case SUCCEEDED ->
+                mustConverge && JobReport.hasNotConverged(end) ? ExitCode.NOT_CONVERGED : ExitCode.SUCCEEDED;
+            case CANCELLED -> {
+                terminal.printMessage(job + " was cancelled" + (end.reason().isEmpty() ? "" : ": " + end.reason()));
+                yield ExitCode.CANCELLED;
+            }
+            default -> {
+                JobReport.failure(
+                        end, commandSuffix.map(suffix -> "jangada jobs explain " + job + suffix), verbose, terminal);
+                yield ExitCode.FAILED;
+            }
+        };
+    }
+}

@@ -1,0 +1,86 @@
+package dev.jangada.cli.job;
+
+import dev.jangada.cli.options.ClusterOptions;
+import dev.jangada.cli.options.OutputOption;
+import dev.jangada.cli.options.WarehouseOption;
+import dev.jangada.cli.render.PlanReport;
+import dev.jangada.cli.terminal.CommandException;
+import dev.jangada.cli.terminal.ExitCode;
+import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.client.Job;
+import dev.jangada.client.internal.shipping.JobSubmission;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.loader.ClassLoaderHandoff;
+import dev.jangada.worker.task.PlanPreview;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code jangada plan}. */
+@Command(
+        name = "plan",
+        description =
+                "Show which steps a job would take, and what would move between workers. The job is not run; some of"
+                        + " its functions are tried on a sample of the input.",
+        footerHeading = "%nExamples:%n",
+        footer = {
+            "  jangada plan visits-by-country visits=visits.tsv users=users.tsv",
+            "  jangada plan com.example.TopUsers visits --jar jobs.jar --slots 16",
+        })
+public final class PlanCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    private JobCommandLine jobCommandLine = new JobCommandLine();
+
+    @Option(
+            names = "--slots",
+            paramLabel = "N",
+            description = "how many tasks the cluster runs at a time; default: the processors of this machine")
+    private @Nullable Integer slots;
+
+    @Mixin
+    private OutputOption form = new OutputOption();
+
+    @Mixin
+    private ClusterOptions cluster = new ClusterOptions();
+
+    @Mixin
+    private WarehouseOption warehouse = new WarehouseOption();
+
+    public PlanCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        int atOnce = slots == null
+                ? Runtime.getRuntime().availableProcessors()
+                : JobCommandLine.atLeastOne("--slots", slots);
+        Job job;
+        try {
+            job = jobCommandLine.job("plan");
+        } catch (IllegalArgumentException e) {
+            throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
+        }
+        try {
+            JobSubmission.Preview preview =
+                    JobSubmission.preview(job, () -> warehouse.find(terminal, cluster.masters(terminal)));
+            PlanReport report = new PlanReport(job.name(), PlanPreview.of(preview.graph(), preview.request(), atOnce));
+            if (form.json()) {
+                terminal.out().println(report.json());
+            } else {
+                report.print(terminal.out());
+            }
+        } catch (IOException | TaskException e) {
+            throw new CommandException(ExitCode.FAILED, String.valueOf(e.getMessage()), e);
+        } finally {
+            ClassLoaderHandoff.clear();
+        }
+        terminal.out().flush();
+        return ExitCode.SUCCEEDED;
+    }
+}

@@ -1,0 +1,62 @@
+package dev.jangada.cli.logging;
+
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
+import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.LayoutBase;
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import org.slf4j.LoggerFactory;
+
+/** Lays out each entry of a log as one line of JSON: time, level, logger, thread, message, its keys, and the exception. */
+public final class JsonLogLayout extends LayoutBase<ILoggingEvent> {
+    private static final JsonFactory JSON = new JsonFactory();
+
+    /** From now on the process logs so. */
+    public static void use() {
+        LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
+        LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
+        encoder.setContext(context);
+        encoder.setLayout(new JsonLogLayout());
+        encoder.setCharset(StandardCharsets.UTF_8);
+        encoder.start();
+        context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME)
+                .iteratorForAppenders()
+                .forEachRemaining(appender -> {
+                    if (appender instanceof ConsoleAppender<ILoggingEvent> console) {
+                        console.setEncoder(encoder);
+                    }
+                });
+    }
+
+    @Override
+    public String doLayout(ILoggingEvent entry) {
+        StringWriter line = new StringWriter();
+        try (JsonGenerator json = JSON.createGenerator(line)) {
+            json.writeStartObject();
+            json.writeStringField("time", entry.getInstant().toString());
+            json.writeStringField("level", entry.getLevel().toString());
+            json.writeStringField("logger", entry.getLoggerName());
+            json.writeStringField("thread", entry.getThreadName());
+            json.writeStringField("message", entry.getFormattedMessage());
+            if (entry.getKeyValuePairs() != null) {
+                for (var pair : entry.getKeyValuePairs()) {
+                    json.writeStringField(pair.key, String.valueOf(pair.value));
+                }
+            }
+            if (entry.getThrowableProxy() != null) {
+                json.writeStringField("exception", ThrowableProxyUtil.asString(entry.getThrowableProxy()));
+            }
+            json.writeEndObject();
+        } catch (IOException e) {
+            throw new UncheckedIOException("writing JSON to memory failed", e);
+        }
+        return line + "\n";
+    }
+}

@@ -1,0 +1,147 @@
+package dev.jangada.cli.render;
+
+import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.client.JobStatus;
+import dev.jangada.client.Stage;
+import dev.jangada.client.StageProgress;
+import dev.jangada.protocol.RemovalJob;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Formats the report of an ended job. */
+public final class JobReport {
+    private static final String INPUT_RECORDS = "map.input.records";
+    private static final String SKIPPED_RECORDS = "jangada.records.skipped";
+    private static final String LOOPS_UNSETTLED = "jangada.loops.unsettled";
+    private static final int LOG_LINES = 20;
+
+    private JobReport() {}
+
+    /** What has become of a job, in a sentence. */
+    public static String headline(JobStatus job) {
+        String state = switch (job.state()) {
+            case SUBMITTED -> "waits to be planned";
+            case PLANNING -> "is being planned";
+            case RUNNING -> "is running, " + ProgressText.brief(job) + " done";
+            case PUBLISHING -> "is publishing its output";
+            case SUCCEEDED -> "has succeeded";
+            case CANCELLING -> "is being cancelled";
+            case CANCELLED -> "was cancelled";
+            case FAILING -> "is failing";
+            case FAILED -> "has failed";
+        };
+        return job.id() + " (" + PrintableText.ofLine(job.name()) + ") " + state
+                + (job.reason().isEmpty() ? "" : ": " + job.reason());
+    }
+
+    /** The summary of a job that has succeeded. */
+    public static void success(JobStatus job, PrintStream to) {
+        to.println(PrintableText.ofLine(job.name()) + " succeeded in "
+                + job.duration().map(Format::duration).orElse("an unknown time") + ": " + tasks(job) + ", "
+                + attempts(job));
+        List<String> read = new ArrayList<>();
+        if (job.inputFiles() > 0) {
+            read.add(Format.count(job.inputFiles(), "file"));
+            read.add(Format.bytes(job.inputBytes()));
+        }
+        Long records = job.counters().get(INPUT_RECORDS);
+        if (records != null && job.steps().isEmpty()) { // later steps read what the first ones have made
+            read.add(Format.count(records, "record"));
+        }
+        to.println("  read    " + (read.isEmpty() ? "nothing" : String.join(", ", read)));
+        long skipped = job.counters().getOrDefault(SKIPPED_RECORDS, 0L);
+        if (skipped > 0) {
+            to.println("  note    left out " + Format.count(skipped, "record") + " at which the program failed twice");
+        }
+        if (hasNotConverged(job)) {
+            to.println("  note    a loop ended with its last round, and would have gone on: allow more rounds");
+        }
+        if (job.output().isPresent()) {
+            to.println("  wrote   " + Format.count(job.parts().size(), "part") + ", " + Format.bytes(job.outputBytes())
+                    + ", " + Format.count(job.outputRecords(), "record"));
+            to.println("  output  " + job.output().get());
+        }
+        to.flush();
+    }
+
+    /** Whether a loop has ended with its last round, though no condition held that would have ended it. */
+    public static boolean hasNotConverged(JobStatus job) {
+        return job.counters().getOrDefault(LOOPS_UNSETTLED, 0L) > 0;
+    }
+
+    private static String tasks(JobStatus job) {
+        if (job.steps().isPresent()) {
+            JobStatus.Steps steps = job.steps().get();
+            return steps.areInOneTask() ? "all steps in one task" : Format.count(steps.number(), "step");
+        }
+        List<String> parts = new ArrayList<>();
+        for (StageProgress stage : job.stages()) {
+            if (stage.tasks() > 0 && (stage.stage() == Stage.MAP || stage.stage() == Stage.REDUCE)) {
+                parts.add(Format.count(stage.tasks(), stage.stage().name().toLowerCase(Locale.ROOT) + " task"));
+            }
+        }
+        return parts.isEmpty() ? Format.count(job.tasks(), "task") : String.join(", ", parts);
+    }
+
+    private static String attempts(JobStatus job) {
+        List<String> troubles = new ArrayList<>();
+        if (job.attempts().failed() > 0) {
+            troubles.add(job.attempts().failed() + " failed");
+        }
+        if (job.attempts().lost() > 0) {
+            troubles.add(job.attempts().lost() + " lost with their worker");
+        }
+        if (job.failovers() > 0) {
+            troubles.add(Format.count(job.failovers(), "failover"));
+        }
+        ProgressText.restarts(job).ifPresent(troubles::add);
+        return Format.count(job.attempts().started(), "attempt")
+                + (troubles.isEmpty() ? "" : " (" + String.join(", ", troubles) + ")");
+    }
+
+    /**
+     * Why a job has failed, in one paragraph, and the end of the log of the attempt that failed it.
+     *
+     * @param explain the command that tells more, if the cluster lives on
+     * @param stackTraces whether lines of stack traces are shown
+     */
+    public static void failure(JobStatus job, Optional<String> explain, boolean stackTraces, Terminal terminal) {
+        StringBuilder text = new StringBuilder(job.id())
+                .append(" (")
+                .append(PrintableText.ofLine(job.name()))
+                .append(") failed: ")
+                .append(sentence(job.reason()));
+        // A removal publishes nothing, and a job that was ended while it published may have an output.
+        job.output()
+                .filter(output -> !job.definition().equals(RemovalJob.DEFINITION))
+                .filter(output -> !job.reason().contains("may have been published"))
+                .ifPresent(output ->
+                        text.append(" Nothing was published at ").append(output).append('.'));
+        explain.ifPresent(command -> text.append(" What happened in detail: ").append(command));
+        terminal.printMessage(text.toString());
+        List<String> log = Arrays.stream(job.failureLogTail().split("\r?\n"))
+                .filter(line -> !line.isBlank() && (stackTraces || !isTrace(line)))
+                .toList();
+        if (!log.isEmpty()) {
+            terminal.err().println("The end of its log:");
+            log.subList(Math.max(0, log.size() - LOG_LINES), log.size())
+                    .forEach(line -> terminal.err().println("  | " + line));
+        }
+        terminal.err().flush();
+    }
+
+    private static String sentence(String reason) {
+        String text = reason.strip();
+        return text.isEmpty() ? "no reason was given." : text.endsWith(".") ? text : text + ".";
+    }
+
+    private static boolean isTrace(String line) {
+        String text = line.strip();
+        return text.startsWith("at ") || (text.startsWith("... ") && text.endsWith(" more"));
+    }
+}

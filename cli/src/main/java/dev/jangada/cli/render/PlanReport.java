@@ -1,0 +1,182 @@
+package dev.jangada.cli.render;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.jangada.api.type.Type;
+import dev.jangada.engine.split.ShuffleEstimate;
+import dev.jangada.planner.physical.MapBranch;
+import dev.jangada.planner.physical.StepLabel;
+import dev.jangada.planner.shuffle.Shuffle;
+import dev.jangada.worker.task.PlanPreview;
+import dev.jangada.worker.task.PlanPreview.Step;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Formats the forecast of a job, with warnings about what may be slow. */
+public record PlanReport(String job, PlanPreview forecast) {
+    /** Less is moved in no time. */
+    private static final long LARGE_SHUFFLE_BYTES = 100_000_000;
+    /** How many times as much as the others a task may get before that is worth a word. */
+    private static final int SKEW_FACTOR = 2;
+    /** Less may be chance, for samples have some thousand pairs. */
+    private static final double MIN_SHARE = 0.02;
+    /** What takes all values of a key, where a function that merges two of them may do. */
+    private static final Set<String> OF_GROUPS = Set.of("reduce", "mapGroups", "flatMapGroups");
+
+    private static final Pattern INNERMOST = Pattern.compile("\\([^()]*\\)");
+
+    /** Steps that are repeated, by their numbers. */
+    private record Loop(int first, int last, StepLabel.Loop label) {}
+
+    public void print(PrintStream to) {
+        String read = forecast.files() == 0
+                ? "no input"
+                : Format.count(forecast.files(), "file") + " of " + Format.bytes(forecast.bytes());
+        to.println(job + ": " + Format.count(forecast.steps().size(), "step") + ", " + read);
+        for (Loop loop : loops()) {
+            String which = loop.first() == loop.last()
+                    ? "Step " + loop.first() + " is"
+                    : "Steps " + loop.first() + (loop.last() == loop.first() + 1 ? " and " : " to ") + loop.last()
+                            + " are";
+            to.println(which + " repeated, at most " + Format.count(loop.label().maxIterations(), "time") + ": "
+                    + loop.label().callSite());
+        }
+        if (forecast.isSmall()) {
+            to.println("For so little input one task takes all steps. With --reducers N they have tasks of their own.");
+        }
+        to.println();
+        Table table = new Table("STEP#", "COMPUTES", "READS", "MOVES", "MAPS#", "REDUCES#");
+        for (Step step : forecast.steps()) {
+            table.row(
+                    number(step),
+                    step.plan().label().callSite(),
+                    String.join(", ", sources(step)),
+                    step.plan().shuffle().map(shuffle -> moved(shuffle, step)).orElse(""),
+                    step.forecast().maps(),
+                    step.reduces());
+        }
+        table.print(to);
+        List<String> warnings = warnings();
+        if (!warnings.isEmpty()) {
+            to.println();
+            warnings.forEach(warning -> to.println("* " + warning));
+        }
+    }
+
+    private int number(Step step) {
+        return forecast.steps().indexOf(step) + 1;
+    }
+
+    private List<Loop> loops() {
+        List<Loop> loops = new ArrayList<>();
+        for (int number = 1; number <= forecast.steps().size(); number++) {
+            Optional<StepLabel.Loop> label =
+                    forecast.steps().get(number - 1).plan().label().loop();
+            int last = loops.size() - 1;
+            if (label.isPresent() && last >= 0 && loops.get(last).label().equals(label.get())) {
+                loops.set(last, new Loop(loops.get(last).first(), number, label.get()));
+            } else if (label.isPresent()) {
+                loops.add(new Loop(number, number, label.get()));
+            }
+        }
+        return loops;
+    }
+
+    /** Inputs, by their names if they have some, and earlier steps. */
+    private static List<String> sources(Step step) {
+        List<String> sources = new ArrayList<>();
+        for (MapBranch branch : step.plan().branches()) {
+            if (branch.source().isInput()) {
+                sources.addAll(branch.inputNames().isEmpty() ? List.of("input") : branch.inputNames());
+            }
+        }
+        for (String earlier : step.reads()) {
+            boolean isHeld = step.held().filter(earlier::equals).isPresent();
+            sources.add("step " + earlier + (isHeld ? " in memory" : ""));
+        }
+        return sources.stream().distinct().toList();
+    }
+
+    private static String moved(Shuffle shuffle, Step step) {
+        String pairs =
+                name(shuffle.spec().valueType()) + " by " + name(shuffle.spec().keyType());
+        String size = step.forecast()
+                .shuffle()
+                .map(sample -> ", about " + Format.bytes(sample.bytes()))
+                .orElse("");
+        return pairs + (shuffle.combinesOnMapSide() ? ", merged first" : size);
+    }
+
+    /** Of a record its name alone. */
+    private static String name(Type<Object> type) {
+        String name = type.name();
+        String shorter = INNERMOST.matcher(name).replaceAll("");
+        while (!shorter.equals(name)) {
+            name = shorter;
+            shorter = INNERMOST.matcher(name).replaceAll("");
+        }
+        return name;
+    }
+
+    private List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        for (Step step : forecast.steps()) {
+            step.forecast().shuffle().ifPresent(pairs -> warn(step, pairs, warnings));
+        }
+        return warnings;
+    }
+
+    private static void warn(Step step, ShuffleEstimate pairs, List<String> warnings) {
+        String call = step.plan().label().callSite().toString();
+        if (pairs.commonShare() >= MIN_SHARE && pairs.commonShare() * step.reduces() >= SKEW_FACTOR) {
+            warnings.add("About " + Format.percent(pairs.commonShare()) + " of what " + call + " groups has the key "
+                    + pairs.commonKey() + ": one of its " + step.reduces() + " reduces gets all of that.");
+        }
+        if (pairs.bytes() >= LARGE_SHUFFLE_BYTES
+                && OF_GROUPS.contains(step.plan().label().callSite().method())) {
+            warnings.add(call + " takes all values of a key, so each of them travels. If two can be merged into one,"
+                    + " reduce((a, b) -> ...) moves less.");
+        }
+    }
+
+    /** The same for programs; {@code movedBytes} is absent where only running the job would tell. */
+    public String json() {
+        ObjectNode root = JsonNodeFactory.instance.objectNode();
+        root.put("job", job);
+        root.put("inputFiles", forecast.files());
+        root.put("inputBytes", forecast.bytes());
+        root.put("inOneTask", forecast.isSmall());
+        ArrayNode steps = root.putArray("steps");
+        for (Step step : forecast.steps()) {
+            ObjectNode node = steps.addObject();
+            node.put("number", number(step));
+            node.put("computes", step.plan().label().callSite().toString());
+            sources(step).forEach(node.putArray("reads")::add);
+            node.put("inputBytes", step.forecast().inputBytes());
+            node.put("maps", step.forecast().maps());
+            node.put("reduces", step.reduces());
+            step.plan()
+                    .shuffle()
+                    .ifPresent(
+                            shuffle -> node.put("keys", shuffle.spec().keyType().name())
+                                    .put("values", shuffle.spec().valueType().name())
+                                    .put("merged", shuffle.combinesOnMapSide()));
+            step.forecast().shuffle().ifPresent(pairs -> node.put("movedBytes", pairs.bytes()));
+        }
+        ArrayNode loops = root.putArray("loops");
+        for (Loop loop : loops()) {
+            loops.addObject()
+                    .put("firstStep", loop.first())
+                    .put("lastStep", loop.last())
+                    .put("mostRounds", loop.label().maxIterations())
+                    .put("defined", loop.label().callSite().toString());
+        }
+        warnings().forEach(root.putArray("warnings")::add);
+        return root.toPrettyString();
+    }
+}

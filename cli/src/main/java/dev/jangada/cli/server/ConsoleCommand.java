@@ -1,0 +1,131 @@
+package dev.jangada.cli.server;
+
+import dev.jangada.cli.config.Setting;
+import dev.jangada.cli.config.Settings;
+import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.client.Jangada;
+import dev.jangada.client.address.HostPort;
+import dev.jangada.client.address.MasterAddresses;
+import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.master.http.ApiClient;
+import dev.jangada.master.http.ConsoleServer;
+import dev.jangada.master.http.HttpAuthenticator;
+import dev.jangada.master.http.MonitoringEndpoints;
+import dev.jangada.protocol.RefusalCounter;
+import dev.jangada.protocol.v1.MasterInfo;
+import dev.jangada.security.LoginToken;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code jangada console}. */
+@Command(
+        name = "console",
+        description = "Serve the console of a cluster at one address, in the foreground, whichever masters live."
+                + " Each master serves it too, for as long as that master lives.",
+        footerHeading = "%nEach option can be given as JANGADA_... in the environment or in the file of --config.%n"
+                + "%nExamples:%n",
+        footer = "  jangada console --masters blue/user/ana --http-address 127.0.0.1:7100")
+public final class ConsoleCommand extends ServerCommand {
+    private static final Logger LOG = LoggerFactory.getLogger(ConsoleCommand.class);
+
+    private static final String BEYOND_LOOPBACK = "allow-plaintext-beyond-loopback";
+    private static final List<Setting> SETTINGS = List.of(
+            Setting.of("masters", "PROFILE", "", "your profile; without security, the masters' API addresses"),
+            Setting.of("http-address", "HOST:PORT", "127.0.0.1:7100", "where it listens"),
+            Setting.flag(
+                    BEYOND_LOOPBACK, "listen on another address than loopback, though this console speaks no TLS"));
+
+    @Option(
+            names = "--link",
+            description = "only print links that log you in for 12 hours: at --http-address, and at each master")
+    private boolean printsLinks;
+
+    private final Terminal terminal;
+
+    public ConsoleCommand(Terminal terminal) {
+        super(terminal, SETTINGS);
+        this.terminal = terminal;
+    }
+
+    @Override
+    Server start(Settings settings) throws Exception {
+        Optional<MasterAddresses> masters = settings.parsed("masters", MasterAddresses::parse);
+        Optional<HostPort> address = settings.parsed("http-address", HostPort::parse);
+        boolean isLoopback = address.map(given -> given.host().matches("localhost|127\\.[0-9.]+|::1"))
+                .orElse(true);
+        if (!isLoopback && !settings.isOn(BEYOND_LOOPBACK)) {
+            settings.problem(
+                    "http-address",
+                    "other machines reach it, and nothing is encrypted there: use a master's own console,"
+                            + " or add --" + BEYOND_LOOPBACK);
+        }
+        settings.check();
+        String login = masters.orElseThrow()
+                .security()
+                .credentials()
+                .map(own -> "#login=" + LoginToken.of(own))
+                .orElse("");
+        String link = "http://" + address.orElseThrow().toString().replace("0.0.0.0", "127.0.0.1") + "/" + login;
+        if (printsLinks) {
+            printLinks(masters.orElseThrow(), link, login);
+            return Server.NONE;
+        }
+        ConsoleServer gateway = listen(address.orElseThrow(), masters.orElseThrow());
+        LOG.info("the console is at http://{}/", address.orElseThrow());
+        if (isLoopback && !login.isEmpty()) { // elsewhere it is a service, and what it prints is a log
+            terminal.out().println("Open " + link);
+        }
+        CountDownLatch ended = new CountDownLatch(1);
+        return new Server() {
+            @Override
+            public void awaitEnd() throws InterruptedException {
+                ended.await();
+            }
+
+            @Override
+            public void stop() throws Exception {
+                gateway.close();
+                ended.countDown();
+            }
+        };
+    }
+
+    private void printLinks(MasterAddresses masters, String here, String login) {
+        try (MasterClient client = new MasterClient(masters, Jangada.CALL_TIMEOUT)) {
+            for (MasterInfo master : client.masterList().getMastersList()) {
+                String http = master.getHttpAddress();
+                if (!http.isEmpty()) {
+                    terminal.out()
+                            .println(master.getId()
+                                    + (login.isEmpty() || http.startsWith("127.") ? " http://" : " https://") + http
+                                    + "/" + login);
+                }
+            }
+        }
+        terminal.out().println("console " + here);
+    }
+
+    private static ConsoleServer listen(HostPort address, MasterAddresses masters) throws Exception {
+        try {
+            return ConsoleServer.start(
+                    new InetSocketAddress(address.host(), address.port()),
+                    new ApiClient(
+                            masters.addresses().stream().map(HostPort::toString).toList(), masters.security()),
+                    new HttpAuthenticator(masters.security(), (person, call) -> {}, new RefusalCounter()),
+                    () -> List.of(address.toString()),
+                    MonitoringEndpoints.NONE);
+        } catch (IOException e) {
+            throw new IOException(
+                    "can't listen on " + address + " (" + e.getMessage() + "): choose another --http-address, or stop"
+                            + " what uses it",
+                    e);
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package dev.jangada.cli.job;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.jangada.cli.TestTerminal;
+import dev.jangada.cli.terminal.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PlanCommandTest {
+    private final TestTerminal console = new TestTerminal();
+
+    @TempDir
+    private Path directory;
+
+    private String file(String name, String text) throws IOException {
+        return Files.writeString(directory.resolve(name), text).toString();
+    }
+
+    /** What is printed, with one blank between columns and without the numbers of lines. */
+    private static List<String> plan(String... words) {
+        TestTerminal console = new TestTerminal();
+        List<String> all = new ArrayList<>(List.of("plan"));
+        all.addAll(Arrays.asList(words));
+        assertThat(console.run(all.toArray(String[]::new))).as(console.err()).isZero();
+        return console.out()
+                .lines()
+                .map(line -> line.strip().replaceAll(" +", " ").replaceAll(":[0-9]+\\)", ")"))
+                .toList();
+    }
+
+    @Test
+    void stepsOfALoopAreShownOnce() throws IOException {
+        assertThat(plan("pagerank", file("links", "a\tb\nb\ta\n"), "--reducers", "3"))
+                .containsExactly(
+                        "pagerank: 5 steps, 1 file of 8 bytes",
+                        "Steps 3 and 4 are repeated, at most 50 times: rounds (PageRank.java)",
+                        "",
+                        "STEP COMPUTES READS MOVES MAPS REDUCES",
+                        "1 mapGroups (PageRank.java) input Link by STRING, about 22 bytes 1 3",
+                        "2 mapValues (PageRank.java) step 1 3 0",
+                        "3 sum (PageRank.java) step 2, step 1 DOUBLE by STRING, merged first 3 3",
+                        "4 leftJoin (PageRank.java) step 3, step 2 3 0",
+                        "5 writeText (PageRank.java) step 4 3 0");
+    }
+
+    @Test
+    void jobThatOneTaskDoesSaysSo() throws IOException {
+        assertThat(plan("top-urls", file("visits", "ana\t/a\t1\n")))
+                .contains(
+                        "For so little input one task takes all steps. With --reducers N they have tasks of their own.");
+        assertThat(plan("wordcount", file("words", "a b\n")).toString()).doesNotContain("one task takes");
+    }
+
+    @Test
+    void joinWithALittleDataSetMovesNothing() throws IOException {
+        String visits = file("visits", "ana\t/a\t1\n");
+        String users = file("users", "ana\tBR\n");
+        assertThat(plan("visits-by-country", "visits=" + visits, "users=" + users, "--reducers", "8"))
+                .endsWith(
+                        "1 keyBy (VisitsByCountry.java) users 1 0",
+                        "2 join (VisitsByCountry.java) visits, step 1 in memory 1 0",
+                        "3 count (VisitsByCountry.java) step 2 LONG by Place, merged first 0 8");
+    }
+
+    @Test
+    void keyOfMostPairsIsNamedWhereItMatters() throws IOException {
+        String visits = file("visits", "ana\t/a\t1\nbob\t/b\t2\nana\t/c\t3\nana\t/d\t4\n".repeat(500));
+        assertThat(plan("sessions", visits, "--reducers", "8"))
+                .endsWith(
+                        "",
+                        "* About 75% of what flatMapGroups (Sessions.java) groups has the key 'ana': one of its 8 reduces"
+                                + " gets all of that.");
+        assertThat(plan("sessions", visits, "--reducers", "1").toString()).doesNotContain("ana");
+        assertThat(plan("top-urls", visits, "--reducers", "8").toString())
+                .as("what is merged first is even")
+                .doesNotContain("About");
+    }
+
+    @Test
+    void programsGetJson() throws IOException {
+        assertThat(console.run("plan", "top-urls", file("visits", "ana\t/a\t1\n"), "--reducers", "2", "-o", "json"))
+                .isZero();
+        JsonNode plan = new ObjectMapper().readTree(console.out());
+        assertThat(plan.path("inOneTask").asBoolean()).isFalse();
+        assertThat(plan.path("steps")).hasSize(2);
+        JsonNode last = plan.path("steps").path(1);
+        assertThat(last.path("computes").asText()).startsWith("top (TopUrls.java:");
+        assertThat(last.path("reads").path(0).asText()).isEqualTo("step 1");
+        assertThat(last.path("reduces").asInt()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                " wordcuont a",
+                " wordcount",
+                " grep a",
+                " wordcount a --arg x=1",
+                " wordcount a --reducers 0",
+                " visits-by-country a",
+                " X a --jar no-such.jar"
+            })
+    void wrongCommandLineIsRefusedAsByRun(String words) {
+        TestTerminal run = new TestTerminal();
+        assertThat(run.run(("run" + words + " --output b").split(" "))).isEqualTo(ExitCode.USAGE);
+        assertThat(console.run(("plan" + words).split(" "))).isEqualTo(ExitCode.USAGE);
+        assertThat(console.err())
+                .isEqualTo(run.err().replace("to run", "to plan").replace("jangada run", "jangada plan"));
+    }
+
+    @Test
+    void missingInputIsNamed() {
+        assertThat(console.run("plan", "wordcount", "no-such-file")).isEqualTo(ExitCode.FAILED);
+        assertThat(console.err()).contains("The input no-such-file does not exist");
+    }
+}

@@ -1,0 +1,94 @@
+package dev.jangada.client.internal.classpath;
+
+import dev.jangada.client.InvalidJobException;
+import dev.jangada.client.InvalidJobException.Fault;
+import java.io.File;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.CodeSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.tools.JavaCompiler;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.ToolProvider;
+
+/**
+ * Compiles programs that are started as {@code java WordCount.java}. Java keeps their classes in memory and shows them to nobody, so a
+ * cluster needs others.
+ */
+public final class SourceFileCompiler {
+    private SourceFileCompiler() {}
+
+    /** The source file that Java has started a class from; empty if it has loaded the class as usual. */
+    public static Optional<Path> of(Class<?> type) {
+        CodeSource source = type.getProtectionDomain().getCodeSource();
+        if (source == null
+                || source.getLocation() == null
+                || !source.getLocation().getPath().endsWith(".java")) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(Path.of(source.getLocation().toURI()));
+        } catch (URISyntaxException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Packs the classes of a source file.
+     *
+     * @return a jar that is there until this JVM ends
+     * @throws InvalidJobException when it does not compile, perhaps since it was changed
+     */
+    public static Path compile(Path source) {
+        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+        if (compiler == null) {
+            throw new InvalidJobException(
+                    Fault.REQUEST, source + " can't be compiled by a Java without compiler: use a JDK", null);
+        }
+        try {
+            Path classes = Files.createTempDirectory("jangada-source");
+            try {
+                compile(compiler, source, classes);
+                Path jar = Files.createTempFile("jangada-source", ".jar");
+                jar.toFile().deleteOnExit();
+                return Files.write(jar, ClassDirectoryJar.of(classes));
+            } finally {
+                delete(classes);
+            }
+        } catch (IOException e) {
+            throw new InvalidJobException(
+                    Fault.REQUEST, "the classes of " + source + " can't be kept: " + e.getMessage(), e);
+        }
+    }
+
+    private static void compile(JavaCompiler compiler, Path source, Path classes) throws IOException {
+        StringWriter messages = new StringWriter();
+        try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
+            List<String> options = List.of(
+                    "-proc:none",
+                    "-nowarn",
+                    "-d",
+                    classes.toString(),
+                    "-classpath",
+                    System.getProperty("java.class.path", "") + File.pathSeparator);
+            if (!compiler.getTask(messages, files, null, options, null, files.getJavaFileObjects(source))
+                    .call()) {
+                throw new InvalidJobException(Fault.DEFINITION, source + " does not compile:\n" + messages, null);
+            }
+        }
+    }
+
+    private static void delete(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+}

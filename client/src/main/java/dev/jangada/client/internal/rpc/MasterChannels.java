@@ -1,0 +1,88 @@
+package dev.jangada.client.internal.rpc;
+
+import dev.jangada.client.address.HostPort;
+import dev.jangada.protocol.Transport;
+import dev.jangada.security.Security;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/** One connection to each master that was ever called, made at the first call. Thread-safe. */
+final class MasterChannels implements AutoCloseable {
+    private static final Pattern IP_LITERAL = Pattern.compile("[0-9.]+|[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*");
+    private static final int MAX_ANSWER = 64 << 20;
+    private static final long CLOSE_SECONDS = 2;
+
+    private final Map<HostPort, ManagedChannel> channels = new HashMap<>();
+    /**
+     * Its own thread, which ends with it: gRPC's shared ones wait in the kernel for a second more, and a JVM that exits waits
+     * 300 ms for threads that are there (VM_Exit::wait_for_threads_in_native_to_block in HotSpot).
+     */
+    private final EventLoopGroup network =
+            new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("masters", true), NioIoHandler.newFactory());
+
+    private final Security security;
+    private boolean closed;
+
+    MasterChannels(Security security) {
+        this.security = security;
+    }
+
+    /** The connection to a master; one that failed a while ago is tried anew without waiting. */
+    synchronized ManagedChannel to(HostPort master) {
+        if (closed) {
+            throw new IllegalStateException("this client is closed");
+        }
+        ManagedChannel channel = channels.computeIfAbsent(master, this::open);
+        channel.resetConnectBackoff();
+        return channel;
+    }
+
+    private ManagedChannel open(HostPort master) {
+        return Transport.open(
+                builder(master)
+                        .eventLoopGroup(network)
+                        .channelType(NioSocketChannel.class)
+                        .maxInboundMessageSize(MAX_ANSWER)
+                        .disableServiceConfigLookUp(),
+                security);
+    }
+
+    /** Addresses in digits go around gRPC's name resolution, which costs a command noticeable time to load. */
+    private static NettyChannelBuilder builder(HostPort master) {
+        if (IP_LITERAL.matcher(master.host()).matches()) {
+            try {
+                return NettyChannelBuilder.forAddress(
+                        new InetSocketAddress(InetAddress.getByName(master.host()), master.port()));
+            } catch (UnknownHostException e) {
+                return NettyChannelBuilder.forAddress(master.host(), master.port());
+            }
+        }
+        return NettyChannelBuilder.forAddress(master.host(), master.port());
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        channels.values().forEach(ManagedChannel::shutdownNow);
+        try {
+            for (ManagedChannel channel : channels.values()) {
+                channel.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+            }
+            network.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS).await(CLOSE_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package dev.jangada.client.internal.shipping;
+
+import dev.jangada.api.Arguments;
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.client.Job;
+import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.loader.ClassLoaderHandoff;
+import dev.jangada.planner.loader.UserClassLoader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+
+/**
+ * Plans a job whose class is in a jar, loaded as a worker loads it, and explains in one sentence why that cannot be done.
+ */
+final class JarJobPlanner {
+    private static final Pattern CLASS_FILE_VERSION = Pattern.compile("class file version (\\d+)");
+    private static final int CLASS_FILE_VERSION_OF_JAVA_0 = 44;
+    private static final int SUGGESTIONS = 3;
+    private static final String BOOT_CLASSES = "BOOT-INF/classes/";
+    private static final String WAR_CLASSES = "WEB-INF/classes/";
+    private static final ClassLoader OURS = JarJobPlanner.class.getClassLoader();
+
+    private static final ClassLoaderCache LOADED = new ClassLoaderCache();
+
+    private JarJobPlanner() {}
+
+    /**
+     * Plans a job for a cluster. Classes of the same jars are loaded once for all jobs of this program: some, such as one that
+     * registers a handler for addresses, can't be initialised twice in a JVM.
+     *
+     * @param jar where the class is
+     * @param artifacts the jar and the job's libraries by their digests, in class path order
+     */
+    static PhysicalStep plan(Path jar, Job job, Arguments arguments, Map<String, byte[]> artifacts) {
+        return plan(jar, job.definition(), () -> {
+            List<Path> jars = new ArrayList<>(List.of(jar));
+            jars.addAll(job.libraries());
+            return LOADED.use(
+                    List.copyOf(artifacts.keySet()),
+                    () -> new UserClassLoader(jars, OURS),
+                    loader -> PhysicalStep.of(loader.loadClass(job.definition()), arguments));
+        });
+    }
+
+    /** As {@link #plan}, but for a worker in this JVM, which gets the classes that are loaded here. */
+    static PhysicalStep planHere(Path jar, Job job, Arguments arguments, Map<String, byte[]> artifacts) {
+        return plan(jar, job.definition(), () -> {
+            UserClassLoader loader = UserClassLoader.ofCopies(artifacts.values(), OURS);
+            boolean isHandedOver = false;
+            try {
+                PhysicalStep plan = PhysicalStep.of(loader.loadClass(job.definition()), arguments);
+                ClassLoaderHandoff.offer(List.copyOf(artifacts.keySet()), loader);
+                isHandedOver = true;
+                return plan;
+            } finally {
+                if (!isHandedOver) {
+                    loader.close();
+                }
+            }
+        });
+    }
+
+    /** Loads classes and has them define the job. */
+    private interface Planning {
+        PhysicalStep plan() throws IOException, ClassNotFoundException;
+    }
+
+    private static PhysicalStep plan(Path jar, String className, Planning planning) {
+        checkHolds(jar, className);
+        try {
+            return planning.plan();
+        } catch (UnsupportedClassVersionError e) {
+            throw tooNew(jar, className, e);
+        } catch (ClassNotFoundException e) {
+            throw new JobDefinitionException(jar + " has no class " + className, e);
+        } catch (LinkageError | SecurityException e) {
+            throw new JobDefinitionException(
+                    "class " + className + " in " + jar + " cannot be loaded: " + e.getMessage(), e);
+        } catch (JobDefinitionException e) {
+            if (e.getCause() instanceof UnsupportedClassVersionError cause) {
+                throw tooNew(jar, className, cause);
+            }
+            throw e;
+        } catch (IOException e) {
+            throw new JobDefinitionException("cannot load classes from the jar " + jar + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static void checkHolds(Path jar, String className) {
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            String entry = className.replace('.', '/') + ".class";
+            if (zip.getEntry(entry) == null || entry.startsWith(BOOT_CLASSES) || entry.startsWith(WAR_CLASSES)) {
+                checkLayout(jar, zip, entry);
+                throw new JobDefinitionException(jar + " has no class " + className + suggestion(zip, className));
+            }
+        } catch (ZipException e) {
+            throw new JobDefinitionException(jar + " is not a jar file: " + e.getMessage(), e);
+        } catch (IOException e) {
+            throw new JobDefinitionException("cannot read the jar " + jar + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Refuses an archive whose classes are in a directory, where a class path does not look for them. */
+    private static void checkLayout(Path jar, ZipFile zip, String entry) {
+        List<String> names = zip.stream().map(ZipEntry::getName).toList();
+        if (names.stream().anyMatch(name -> name.startsWith(BOOT_CLASSES))) {
+            throw new JobDefinitionException(
+                    jar + " is a Spring Boot executable jar, whose classes only its own launcher can"
+                            + " load: use the plain jar of the same build (NAME.jar.original with Maven, NAME-plain.jar with Gradle)"
+                            + " and add its libraries with --library, or build one jar with the Shade or Shadow plugin");
+        }
+        for (String name : names) {
+            boolean isBelow = name.endsWith("/classes/" + entry);
+            if (isBelow || name.startsWith(WAR_CLASSES)) {
+                String directory = isBelow ? name.substring(0, name.length() - entry.length()) : WAR_CLASSES;
+                throw new JobDefinitionException(jar + " has its classes under " + directory
+                        + ", where a class path does not find them: pack the contents of that directory, with jar --create"
+                        + " --file job.jar -C " + directory + " .");
+            }
+        }
+    }
+
+    /** Classes with the same simple name: usually the package was forgotten, or a dollar sign of a nested class. */
+    private static String suggestion(ZipFile zip, String className) {
+        String simpleName = className.substring(className.lastIndexOf('.') + 1);
+        String similar = zip.stream()
+                .map(ZipEntry::getName)
+                .filter(name ->
+                        name.endsWith("/" + simpleName + ".class") || name.endsWith("$" + simpleName + ".class"))
+                .limit(SUGGESTIONS)
+                .map(name ->
+                        name.substring(0, name.length() - ".class".length()).replace('/', '.'))
+                .collect(Collectors.joining(", "));
+        return similar.isEmpty() ? ": name the class with its package" : "; did you mean " + similar + "?";
+    }
+
+    private static JobDefinitionException tooNew(Path jar, String className, UnsupportedClassVersionError error) {
+        Matcher version = CLASS_FILE_VERSION.matcher(String.valueOf(error.getMessage()));
+        String newer = version.find()
+                ? "Java " + (Integer.parseInt(version.group(1)) - CLASS_FILE_VERSION_OF_JAVA_0)
+                : "a newer Java";
+        return new JobDefinitionException(
+                "class " + className + " in " + jar + " was compiled for " + newer + ", and this is Java "
+                        + Runtime.version().feature() + ": compile it with --release "
+                        + Runtime.version().feature() + ", or run Jangada on a newer JDK (JANGADA_JAVA_HOME)",
+                error);
+    }
+}

@@ -1,0 +1,181 @@
+package dev.jangada.client.internal.shipping;
+
+import dev.jangada.client.InterruptedCallException;
+import dev.jangada.client.RefusedException;
+import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.protocol.v1.ClientGrpc;
+import dev.jangada.protocol.v1.PathList;
+import dev.jangada.protocol.v1.QueryStorageRequest;
+import dev.jangada.protocol.v1.QueryStorageResponse;
+import dev.jangada.protocol.v1.StorageAnswer;
+import dev.jangada.protocol.v1.StorageQuery;
+import dev.jangada.storage.HostName;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.fingerprint.DirectoryFingerprint;
+import dev.jangada.storage.fingerprint.InputFingerprint;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+
+/**
+ * Finds out what the client and the workers see at local paths. Hosts look at different moments, so a difference counts only when
+ * a second look at all of them gives the same views again. Used by one thread.
+ */
+final class PathSurvey {
+    /** The leader's limit for one question. */
+    private static final int BATCH = 200;
+
+    private static final int MAX_LOOKS = 4;
+    private static final int MAX_SILENT_TRIES = 3;
+    private static final long SILENT_PAUSE_MILLIS = 200;
+
+    private static final Kind<InputFingerprint> INPUTS = new Kind<>(
+            InputFingerprint::of,
+            InputFingerprint.UNLISTED,
+            InputFingerprint::decode,
+            InputFingerprint::isSame,
+            StorageQuery.Builder::setInputs);
+
+    private static final Kind<DirectoryFingerprint> DIRECTORIES = new Kind<>(
+            DirectoryFingerprint::of,
+            new DirectoryFingerprint(Integer.MAX_VALUE, 0, 0),
+            DirectoryFingerprint::decode,
+            DirectoryFingerprint::equals,
+            StorageQuery.Builder::setDirectories);
+
+    private final Function<QueryStorageRequest, QueryStorageResponse> leader;
+
+    /** The workers that answered last. Only they are asked again, so a silent worker costs one timeout. */
+    private List<String> responsive = List.of();
+
+    private boolean isUnanswered;
+
+    @FunctionalInterface
+    private interface Look<V> {
+        V at(String path) throws StorageException;
+    }
+
+    /** How one kind of view is taken, sent and compared. {@code unseen} stands for a look that failed on the client. */
+    private record Kind<V>(
+            Look<V> look,
+            V unseen,
+            Function<byte[], V> decode,
+            BiPredicate<V, V> isSame,
+            BiFunction<StorageQuery.Builder, PathList, StorageQuery.Builder> question) {}
+
+    PathSurvey(Function<QueryStorageRequest, QueryStorageResponse> leader) {
+        this.leader = leader;
+    }
+
+    /** Returns the call by which a client asks its leader. */
+    static Function<QueryStorageRequest, QueryStorageResponse> leaderOf(MasterClient masters) {
+        return request -> masters.ask(ClientGrpc.getQueryStorageMethod(), request);
+    }
+
+    /** Returns the views of each input, in order. */
+    List<HostViews<InputFingerprint>> inputs(List<String> patterns) {
+        List<HostViews<InputFingerprint>> all = new ArrayList<>();
+        for (int from = 0; from < patterns.size(); from += BATCH) {
+            all.addAll(survey(INPUTS, patterns.subList(from, Math.min(patterns.size(), from + BATCH))));
+        }
+        return all;
+    }
+
+    HostViews<DirectoryFingerprint> directory(String path) {
+        return survey(DIRECTORIES, List.of(path)).get(0);
+    }
+
+    /** Returns the ids of the workers that answered the last question. */
+    List<String> responsive() {
+        return responsive;
+    }
+
+    private <V> List<HostViews<V>> survey(Kind<V> kind, List<String> paths) {
+        List<HostViews<V>> views = look(kind, paths);
+        for (int looks = 1;
+                looks < MAX_LOOKS && !views.stream().allMatch(each -> each.isStable() || each.allAgree());
+                looks++) {
+            List<HostViews<V>> again = look(kind, paths);
+            for (int i = 0; i < paths.size(); i++) {
+                HostViews<V> before = views.get(i);
+                HostViews<V> now = again.get(i);
+                if (!before.isStable() && !before.allAgree() && !now.workers().isEmpty()) {
+                    views.set(i, new HostViews<>(now.here(), now.workers(), kind.isSame, now.equals(before)));
+                }
+            }
+        }
+        return views;
+    }
+
+    private <V> List<HostViews<V>> look(Kind<V> kind, List<String> paths) {
+        PathList asked = PathList.newBuilder().addAllPaths(paths).build();
+        List<StorageAnswer> answers =
+                ask(kind.question.apply(StorageQuery.newBuilder(), asked).build(), paths.size());
+        List<HostViews<V>> views = new ArrayList<>();
+        for (int i = 0; i < paths.size(); i++) {
+            Map<String, V> workers = new LinkedHashMap<>();
+            for (StorageAnswer answer : answers) {
+                workers.put(
+                        HostName.ofWorker(answer.getWorker(), answer.getMachine()),
+                        kind.decode.apply(answer.getViews(i).toByteArray()));
+            }
+            views.add(new HostViews<>(here(kind, paths.get(i)), workers, kind.isSame, false));
+        }
+        return views;
+    }
+
+    private static <V> V here(Kind<V> kind, String path) {
+        try {
+            return kind.look.at(path);
+        } catch (StorageException e) {
+            return kind.unseen; // The client need not have access to the storage.
+        }
+    }
+
+    /** Returns the complete answers. Workers that give none still compare their paths with the planner's when they run a task. */
+    private List<StorageAnswer> ask(StorageQuery query, int paths) {
+        QueryStorageRequest request = QueryStorageRequest.newBuilder()
+                .setQuery(query)
+                .addAllWorkers(responsive)
+                .build();
+        for (int tries = 1; !isUnanswered; tries++) {
+            QueryStorageResponse response = call(request);
+            List<StorageAnswer> answers = response.getAnswersList().stream()
+                    .filter(answer -> answer.getViewsCount() == paths)
+                    .toList();
+            if (!answers.isEmpty()) {
+                responsive = answers.stream().map(StorageAnswer::getWorker).toList();
+                return answers;
+            }
+            if (response.getSilent() == 0 || tries == MAX_SILENT_TRIES) {
+                isUnanswered = true;
+            } else {
+                pause(); // Workers may be on their way to a new leader.
+            }
+        }
+        return List.of();
+    }
+
+    private QueryStorageResponse call(QueryStorageRequest request) {
+        try {
+            return leader.apply(request);
+        } catch (RefusedException e) {
+            // Older masters do not know the call. Any other refusal is left for the caller's real request to meet.
+            return QueryStorageResponse.getDefaultInstance();
+        }
+    }
+
+    static void pause() {
+        try {
+            TimeUnit.MILLISECONDS.sleep(SILENT_PAUSE_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedCallException("the workers");
+        }
+    }
+}

@@ -1,0 +1,287 @@
+package dev.jangada.client.internal.shipping;
+
+import dev.jangada.client.Job;
+import dev.jangada.client.NoLeaderException;
+import dev.jangada.client.PathMismatchException;
+import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.data.DataSetAddress;
+import dev.jangada.protocol.v1.InputPath;
+import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.protocol.v1.QueryStorageRequest;
+import dev.jangada.protocol.v1.QueryStorageResponse;
+import dev.jangada.storage.HostName;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.fingerprint.DirectoryFingerprint;
+import dev.jangada.storage.fingerprint.InputFingerprint;
+import dev.jangada.storage.routing.Storages;
+import dev.jangada.storage.upload.InputUpload;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes sure that the local paths of one job mean the same on the client and on all workers. Before the job is submitted, it uploads
+ * inputs that only the client has, and refuses paths on which hosts disagree. After the job has succeeded, it checks that the output
+ * is where the user will look. {@link #prepare} is called once; after that this is thread-safe.
+ */
+public final class SharedPathCheck {
+    private static final String MOUNT =
+            "Mount one shared file system at the same path on all workers, or drain the workers that lack it";
+    private static final String REMOTE =
+            "add --remote-paths if you mean the workers' storage, which this host does not mount";
+
+    private final Function<QueryStorageRequest, QueryStorageResponse> leader;
+    private final Job job;
+    private final Consumer<String> notices;
+    private final PathSurvey survey;
+    private volatile @Nullable ExpectedOutput expected;
+
+    /** An output that must appear on this host, and what was there before the job. */
+    private record ExpectedOutput(String path, DirectoryFingerprint before) {}
+
+    /**
+     * Asks nobody yet.
+     *
+     * @param notices takes sentences for the user, about uploads and about an output that is not on this host
+     */
+    public SharedPathCheck(MasterClient masters, Job job, Consumer<String> notices) {
+        this(PathSurvey.leaderOf(masters), job, notices);
+    }
+
+    SharedPathCheck(Function<QueryStorageRequest, QueryStorageResponse> leader, Job job, Consumer<String> notices) {
+        this.leader = leader;
+        this.job = job;
+        this.notices = notices;
+        this.survey = new PathSurvey(leader);
+    }
+
+    /**
+     * Compares a local directory on this host and on all workers that answer.
+     *
+     * @return a sentence that says which hosts see what; empty if there is no evidence of a difference
+     */
+    public static Optional<String> checkDirectory(MasterClient masters, String path) {
+        HostViews<DirectoryFingerprint> views = new PathSurvey(PathSurvey.leaderOf(masters)).directory(path);
+        return Optional.of(views)
+                .filter(seen -> seen.isStable() && !seen.allAgree())
+                .map(seen -> describe(seen, true, path));
+    }
+
+    /**
+     * Checks an output or a data set before workers remove it. The client need not see it, but must not have another one there.
+     *
+     * @param place an absolute path, a URI, or the address of a data set
+     * @throws PathMismatchException if the workers might remove something other than what the user means
+     */
+    public static void checkRemoval(MasterClient masters, String place) {
+        String directory = DataSetAddress.parse(place)
+                .map(dataSet -> dataSet.warehouse() + "/" + dataSet.name())
+                .orElse(place);
+        if (!Storages.isLocal(directory)) {
+            return;
+        }
+        HostViews<DirectoryFingerprint> views = new PathSurvey(PathSurvey.leaderOf(masters)).directory(directory);
+        boolean hasOwn = views.here().exists();
+        if (views.isStable() && !(hasOwn ? views.allAgree() : views.workersAgree())) {
+            throw new PathMismatchException(
+                    "Nothing was removed, because " + DataSetAddress.displayName(place) + " is not on shared storage: "
+                            + describe(views, hasOwn, directory) + ". Remove it on the host that has it.",
+                    null);
+        }
+    }
+
+    /**
+     * Checks the job's paths.
+     *
+     * @return what to submit, with the inputs that are uploaded
+     * @throws PathMismatchException if hosts disagree, or an input that only the client has cannot be uploaded
+     * @throws NoLeaderException if no leader was found in time
+     */
+    public JobSubmission prepare(JobSubmission submission) {
+        JobRequest request = submission.request();
+        Stream.concat(request.getInputsList().stream().map(InputPath::getPath), Stream.of(request.getOutput()))
+                .flatMap(path -> DataSetAddress.parse(path).stream())
+                .filter(dataSet -> Storages.isLocal(dataSet.warehouse()))
+                .map(dataSet -> new DataSetAddress(dataSet.warehouse(), dataSet.name(), false))
+                .distinct()
+                .forEach(this::checkDataSet);
+        if (request.hasOutput() && Storages.isLocal(request.getOutput())) {
+            try {
+                checkOutput(request.getOutput());
+            } catch (StorageException e) {
+                // This is not a usable path. The planner says why.
+            }
+        }
+        List<Integer> uploads = inputsToUpload(request);
+        return uploads.isEmpty() ? submission : upload(submission, uploads);
+    }
+
+    /** The client need not see a data set, because it can read one through the cluster. But it must not have another one there. */
+    private void checkDataSet(DataSetAddress dataSet) {
+        String directory = dataSet.warehouse() + "/" + dataSet.name();
+        HostViews<DirectoryFingerprint> views = survey.directory(directory);
+        if (!views.isStable() || views.allAgree()) {
+            return;
+        }
+        boolean hasOwn = views.here().exists() && !job.hasRemotePaths();
+        if (hasOwn || !views.workersAgree()) {
+            throw new PathMismatchException(
+                    "The home of the data set '" + dataSet.name() + "' is not shared: "
+                            + describe(views, hasOwn, directory) + ". "
+                            + (views.workersAgree() ? "Name another home with --home, or " + REMOTE : MOUNT) + ".",
+                    null);
+        }
+    }
+
+    private void checkOutput(String output) throws StorageException {
+        String parent = DirectoryFingerprint.parentOf(output);
+        HostViews<DirectoryFingerprint> views = survey.directory(parent);
+        String given = job.outputPath().orElse(output);
+        // A relative path can only mean this host. An absolute one may lie on storage that only the workers mount.
+        boolean isRelative = !given.startsWith("/") && !given.equals(output);
+        int missingOnWorkers = views.workers().isEmpty() ? 0 : views.anyWorker().missingLevels();
+        boolean isRemote = job.hasRemotePaths()
+                || (!isRelative && missingOnWorkers < views.here().missingLevels());
+        if (views.isStable() && !(isRemote ? views.workersAgree() : views.allAgree())) {
+            throw new PathMismatchException(
+                    "The output " + given + " is not on shared storage: " + describe(views, !isRemote, parent) + ". "
+                            + (views.workersAgree()
+                                    ? "Choose an output on a file system that this host shares with the workers, or write"
+                                            + " to data:NAME and read it with jangada data get, or " + REMOTE
+                                    : MOUNT + ", or choose an output on storage that they share")
+                            + ".",
+                    null);
+        }
+        if (!isRemote) {
+            expected = new ExpectedOutput(output, DirectoryFingerprint.of(output));
+        } else if (!views.allAgree()) {
+            notices.accept("the output " + output + " will not be visible on this host (" + HostName.local()
+                    + "): it goes to the storage of " + views.workerNames());
+        }
+    }
+
+    /**
+     * Checks the output of the job, which has succeeded. Workers that joined later, or did not answer, were not compared before.
+     *
+     * @throws PathMismatchException if a worker has the output and this host does not
+     */
+    public void verifyOutput() {
+        ExpectedOutput output = expected;
+        if (output == null || hasAppeared(output)) {
+            return;
+        }
+        HostViews<DirectoryFingerprint> views = new PathSurvey(this::askIfLed).directory(output.path);
+        // If all hosts agree, this was a repeated submit, or somebody has removed the output since.
+        if (views.workers().isEmpty() ? !views.here().exists() : views.isStable() && !views.allAgree()) {
+            throw new PathMismatchException(
+                    "The job has published its output, but not on this host: " + describe(views, true, output.path)
+                            + ". Copy it from the worker's host. Next time choose an output on a shared file system, or "
+                            + REMOTE + ".",
+                    null);
+        }
+    }
+
+    /** The job has ended, so a missing leader is no reason to fail. */
+    private QueryStorageResponse askIfLed(QueryStorageRequest request) {
+        try {
+            return leader.apply(request);
+        } catch (NoLeaderException e) {
+            return QueryStorageResponse.getDefaultInstance();
+        }
+    }
+
+    private static boolean hasAppeared(ExpectedOutput output) {
+        try {
+            DirectoryFingerprint now = DirectoryFingerprint.of(output.path);
+            return now.exists() && !now.equals(output.before);
+        } catch (StorageException e) {
+            return false;
+        }
+    }
+
+    static String describe(HostViews<DirectoryFingerprint> views, boolean withClient, String path) {
+        return views.describe(
+                withClient,
+                view -> view.exists() ? "a directory " + path : "no " + path,
+                view -> view.exists() ? "a different directory there" : "a different directory above it");
+    }
+
+    private List<Integer> inputsToUpload(JobRequest request) {
+        List<Integer> local = IntStream.range(0, request.getInputsCount())
+                .filter(i -> Storages.isLocal(request.getInputs(i).getPath()))
+                .boxed()
+                .toList();
+        if (job.uploadsInputs()) {
+            return local;
+        }
+        List<HostViews<InputFingerprint>> views = survey.inputs(
+                local.stream().map(i -> request.getInputs(i).getPath()).toList());
+        List<Integer> uploads = new ArrayList<>();
+        for (int i = 0; i < local.size(); i++) {
+            if (needsUpload(request.getInputs(local.get(i)), views.get(i))) {
+                uploads.add(local.get(i));
+            }
+        }
+        return uploads;
+    }
+
+    private boolean needsUpload(InputPath input, HostViews<InputFingerprint> views) {
+        if (views.allAgree()) {
+            return false;
+        }
+        boolean isHere = views.here().files() > 0 && !job.hasRemotePaths();
+        if (isHere && views.workers().values().stream().allMatch(view -> view.files() <= 0)) {
+            return true;
+        }
+        if (views.isStable() && (isHere || !views.workersAgree())) {
+            throw new PathMismatchException(
+                    "The input " + input.getDisplayName() + " is not the same everywhere: "
+                            + views.describe(
+                                    isHere,
+                                    InputFingerprint::describe,
+                                    view -> view.describe() + " with other names, contents or times")
+                            + ". " + (views.workersAgree() ? "Put it on a shared file system, or " + REMOTE : MOUNT)
+                            + (isHere ? ", or add --upload to send this host's files with the job." : "."),
+                    null);
+        }
+        return false;
+    }
+
+    private JobSubmission upload(JobSubmission submission, List<Integer> indexes) {
+        JobRequest.Builder request = submission.request().toBuilder();
+        Map<String, byte[]> artifacts = new LinkedHashMap<>(submission.artifacts());
+        InputUpload upload = new InputUpload();
+        String name = "";
+        try {
+            for (int index : indexes) {
+                InputPath.Builder input = request.getInputsBuilder(index);
+                name = input.getDisplayName();
+                input.setPath(upload.add(input.getPath(), submission.places().get(index)));
+            }
+            for (byte[] artifact : upload.write()) {
+                String digest = JobSubmission.digest(artifact);
+                request.addArtifacts(digest);
+                artifacts.put(digest, artifact);
+            }
+        } catch (StorageException e) {
+            throw new PathMismatchException(
+                    "Cannot upload the input " + name + " from this host (" + HostName.local() + ")"
+                            + (job.uploadsInputs()
+                                    ? ". "
+                                    : ", and the workers do not have it (" + String.join(", ", survey.responsive())
+                                            + "). ")
+                            + e.getMessage(),
+                    e);
+        }
+        notices.accept("uploading " + (indexes.size() == 1 ? name : indexes.size() + " inputs") + " (" + upload.bytes()
+                + " bytes) with the job" + (job.uploadsInputs() ? "" : ": only this host has the files"));
+        return new JobSubmission(request.build(), artifacts, submission.places());
+    }
+}

@@ -1,8 +1,0 @@
-package dev.jangada.core;
-
-/**
- * Holds the last output that an attempt printed, as far as it was reported to the leader.
- *
- * @param text at most 2,000 characters
- */
-public record LogTail(AttemptId attempt, String text) {}

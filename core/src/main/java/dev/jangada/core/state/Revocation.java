@@ -1,4 +1,0 @@
-package dev.jangada.core.state;
-
-/** Says that the certificates of {@code subject} are void which were issued before a time, in ms since the Unix epoch. */
-public record Revocation(String subject, long issuedBeforeMillis) {}

@@ -1,6 +1,0 @@
-package dev.jangada.data;
-
-import dev.jangada.api.Utf8;
-
-/** Holds the encoded key and value of an object. Both last. */
-public record StoredObject(Utf8 key, Utf8 value) {}

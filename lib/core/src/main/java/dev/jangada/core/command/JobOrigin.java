@@ -1,0 +1,52 @@
+package dev.jangada.core.command;
+
+import dev.jangada.core.LogFormat;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+
+/**
+ * Says whose a job is, for lists and accounts. It is no part of what makes two submits the same.
+ *
+ * @param submitter empty if it is not known
+ * @param labels by key
+ * @param principal the authenticated submitter as {@code USER@CA}, who owns the output; empty without certificates and before log format 8
+ * @param isOperator whether the principal was an operator when the job was submitted
+ */
+public record JobOrigin(String submitter, SortedMap<String, String> labels, String principal, boolean isOperator) {
+
+    /** Of a job from before log format 7. */
+    public static final JobOrigin NONE = new JobOrigin("", new TreeMap<>());
+
+    public JobOrigin {
+        labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
+    }
+
+    /** The origin of a job whose submitter was not authenticated. */
+    public JobOrigin(String submitter, SortedMap<String, String> labels) {
+        this(submitter, labels, "", false);
+    }
+
+    /** Returns the part of this origin that a {@link LogFormat log format} stores. */
+    public JobOrigin inFormat(int format) {
+        if (format >= LogFormat.V8) {
+            return this;
+        }
+        return format >= LogFormat.V7 ? new JobOrigin(submitter, labels) : NONE;
+    }
+
+    /** Leaves out an absent principal, so that a job of an earlier format reads as it did then. */
+    @Override
+    public String toString() {
+        String user = principal.isEmpty() ? "" : ", principal=" + principal + ", isOperator=" + isOperator;
+        return "JobOrigin[submitter=" + submitter + ", labels=" + labels + user + "]";
+    }
+
+    /** The labels as {@code key=value,key=value}. */
+    public String labelText() {
+        StringJoiner text = new StringJoiner(",");
+        labels.forEach((key, value) -> text.add(key + "=" + value));
+        return text.toString();
+    }
+}

@@ -1,0 +1,270 @@
+package dev.jangada.core.decide;
+
+import dev.jangada.core.AttemptId;
+import dev.jangada.core.Limits;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.Failure;
+import dev.jangada.core.command.PoisonRecord;
+import dev.jangada.core.command.Refusal;
+import dev.jangada.core.command.Reply;
+import dev.jangada.core.event.Event;
+import dev.jangada.core.event.RetryReason;
+import dev.jangada.core.event.StopCause;
+import dev.jangada.core.lifecycle.AttemptState;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.CleanupPlacement;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.Task;
+import dev.jangada.core.state.Worker;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Attempts that are assigned, run, and end without a result. */
+final class AttemptDecisions {
+    private AttemptDecisions() {}
+
+    static Reply assign(CommandContext context, Command.AssignAttempt command) {
+        TaskId task = command.task();
+        Optional<Job> found = context.state().job(task.job());
+        if (found.isEmpty()) {
+            return JobDecisions.unknown(task.job().value());
+        }
+        Job job = found.get();
+        if (!runsIn(task.kind(), job.state())) {
+            return CommandContext.refused(
+                    Refusal.WRONG_STATE, job + " is " + job.state() + ": it runs no such task now");
+        }
+        Optional<Stage> stage = job.stage(task.kind()).filter(known -> task.index() < known.size());
+        if (stage.isEmpty()) {
+            return CommandContext.refused(Refusal.UNKNOWN_ATTEMPT, "there is no task " + task);
+        }
+        Optional<Reply> refusal = command.isSpeculative()
+                ? checkSpeculation(job, stage.get(), command)
+                : checkReady(task, stage.get().state(task.index()));
+        refusal = refusal.isPresent() ? refusal : checkCapacity(context, command.worker());
+        refusal = refusal.isPresent() ? refusal : checkCleanupWorker(context, job, command);
+        if (refusal.isPresent()) {
+            return refusal.get();
+        }
+        int number = stage.get().task(task.index()).map(Task::started).orElse(0);
+        String reason = Limits.truncate(command.reason(), Limits.REASON_LENGTH);
+        context.emit(
+                new Event.AttemptAssigned(task.attempt(number), command.worker(), reason, command.isSpeculative()));
+        if (job.state() == JobState.SUBMITTED) {
+            context.emit(new Event.JobStateChanged(job.id(), JobState.PLANNING, Optional.empty()));
+        }
+        return CommandContext.accepted();
+    }
+
+    private static boolean runsIn(TaskKind kind, JobState state) {
+        return switch (kind) {
+            case PLAN -> state == JobState.SUBMITTED || state == JobState.PLANNING;
+            case MAP, REDUCE -> state == JobState.RUNNING;
+            case PUBLISH -> state == JobState.PUBLISHING;
+            case ABORT -> state.isStopping();
+        };
+    }
+
+    private static Optional<Reply> checkReady(TaskId task, TaskState state) {
+        return state == TaskState.READY
+                ? Optional.empty()
+                : Optional.of(CommandContext.refused(Refusal.NOT_READY, task + " is " + state));
+    }
+
+    /** A map or reduce task gets a second live attempt, never a third, and never where its first one runs. */
+    private static Optional<Reply> checkSpeculation(Job job, Stage stage, Command.AssignAttempt command) {
+        TaskId task = command.task();
+        if (!job.spec().options().speculation()) {
+            return Optional.of(CommandContext.refused(Refusal.INVALID, job + " wants no backups"));
+        }
+        if (task.kind() != TaskKind.MAP && task.kind() != TaskKind.REDUCE) {
+            return Optional.of(
+                    CommandContext.refused(Refusal.INVALID, task + " can't have a backup: only maps and reduces can"));
+        }
+        TaskState state = stage.state(task.index());
+        if (state != TaskState.RUNNING) {
+            return Optional.of(
+                    CommandContext.refused(Refusal.NOT_READY, task + " is " + state + ": there is nothing to back up"));
+        }
+        List<Attempt> live = stage.task(task.index()).orElseThrow().liveAttempts();
+        if (live.size() > 1) {
+            return Optional.of(CommandContext.refused(Refusal.NOT_READY, task + " has a backup already"));
+        }
+        WorkerRef first = live.get(0).worker();
+        return first.worker().equals(command.worker().worker())
+                ? Optional.of(CommandContext.refused(Refusal.INVALID, live.get(0) + " runs on " + first + " itself"))
+                : Optional.empty();
+    }
+
+    private static Optional<Reply> checkCapacity(CommandContext context, WorkerRef ref) {
+        if (context.state().worker(ref.worker()).isEmpty()) {
+            return Optional.of(WorkerDecisions.unknown(ref.worker()));
+        }
+        Optional<Worker> worker = context.state().trusted(ref);
+        if (worker.isEmpty()) {
+            return Optional.of(WorkerDecisions.stale(ref));
+        }
+        if (worker.get().state() == WorkerState.DRAINING) {
+            return Optional.of(CommandContext.refused(Refusal.NO_CAPACITY, ref + " is DRAINING"));
+        }
+        int live = worker.get().live().size();
+        return live < worker.get().capacity()
+                ? Optional.empty()
+                : Optional.of(CommandContext.refused(Refusal.NO_CAPACITY, ref + " holds " + live + " attempts"));
+    }
+
+    private static Optional<Reply> checkCleanupWorker(CommandContext context, Job job, Command.AssignAttempt command) {
+        if (command.task().kind() != TaskKind.ABORT) {
+            return Optional.empty();
+        }
+        return CleanupPlacement.requiredWorker(context.state(), job)
+                .filter(only -> !only.equals(command.worker()))
+                .map(only -> CommandContext.refused(
+                        Refusal.NOT_READY,
+                        command.task() + " must run on " + only + ", where a PLAN attempt may not have ended yet"));
+    }
+
+    static Reply start(CommandContext context, Command.StartAttempt command) {
+        return withOwnedAttempt(context, command.attempt(), command.worker(), attempt -> {
+            if (attempt.state() == AttemptState.RUNNING || attempt.state() == AttemptState.COMMITTED) {
+                return CommandContext.accepted();
+            }
+            return ifLive(context, attempt, () -> context.emit(new Event.AttemptStarted(command.attempt())));
+        });
+    }
+
+    static Reply fail(CommandContext context, Command.FailAttempt command) {
+        return withOwnedAttempt(context, command.attempt(), command.worker(), attempt -> {
+            boolean isDuplicate = attempt.state() == AttemptState.FAILED
+                    || attempt.failure().equals(Optional.of(Failure.Kind.EXECUTOR_LOST));
+            if (isDuplicate) {
+                return CommandContext.accepted();
+            }
+            return ifLive(context, attempt, () -> {
+                Failure failure = truncated(FetchFailureDecisions.reclassify(context, attempt, command.failure()));
+                if (failure.kind() == Failure.Kind.EXECUTOR_LOST) {
+                    context.emit(new Event.AttemptSuspected(command.attempt(), failure));
+                    JobTermination.retryOrFail(context, attempt, RetryReason.ATTEMPT_LOST, failure.message());
+                } else {
+                    context.emit(new Event.AttemptFailed(command.attempt(), failure));
+                    JobTermination.retryOrFail(
+                            context, attempt, RecordSkipping.afterFailure(context, attempt, failure));
+                }
+            });
+        });
+    }
+
+    /** A leader's patience is a hint; here is what the job wants. */
+    static Reply timeOut(CommandContext context, Command.TimeOutAttempt command) {
+        TaskKind kind = command.attempt().task().kind();
+        if (!kind.runsUserCode() && context.format() < LogFormat.V8) {
+            return CommandContext.refused(
+                    Refusal.INVALID, command.attempt() + " runs no user code: it has all the time it needs");
+        }
+        return withOwnedAttempt(context, command.attempt(), command.worker(), attempt -> {
+            Job job = context.state().job(command.attempt().task().job()).orElseThrow();
+            long timeoutMillis = job.spec().options().timeoutMillis(kind);
+            if (timeoutMillis == 0 || command.silentMillis() < timeoutMillis) {
+                return CommandContext.refused(
+                        Refusal.INVALID,
+                        command.attempt() + " was silent for " + command.silentMillis() + " ms, and " + job + " waits "
+                                + (timeoutMillis == 0 ? "for ever" : timeoutMillis + " ms"));
+            }
+            return ifLive(context, attempt, () -> {
+                String cause = kind.runsUserCode()
+                        ? "its code hangs, or needs a longer --attempt-timeout"
+                        : "check that the storage of the output answers on worker "
+                                + command.worker().worker();
+                Failure failure = new Failure(
+                        Failure.Kind.TIMED_OUT,
+                        "no progress for " + command.silentMillis() + " ms (the job's attempt timeout is "
+                                + timeoutMillis + " ms): " + cause,
+                        Limits.truncateStart(command.logTail(), Limits.LOST_LOG_LENGTH));
+                context.emit(new Event.AttemptFailed(command.attempt(), failure));
+                JobTermination.retryOrFail(context, attempt, failure);
+            });
+        });
+    }
+
+    private static Failure truncated(Failure failure) {
+        return new Failure(
+                failure.kind(),
+                Limits.truncate(failure.message(), Limits.MESSAGE_LENGTH),
+                Limits.truncateStart(failure.logTail(), Limits.LOG_TAIL_LENGTH),
+                failure.record()
+                        .map(record -> new PoisonRecord(
+                                record.position(), Limits.truncate(record.where(), Limits.LOCATION_LENGTH))));
+    }
+
+    static Reply release(CommandContext context, Command.ReleaseAttempt command) {
+        return withOwnedAttempt(context, command.attempt(), command.worker(), attempt -> {
+            if (attempt.state() == AttemptState.STOPPED) {
+                return CommandContext.accepted();
+            }
+            return ifLive(context, attempt, () -> {
+                String reason = Limits.truncate(command.reason(), Limits.REASON_LENGTH);
+                context.emit(new Event.AttemptStopped(command.attempt(), StopCause.RELEASED, reason));
+                JobTermination.retryOrFail(context, attempt, RetryReason.ATTEMPT_RELEASED, reason);
+            });
+        });
+    }
+
+    /** What {@code then} replies, if the attempt is known and belongs to {@code worker}. */
+    static Reply withOwnedAttempt(
+            CommandContext context, AttemptId id, WorkerRef worker, Function<Attempt, Reply> then) {
+        Optional<Job> job = context.state().job(id.task().job());
+        if (job.isEmpty()) {
+            return JobDecisions.unknown(id.task().job().value());
+        }
+        Optional<Attempt> attempt = job.get().attempt(id);
+        if (attempt.isEmpty()) {
+            boolean was = job.get()
+                    .task(id.task())
+                    .filter(task -> id.number() < task.started())
+                    .isPresent();
+            return was ? CommandContext.refused(Refusal.NOT_LIVE, id + " ended long ago") : unknown(id);
+        }
+        WorkerRef owner = attempt.get().worker();
+        if (!owner.worker().equals(worker.worker())) {
+            return CommandContext.refused(Refusal.INVALID, id + " belongs to " + owner + ", not to " + worker);
+        }
+        // A worker that was fenced and came back sends again what was never acknowledged. If that had won before, it
+        // must hear so: it would throw away an output that counts.
+        if (!owner.equals(worker) && attempt.get().state() != AttemptState.COMMITTED) {
+            return context.state().trusted(worker).isPresent()
+                    ? CommandContext.refused(Refusal.NOT_LIVE, id + " was lost with " + owner)
+                    : WorkerDecisions.stale(worker);
+        }
+        return then.apply(attempt.get());
+    }
+
+    /** Does {@code then} and accepts, if the attempt is live. */
+    static Reply ifLive(CommandContext context, Attempt attempt, Runnable then) {
+        if (!attempt.isLive()) {
+            return notLive(context, attempt);
+        }
+        then.run();
+        return CommandContext.accepted();
+    }
+
+    static Reply notLive(CommandContext context, Attempt attempt) {
+        if (context.state().trusted(attempt.worker()).isEmpty()) {
+            return WorkerDecisions.stale(attempt.worker());
+        }
+        String why = attempt.endReason().isEmpty() ? "" : ": " + attempt.endReason();
+        return CommandContext.refused(Refusal.NOT_LIVE, attempt + " is " + attempt.state() + why);
+    }
+
+    static Reply unknown(AttemptId attempt) {
+        return CommandContext.refused(Refusal.UNKNOWN_ATTEMPT, "there is no attempt " + attempt);
+    }
+}

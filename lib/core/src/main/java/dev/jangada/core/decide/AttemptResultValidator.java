@@ -1,0 +1,175 @@
+package dev.jangada.core.decide;
+
+import dev.jangada.core.AttemptId;
+import dev.jangada.core.CounterSet;
+import dev.jangada.core.Limits;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.command.AttemptResult;
+import dev.jangada.core.command.PartMetadata;
+import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.state.Job;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Checks a result against its task and its job's plan. A worker whose result does not fit is expected to fail the
+ * attempt with the sentence that it gets from here.
+ */
+final class AttemptResultValidator implements AttemptResult.Visitor<Optional<String>> {
+    private static final int NAME_LENGTH = 200;
+
+    private final Job job;
+    private final AttemptId attempt;
+    private final TaskKind kind;
+
+    private AttemptResultValidator(Job job, AttemptId attempt) {
+        this.job = job;
+        this.attempt = attempt;
+        this.kind = attempt.task().kind();
+    }
+
+    /** What is wrong, if anything is. */
+    static Optional<String> validate(Job job, AttemptId attempt, AttemptResult result) {
+        Optional<String> problem = result.accept(new AttemptResultValidator(job, attempt));
+        return problem.isPresent() ? problem : validate(job, result.counters());
+    }
+
+    private static Optional<String> validate(Job job, CounterSet counters) {
+        if (counters.values().size() > Limits.COUNTERS_PER_ATTEMPT) {
+            return Optional.of("an attempt has at most " + Limits.COUNTERS_PER_ATTEMPT + " counters");
+        }
+        int fresh = 0;
+        for (String name : counters.values().keySet()) {
+            if (name.isEmpty() || name.length() > NAME_LENGTH) {
+                return Optional.of("the name of a counter has 1 to " + NAME_LENGTH + " characters");
+            }
+            fresh += job.hasCounter(name) ? 0 : 1;
+        }
+        return job.counterNames() + fresh > Limits.COUNTERS_PER_JOB
+                ? Optional.of("a job has at most " + Limits.COUNTERS_PER_JOB + " different counters")
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<String> planned(AttemptResult.Planned result) {
+        PlanSummary plan = result.plan();
+        if (kind != TaskKind.PLAN) {
+            return wrongKind("a plan");
+        }
+        if (plan.maps() != job.splits().size()) {
+            return Optional.of(
+                    "the plan has " + plan.maps() + " maps, and " + job.splits().size() + " splits were added");
+        }
+        if (plan.reduces() < 0 || plan.reduces() > Limits.REDUCES_PER_JOB) {
+            return Optional.of(
+                    "the plan has " + plan.reduces() + " reduces: it may have 0 to " + Limits.REDUCES_PER_JOB);
+        }
+        if (plan.maps() + (long) plan.reduces() > Limits.TASKS_PER_JOB) {
+            return Optional.of("the plan has more than " + Limits.TASKS_PER_JOB + " tasks: make splits larger");
+        }
+        if (plan.publishes() && job.spec().output().isEmpty()) {
+            return Optional.of("the plan publishes, and the job has no output");
+        }
+        if (plan.shared().size() > Limits.SHARED_BYTES) {
+            return Optional.of("the plan shares " + plan.shared().size() + " bytes with every task: at most "
+                    + Limits.SHARED_BYTES);
+        }
+        return plan.inputFiles() < 0 || plan.inputBytes() < 0
+                ? Optional.of("the plan counts a negative input")
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<String> mapped(AttemptResult.Mapped result) {
+        if (kind != TaskKind.MAP) {
+            return wrongKind("a map output");
+        }
+        if (result.outputBytes() < 0) {
+            return Optional.of("the map output has a negative length");
+        }
+        boolean hasComputed =
+                result.outputBytes() > 0 || !result.counters().values().isEmpty();
+        if (job.steps().writesCheckpoint() && hasComputed) {
+            return Optional.of(
+                    attempt + " was to copy a part into a checkpoint, and has computed something: upgrade its worker");
+        }
+        PlanSummary plan = job.plan().orElseThrow();
+        boolean makesPart = plan.reduces() == 0 && plan.publishes() && !hasNextStep();
+        if (result.part().isPresent() != makesPart) {
+            return Optional.of(
+                    makesPart ? "a map of a job without reduces makes a part" : "a map of this job makes no part");
+        }
+        return result.part().flatMap(part -> validate("part-m", part));
+    }
+
+    @Override
+    public Optional<String> reduced(AttemptResult.Reduced result) {
+        if (kind != TaskKind.REDUCE || hasNextStep()) {
+            return wrongKind("a reduce output");
+        }
+        Optional<String> problem = validateVersion(result.consumedVersion());
+        boolean publishes = job.plan().orElseThrow().publishes();
+        return publishes && problem.isEmpty() ? validate("part-r", result.part()) : problem;
+    }
+
+    @Override
+    public Optional<String> kept(AttemptResult.Kept result) {
+        if (kind != TaskKind.REDUCE || !hasNextStep()) {
+            return wrongKind("a result for a next step");
+        }
+        return result.outputBytes() < 0
+                ? Optional.of("the result has a negative length")
+                : validateVersion(result.consumedVersion());
+    }
+
+    private boolean hasNextStep() {
+        return job.steps().next().isPresent();
+    }
+
+    private Optional<String> validateVersion(long consumed) {
+        long version = job.mapOutputsVersion();
+        if (consumed < 0 || consumed > version) {
+            return Optional.of("it read version " + consumed + " of the map outputs, and there are " + version);
+        }
+        return !job.isDeterministic() && consumed != version
+                ? Optional.of("it read version " + consumed
+                        + " of map outputs that are not deterministic, and there is version " + version)
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<String> cleaned(AttemptResult.Cleaned result) {
+        return kind == TaskKind.ABORT ? Optional.empty() : wrongKind("the result of a cleanup");
+    }
+
+    @Override
+    public Optional<String> done(AttemptResult.Done result) {
+        return kind == TaskKind.PUBLISH || kind == TaskKind.ABORT ? Optional.empty() : wrongKind("nothing");
+    }
+
+    /** A part is named by its task, so that no two tasks ever make the same; a suffix such as {@code .gz} may follow. */
+    private Optional<String> validate(String prefix, PartMetadata part) {
+        String name =
+                String.format(Locale.ROOT, "%s-%05d", prefix, attempt.task().index());
+        boolean named = part.name().equals(name)
+                || (part.name().startsWith(name + ".")
+                        && isPlain(part.name())
+                        && part.name().length() <= NAME_LENGTH);
+        if (!named) {
+            return Optional.of(
+                    "the part is named '" + Limits.truncate(part.name(), NAME_LENGTH) + "': it must be " + name);
+        }
+        return part.records() < 0 || part.bytes() < 0
+                ? Optional.of("the part " + name + " has a negative size")
+                : Optional.empty();
+    }
+
+    private static boolean isPlain(String name) {
+        return name.indexOf('/') < 0 && name.indexOf('\\') < 0 && name.indexOf('\0') < 0;
+    }
+
+    private Optional<String> wrongKind(String what) {
+        String which = hasNextStep() ? " attempt of a step that is not the last" : " attempt";
+        return Optional.of(attempt + " commits " + what + ", and is a " + kind + which);
+    }
+}

@@ -1,0 +1,144 @@
+package dev.jangada.core.decide;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.Blob;
+import dev.jangada.core.Limits;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.FetchErrorKind;
+import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.Reply;
+import dev.jangada.core.command.StepLabel;
+import dev.jangada.core.event.Event;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.value.Checkpoint;
+import dev.jangada.core.value.Checkpoints;
+import dev.jangada.core.value.FailureCause;
+import dev.jangada.core.value.Step;
+import dev.jangada.core.value.StepsTaken;
+import java.util.Optional;
+
+/**
+ * Decides when a job writes a checkpoint, when that counts, and when it counts no more. A checkpoint is written by a step of its
+ * own, between two that compute: each of its maps copies one part of a result into the job's staging area.
+ * docs/decisions/0064-checkpoints-are-steps.md says why.
+ */
+final class CheckpointDecisions {
+
+    /** How often a task is tried while the storage fails, before the checkpoint that it reads is given up. */
+    private static final int MAX_READ_ATTEMPTS = 3;
+
+    private CheckpointDecisions() {}
+
+    /** Whether a job whose step has just ended writes one now. A job without output has no staging area. */
+    static boolean isDue(CommandContext context, Job first) {
+        long interval = first.spec().options().checkpointMillis();
+        long since = Math.max(first.startedMillis(), first.steps().checkpoints().sinceMillis());
+        return context.format() >= LogFormat.V6
+                && interval > 0
+                && first.plan().orElseThrow().publishes()
+                && context.state().timeMillis() - since
+                        >= currentInterval(first.steps().checkpoints(), interval);
+    }
+
+    /**
+     * After a rollback the interval starts at zero and at least doubles with each checkpoint, up to the configured one.
+     * So a job makes progress however long its interval is, if one step and its copy fit between two losses.
+     */
+    private static long currentInterval(Checkpoints checkpoints, long configured) {
+        return checkpoints.rollbackMillis() == 0
+                ? configured
+                : Math.min(configured, checkpoints.sinceMillis() - checkpoints.rollbackMillis());
+    }
+
+    /** Begins the step that writes one after {@code done}. It needs no planner, since the core knows all parts. */
+    static void begin(CommandContext context, Job done, Step stepInfo) {
+        int copies = 0;
+        for (JobId result :
+                context.state().firstStep(done).steps().checkpoints().missing(stepInfo.reads())) {
+            copies += StepDecisions.parts(context, result);
+        }
+        Optional<StepLabel> label =
+                label(done).map(its -> new StepLabel("checkpoint", its.left(), its.round(), its.maxRounds()));
+        PlanSummary plan = new PlanSummary(copies, 0, true, false, Blob.EMPTY, 0, 0, label);
+        context.emit(new Event.StepBegan(stepInfo));
+        context.emit(new Event.JobStateChanged(stepInfo.id(), JobState.PLANNING, Optional.empty()));
+        context.emit(new Event.JobPlanned(stepInfo.id(), plan, Optional.empty()));
+        context.emit(new Event.JobStateChanged(stepInfo.id(), JobState.RUNNING, Optional.empty()));
+        if (copies == 0) {
+            complete(context, context.state().job(stepInfo.id()).orElseThrow());
+        }
+    }
+
+    private static Optional<StepLabel> label(Job step) {
+        return step.plan().flatMap(PlanSummary::label);
+    }
+
+    /** Every copy is committed. */
+    static void complete(CommandContext context, Job step) {
+        Step stepInfo = step.steps().step().orElseThrow();
+        Job before = context.state()
+                .job(stepInfo.reads().get(stepInfo.reads().size() - 1))
+                .orElseThrow();
+        StepsTaken taken = context.state().firstStep(step).steps().taken().orElseThrow();
+        Checkpoint checkpoint = new Checkpoint(
+                stepInfo.from(),
+                StepDecisions.results(context, step),
+                before.stepCounters(),
+                taken.counters(),
+                taken.skips(),
+                taken.counted(),
+                label(step).map(StepLabel::round).orElse(0));
+        context.emit(new Event.JobStateChanged(step.id(), JobState.PUBLISHING, Optional.empty()));
+        context.emit(new Event.JobStateChanged(step.id(), JobState.SUCCEEDED, Optional.empty()));
+        context.emit(new Event.CheckpointWritten(stepInfo.first(), checkpoint));
+        resumeJob(context, step);
+    }
+
+    /** A copy has failed for good. That must not fail a job which would succeed without checkpoints. */
+    static void abandon(CommandContext context, Job step, FailureCause failureCause) {
+        JobTermination.stopStep(context, step, JobState.FAILING, failureCause);
+        JobTermination.finish(context, step);
+        context.emit(
+                new Event.CheckpointAbandoned(context.state().firstStep(step).id(), failureCause.describe()));
+        resumeJob(context, step);
+    }
+
+    /** Begins the step that would have begun without a checkpoint. */
+    private static void resumeJob(CommandContext context, Job step) {
+        Step stepInfo = step.steps().step().orElseThrow();
+        context.emit(new Event.JobForgotten(step.id()));
+        StepDecisions.begin(
+                context, context.state().firstStep(step), stepInfo.from(), stepInfo.reads(), stepInfo.stored());
+    }
+
+    /** Whether a report is about a result that the reader's step reads from the checkpoint. */
+    static boolean concernsCheckpoint(CommandContext context, Command.ReportOutputLost report) {
+        return context.state()
+                .job(report.reader().task().job())
+                .filter(step ->
+                        StepDecisions.stored(step).contains(report.lost().task().job()))
+                .isPresent();
+    }
+
+    /** A checkpoint of which a part is missing or corrupt is lost as a whole, and the job goes back to its beginning. */
+    static Reply unreadable(CommandContext context, Command.ReportOutputLost report) {
+        return AttemptDecisions.withOwnedAttempt(
+                context,
+                report.reader(),
+                report.worker(),
+                reader -> AttemptDecisions.ifLive(context, reader, () -> unreadable(context, report, reader)));
+    }
+
+    private static void unreadable(CommandContext context, Command.ReportOutputLost report, Attempt reader) {
+        if (report.errorKind() == FetchErrorKind.UNREACHABLE && reader.task().losses() + 1 < MAX_READ_ATTEMPTS) {
+            return;
+        }
+        String cause = "its checkpoint can't be read, reported by " + report.reader() + " on " + report.worker() + ": "
+                + report.cause();
+        context.emit(new Event.CheckpointLost(Step.first(report.reader().task().job())));
+        StepDecisions.rollBack(context, reader, Limits.truncate(cause, Limits.REASON_LENGTH));
+    }
+}

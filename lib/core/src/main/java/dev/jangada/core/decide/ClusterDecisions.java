@@ -1,0 +1,97 @@
+package dev.jangada.core.decide;
+
+import dev.jangada.core.Limits;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.Refusal;
+import dev.jangada.core.command.Reply;
+import dev.jangada.core.event.Event;
+import dev.jangada.core.value.Incarnation;
+import dev.jangada.core.value.TermRecord;
+
+/** Decides what concerns the masters themselves: terms, and what their log means. */
+final class ClusterDecisions {
+    private static final int LEADER_LENGTH = 100;
+
+    private ClusterDecisions() {}
+
+    static Reply beginTerm(CommandContext context, Command.BeginTerm command) {
+        long last = 0;
+        for (TermRecord term : context.state().terms()) {
+            last = term.term();
+        }
+        if (context.position().term() <= last) {
+            return context.position().term() == last
+                    ? CommandContext.accepted()
+                    : CommandContext.refused(Refusal.STALE_TERM, "term " + last + " has begun already");
+        }
+        context.emit(new Event.TermBegan(
+                Limits.truncate(command.leader(), LEADER_LENGTH), Math.max(0, command.outageMillis())));
+        return CommandContext.accepted();
+    }
+
+    /** The entry itself must have that format: a master that does not know it ends at this entry, and not at a later one. */
+    static Reply raiseFormat(CommandContext context, Command.RaiseFormat command) {
+        if (command.format() > context.format()) {
+            return CommandContext.refused(
+                    Refusal.INVALID,
+                    "an entry of format " + context.format() + " can't raise the format to " + command.format());
+        }
+        if (command.format() > context.state().format()) {
+            context.emit(new Event.FormatRaised(command.format()));
+        }
+        return CommandContext.accepted();
+    }
+
+    static Reply beginIncarnation(CommandContext context, Command.BeginIncarnation command) {
+        if (context.format() < LogFormat.V3) {
+            return CommandContext.refused(Refusal.INVALID, "log format " + context.format() + " knows no incarnations");
+        }
+        if (!Incarnation.isValidName(command.name())) {
+            return CommandContext.refused(Refusal.INVALID, "no name of an incarnation");
+        }
+        if (!context.state().incarnation().isCurrentIn(context.position().term())) {
+            context.emit(new Event.IncarnationBegan(command.name()));
+        }
+        return CommandContext.accepted();
+    }
+
+    static Reply record(CommandContext context, Command.RecordEvent command) {
+        if (context.format() < LogFormat.V7) {
+            return needsNewerFormat("a journal");
+        }
+        if (context.format() < command.event().kind().format()) {
+            return needsNewerFormat("an event of kind " + command.event().kind());
+        }
+        context.emit(new Event.EventRecorded(command.event()));
+        return CommandContext.accepted();
+    }
+
+    static Reply revoke(CommandContext context, Command.Revoke command) {
+        if (context.format() < LogFormat.V7) {
+            return needsNewerFormat("revoking");
+        }
+        if (command.subject().isEmpty()
+                || command.subject().length() > Limits.SUBJECT_LENGTH
+                || command.issuedBeforeMillis() <= 0) {
+            return CommandContext.refused(
+                    Refusal.INVALID,
+                    "revoking needs a time, and a subject of 1 to " + Limits.SUBJECT_LENGTH + " characters");
+        }
+        long before = context.state().revokedBefore(command.subject());
+        if (before == 0 && context.state().revokedSubjects() >= Limits.REVOKED_SUBJECTS) {
+            return CommandContext.refused(
+                    Refusal.LIMIT,
+                    Limits.REVOKED_SUBJECTS + " subjects are revoked already: replace the certificate authority");
+        }
+        if (command.issuedBeforeMillis() > before) {
+            context.emit(new Event.Revoked(command.subject(), command.issuedBeforeMillis()));
+        }
+        return CommandContext.accepted();
+    }
+
+    /** Masters that don't know a command refuse it as invalid; so must all, until none of those is left. */
+    static Reply needsNewerFormat(String what) {
+        return CommandContext.refused(Refusal.INVALID, what + " needs a later log format: upgrade all masters first");
+    }
+}

@@ -1,0 +1,222 @@
+package dev.jangada.core.decide;
+
+import dev.jangada.core.AttemptId;
+import dev.jangada.core.Blob;
+import dev.jangada.core.Limits;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.command.AttemptResult;
+import dev.jangada.core.command.AttemptStatistics;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.NextStep;
+import dev.jangada.core.command.Refusal;
+import dev.jangada.core.command.Reply;
+import dev.jangada.core.command.StepLabel;
+import dev.jangada.core.event.Event;
+import dev.jangada.core.event.StopCause;
+import dev.jangada.core.lifecycle.AttemptState;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Stage;
+import java.util.List;
+import java.util.Optional;
+
+/** Attempts that bring back a result, and the way of a job from stage to stage. */
+final class CommitDecisions {
+    private CommitDecisions() {}
+
+    /** A compare-and-set of the task's winner: the first of its live attempts to get here wins. */
+    static Reply commit(CommandContext context, Command.CommitAttempt command) {
+        return AttemptDecisions.withOwnedAttempt(context, command.attempt(), command.worker(), attempt -> {
+            if (attempt.state() == AttemptState.COMMITTED) {
+                return CommandContext.accepted();
+            }
+            if (!attempt.isLive()) {
+                return AttemptDecisions.notLive(context, attempt);
+            }
+            Job job = context.state().job(command.attempt().task().job()).orElseThrow();
+            AttemptResult result = normalize(context, command.result());
+            Optional<String> problem = AttemptResultValidator.validate(job, command.attempt(), result);
+            if (problem.isPresent()) {
+                return CommandContext.refused(Refusal.INVALID, problem.get());
+            }
+            if (result instanceof AttemptResult.Planned planned) {
+                Optional<Reply> refusal = checkPlan(context, job, planned);
+                if (refusal.isPresent()) {
+                    return refusal.get();
+                }
+            }
+            commitWinner(context, attempt, result, normalize(context, attempt, command.statistics()));
+            advanceJob(context, job, command.attempt().task().kind(), result);
+            return CommandContext.accepted();
+        });
+    }
+
+    /** Plans have labels and counters since log format 5. */
+    private static AttemptResult normalize(CommandContext context, AttemptResult result) {
+        if (result instanceof AttemptResult.Cleaned && context.format() < LogFormat.V8) {
+            return new AttemptResult.Done();
+        }
+        if (!(result instanceof AttemptResult.Planned planned)) {
+            return result;
+        } else if (context.format() < LogFormat.V5) {
+            return new AttemptResult.Planned(planned.plan().withLabel(Optional.empty()), planned.next());
+        }
+        Optional<StepLabel> label = planned.plan()
+                .label()
+                .map(reported -> new StepLabel(
+                        Limits.truncate(reported.call(), Limits.LOCATION_LENGTH),
+                        reported.left(),
+                        reported.round(),
+                        reported.maxRounds()));
+        return new AttemptResult.Planned(planned.plan().withLabel(label), planned.next(), planned.counters());
+    }
+
+    private static Optional<Reply> checkPlan(CommandContext context, Job job, AttemptResult.Planned planned) {
+        Optional<Reply> unfit = StepDecisions.checkPlan(context, job, planned);
+        long from = planned.next().map(next -> next.from().size()).orElse(0);
+        return unfit.isPresent()
+                ? unfit
+                : StateQuota.checkBytes(
+                        context,
+                        job.spec(),
+                        "the plan of " + job,
+                        planned.plan().shared().size() + from);
+    }
+
+    private static void commitWinner(
+            CommandContext context, Attempt attempt, AttemptResult result, AttemptStatistics statistics) {
+        AttemptId id = attempt.id();
+        for (Attempt other : List.copyOf(attempt.task().attempts())) {
+            if (other.isLive() && !other.equals(attempt)) {
+                context.emit(new Event.AttemptStopped(other.id(), StopCause.LOST_THE_RACE, id + " committed first"));
+            }
+        }
+        if (attempt.state() == AttemptState.ASSIGNED) {
+            context.emit(new Event.AttemptStarted(id));
+        }
+        context.emit(new Event.AttemptCommitted(id, result, statistics));
+    }
+
+    private static void advanceJob(CommandContext context, Job job, TaskKind done, AttemptResult result) {
+        switch (done) {
+            case PLAN -> {
+                AttemptResult.Planned planned = (AttemptResult.Planned) result;
+                context.emit(new Event.JobPlanned(job.id(), planned.plan(), planned.next()));
+                context.emit(new Event.JobStateChanged(job.id(), JobState.RUNNING, Optional.empty()));
+                afterTask(context, job);
+            }
+            case MAP, REDUCE -> afterTask(context, job);
+            case PUBLISH -> context.emit(new Event.JobStateChanged(job.id(), JobState.SUCCEEDED, Optional.empty()));
+            case ABORT -> JobTermination.cleanedUp(context, job, result);
+        }
+    }
+
+    /**
+     * Opens the reduce stage when every map is committed, and goes on or publishes when every reduce is. A map whose output
+     * was lost after every reduce had read it is waited for nevertheless: its counters belong to the result.
+     */
+    private static void afterTask(CommandContext context, Job job) {
+        if (!job.isCommitted(TaskKind.MAP)) {
+            return;
+        }
+        Stage reduces = job.stage(TaskKind.REDUCE).orElseThrow();
+        if (!reduces.isCommitted()) {
+            if (reduces.count(TaskState.BLOCKED) > 0) {
+                context.emit(new Event.StageReady(job.id(), TaskKind.REDUCE));
+            }
+            return;
+        }
+        Optional<NextStep> next = job.steps().next();
+        if (next.isPresent()) {
+            StepDecisions.advance(context, job, next.get());
+        } else if (job.steps().writesCheckpoint()) {
+            CheckpointDecisions.complete(context, job);
+        } else {
+            publish(context, job);
+        }
+    }
+
+    /** The first step publishes for all: the last one succeeds at once, for it has no PUBLISH task. */
+    private static void publish(CommandContext context, Job job) {
+        context.emit(new Event.JobStateChanged(job.id(), JobState.PUBLISHING, Optional.empty()));
+        if (job.isCommitted(TaskKind.PUBLISH)) {
+            context.emit(new Event.JobStateChanged(job.id(), JobState.SUCCEEDED, Optional.empty()));
+        } else {
+            context.emit(new Event.StageReady(job.id(), TaskKind.PUBLISH));
+        }
+        if (job.steps().isLaterStep()) {
+            StepDecisions.releaseReads(context, job);
+            publish(context, context.state().firstStep(job));
+        }
+    }
+
+    static Reply addSplits(CommandContext context, Command.AddSplits command) {
+        if (command.attempt().task().kind() != TaskKind.PLAN) {
+            return CommandContext.refused(
+                    Refusal.INVALID, command.attempt() + " does not plan: it has no splits to add");
+        }
+        return AttemptDecisions.withOwnedAttempt(context, command.attempt(), command.worker(), attempt -> {
+            if (attempt.state() == AttemptState.COMMITTED) {
+                return CommandContext.accepted();
+            }
+            if (!attempt.isLive()) {
+                return AttemptDecisions.notLive(context, attempt);
+            }
+            Job job = context.state().job(command.attempt().task().job()).orElseThrow();
+            return addSplits(context, job, command);
+        });
+    }
+
+    private static Reply addSplits(CommandContext context, Job job, Command.AddSplits command) {
+        List<Blob> known = job.splits();
+        int first = command.firstIndex();
+        if (first < 0 || first > known.size()) {
+            return CommandContext.refused(
+                    Refusal.INVALID, "splits from " + first + " are added, and " + known.size() + " are known");
+        }
+        int overlap = Math.min(known.size() - first, command.splits().size());
+        if (!known.subList(first, first + overlap).equals(command.splits().subList(0, overlap))) {
+            return CommandContext.refused(
+                    Refusal.INVALID, "splits from " + first + " are added again, and they differ");
+        }
+        List<Blob> added = command.splits().subList(overlap, command.splits().size());
+        long bytes = job.splitBytes();
+        for (Blob split : added) {
+            bytes += split.size();
+        }
+        if (known.size() + (long) added.size() > Limits.TASKS_PER_JOB || bytes > Limits.SPLIT_BYTES_PER_JOB) {
+            return CommandContext.refused(
+                    Refusal.LIMIT,
+                    "a job has at most " + Limits.TASKS_PER_JOB + " splits of together " + Limits.SPLIT_BYTES_PER_JOB
+                            + " bytes: make splits larger");
+        }
+        Optional<Reply> tooLarge =
+                StateQuota.checkBytes(context, job.spec(), "the plan of " + job, bytes - job.splitBytes());
+        if (tooLarge.isPresent()) {
+            return tooLarge.get();
+        }
+        if (!added.isEmpty()) {
+            context.emit(new Event.SplitsAdded(command.attempt(), known.size(), added));
+        }
+        return CommandContext.accepted();
+    }
+
+    /** Masters before format 7 don't see them. No attempt has run for longer than it exists. */
+    private static AttemptStatistics normalize(CommandContext context, Attempt attempt, AttemptStatistics reported) {
+        if (context.format() < LogFormat.V7) {
+            return AttemptStatistics.NONE;
+        }
+        long ran =
+                Math.max(0, Math.min(reported.runMillis(), context.position().timeMillis() - attempt.assignedMillis()));
+        return attempt.id().task().kind() == TaskKind.REDUCE
+                        && !reported.hotKey().isEmpty()
+                ? new AttemptStatistics(
+                        ran,
+                        Limits.truncate(reported.hotKey(), Limits.KEY_LENGTH),
+                        Math.max(0, reported.hotKeyValues()))
+                : new AttemptStatistics(ran, "", 0);
+    }
+}

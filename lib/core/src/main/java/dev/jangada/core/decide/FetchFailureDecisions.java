@@ -1,0 +1,196 @@
+package dev.jangada.core.decide;
+
+import dev.jangada.core.Limits;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.Failure;
+import dev.jangada.core.command.FetchErrorKind;
+import dev.jangada.core.command.Refusal;
+import dev.jangada.core.command.Reply;
+import dev.jangada.core.event.Event;
+import dev.jangada.core.lifecycle.AttemptState;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.StepResult;
+import dev.jangada.core.state.Task;
+import dev.jangada.core.state.Worker;
+import dev.jangada.core.value.FetchFailure;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Attributes a failed read of a map output to its reader or its holder. Missing and corrupt outputs are lost at once. A
+ * holder that could not be reached keeps its outputs until a second worker misses it too, or nobody else could try;
+ * then all that it holds of the job is lost. A reader that alone misses several holders is itself at fault. No
+ * second worker is needed if the leader knows that the holder is cut off.
+ */
+final class FetchFailureDecisions {
+    /** Holders that a reader must miss alone to be at fault. */
+    private static final int MIN_HOLDERS_TO_BLAME_READER = 2;
+
+    private FetchFailureDecisions() {}
+
+    static Reply report(CommandContext context, Command.ReportOutputLost command) {
+        if (CheckpointDecisions.concernsCheckpoint(context, command)) {
+            return CheckpointDecisions.unreadable(context, command);
+        }
+        TaskId reader = command.reader().task();
+        TaskId map = command.lost().task();
+        boolean isOfItsStep = reader.kind() == TaskKind.REDUCE
+                && map.kind() == TaskKind.MAP
+                && map.job().equals(reader.job());
+        if (!isOfItsStep && !mayReadResult(context, reader, map)) {
+            return CommandContext.refused(
+                    Refusal.INVALID,
+                    command.reader() + " can't read " + command.lost()
+                            + ": only a reduce attempt reads, and map outputs of its own job");
+        }
+        return AttemptDecisions.withOwnedAttempt(
+                context,
+                command.reader(),
+                command.worker(),
+                attempt -> attempt.isLive()
+                        ? report(context, command, attempt)
+                        : AttemptDecisions.notLive(context, attempt));
+    }
+
+    /** Whether {@code part} is of a result that the reader's step may read, in whatever task it does. */
+    private static boolean mayReadResult(CommandContext context, TaskId reader, TaskId part) {
+        return context.state()
+                .job(reader.job())
+                .flatMap(step -> step.steps().step())
+                .filter(stepInfo -> stepInfo.reads().contains(part.job()))
+                .flatMap(stepInfo -> context.state().job(part.job()))
+                .filter(result -> StepResult.producerKind(result) == part.kind())
+                .isPresent();
+    }
+
+    private static Reply report(CommandContext context, Command.ReportOutputLost command, Attempt reader) {
+        Job job = context.state().job(command.lost().task().job()).orElseThrow();
+        Optional<Attempt> found = job.attempt(command.lost());
+        if (found.isEmpty()) {
+            return AttemptDecisions.unknown(command.lost());
+        }
+        Attempt output = found.get();
+        if (output.state() == AttemptState.OUTPUT_LOST) {
+            return CommandContext.accepted();
+        }
+        if (!output.keepsRunFile()) {
+            return CommandContext.refused(
+                    Refusal.NOT_LIVE, output + " is " + output.state() + ": it has no output to lose");
+        }
+        if (command.errorKind() == FetchErrorKind.UNREACHABLE) {
+            unreachable(context, job, reader, output.worker(), command.cause());
+        } else if (command.errorKind() == FetchErrorKind.CUT_OFF && context.format() >= LogFormat.V8) {
+            String cause = "its holder " + output.worker() + " is cut off from " + command.worker() + ", reported by "
+                    + command.reader() + ": " + command.cause();
+            loseHolder(context, job, output.worker(), cause);
+        } else {
+            String cause = "reported by " + command.reader() + " on " + command.worker() + ": " + command.cause();
+            cause = Limits.truncate(cause, Limits.REASON_LENGTH);
+            if (job.steps().isResultNeeded()) {
+                StepDecisions.rollBack(context, output, cause);
+            } else {
+                List<Integer> maps = List.of(command.lost().task().index());
+                LossDecisions.outputsLost(context, job, output.worker(), maps, cause);
+            }
+        }
+        return CommandContext.accepted();
+    }
+
+    /** {@code job} is the step whose output could not be read: that of the reader, or one before. */
+    private static void unreachable(CommandContext context, Job job, Attempt reader, WorkerRef holder, String why) {
+        Job step = context.state().job(reader.id().task().job()).orElseThrow();
+        context.emit(new Event.HolderUnreachable(step.id(), reader.worker(), holder));
+        List<WorkerRef> reporters = reporters(step, holder);
+        boolean isAgreed = reporters.size() > 1;
+        if (!isAgreed && canRetryElsewhere(context, reader)) {
+            return;
+        }
+        String who = isAgreed
+                ? reporters.stream().map(WorkerRef::toString).collect(Collectors.joining(" and "))
+                : reader.worker() + ", and nobody else could try";
+        String cause = "its holder " + holder + " could not be reached by " + who + ", last reported by " + reader.id()
+                + ": " + why;
+        loseHolder(context, job, holder, cause);
+    }
+
+    private static void loseHolder(CommandContext context, Job job, WorkerRef holder, String cause) {
+        String told = Limits.truncate(cause, Limits.REASON_LENGTH);
+        StepLosses.resultsLost(context, job, holder, told);
+        if (job.state() == JobState.RUNNING) {
+            LossDecisions.outputsLost(context, job, holder, LossDecisions.outputsOn(job, holder), told);
+        }
+    }
+
+    /** The workers that missed the holder, without those that are themselves at fault. */
+    private static List<WorkerRef> reporters(Job job, WorkerRef holder) {
+        List<WorkerRef> reporters = new ArrayList<>();
+        for (FetchFailure failure : job.fetchFailures()) {
+            if (failure.holder().equals(holder)
+                    && unreachableOnlyFrom(job, failure.reader()).size() < MIN_HOLDERS_TO_BLAME_READER) {
+                reporters.add(failure.reader());
+            }
+        }
+        return reporters;
+    }
+
+    /** The holders that this reader missed and no other. */
+    private static Set<WorkerRef> unreachableOnlyFrom(Job job, WorkerRef reader) {
+        Set<WorkerRef> missed = new LinkedHashSet<>();
+        for (FetchFailure failure : job.fetchFailures()) {
+            if (failure.reader().equals(reader)) {
+                missed.add(failure.holder());
+            }
+        }
+        for (FetchFailure failure : job.fetchFailures()) {
+            if (!failure.reader().equals(reader)) {
+                missed.remove(failure.holder());
+            }
+        }
+        return missed;
+    }
+
+    /** Whether a worker that takes tasks has not failed the reader's task yet. */
+    private static boolean canRetryElsewhere(CommandContext context, Attempt reader) {
+        for (Worker worker : context.state().workers()) {
+            if (worker.state() == WorkerState.ACTIVE
+                    && !worker.id().equals(reader.worker().worker())
+                    && !hasFailedOn(reader.task(), worker.id())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean hasFailedOn(Task task, WorkerId worker) {
+        return task.attempts().stream()
+                .anyMatch(attempt -> attempt.state() == AttemptState.FAILED
+                        && attempt.worker().worker().equals(worker));
+    }
+
+    /** The failure as it counts: that of a reader which reaches nobody is its worker's, not the holders'. */
+    static Failure reclassify(CommandContext context, Attempt reader, Failure failure) {
+        if (failure.kind() != Failure.Kind.FETCH) {
+            return failure;
+        }
+        Job job = context.state().job(reader.id().task().job()).orElseThrow();
+        Set<WorkerRef> missed = unreachableOnlyFrom(job, reader.worker());
+        if (missed.size() < MIN_HOLDERS_TO_BLAME_READER) {
+            return failure;
+        }
+        String message = "worker " + reader.worker() + " alone could not reach " + missed.size()
+                + " holders of map outputs, so the fault is taken to be its own: " + failure.message();
+        return new Failure(Failure.Kind.ENVIRONMENT, message, failure.logTail());
+    }
+}

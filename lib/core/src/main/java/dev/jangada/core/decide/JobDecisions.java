@@ -1,0 +1,154 @@
+package dev.jangada.core.decide;
+
+import dev.jangada.core.Limits;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.Refusal;
+import dev.jangada.core.command.Reply;
+import dev.jangada.core.event.Event;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.value.FailureCause;
+import dev.jangada.core.value.ForgottenJob;
+import dev.jangada.core.value.SpecHash;
+import dev.jangada.core.value.StateBytes;
+import java.util.Optional;
+
+/** Decides the commands of clients on jobs, and drops old jobs. */
+final class JobDecisions {
+    private JobDecisions() {}
+
+    static Reply submit(CommandContext context, Command.SubmitJob command) {
+        ClusterState state = context.state();
+        // Before format 6 some masters don't see the interval; and a submit may be repeated after the format was
+        // raised.
+        JobSpec reported = command.spec().with(command.spec().origin().inFormat(context.format()));
+        JobSpec asBefore = reported.with(reported.options().withCheckpointMillis(JobSpec.Options.CHECKPOINT_MILLIS));
+        JobSpec spec = context.format() >= LogFormat.V6 ? reported : asBefore;
+        Optional<Job> known = state.jobByToken(command.token());
+        if (known.isPresent()) {
+            Job job = known.get();
+            JobSpec first = job.spec().with(spec.origin());
+            return first.equals(spec) || first.equals(asBefore)
+                    ? new Reply.JobAccepted(job.id())
+                    : conflict(job.id().value());
+        }
+        Optional<ForgottenJob> forgotten = state.forgotten(command.token());
+        if (forgotten.isPresent()) {
+            ForgottenJob job = forgotten.get();
+            return job.specHash() == SpecHash.of(spec) || job.specHash() == SpecHash.of(asBefore)
+                    ? new Reply.JobAccepted(job.job())
+                    : conflict(job.job().value());
+        }
+        Optional<String> problem = JobSpecValidator.wrong(command.token(), spec);
+        if (problem.isPresent()) {
+            return CommandContext.refused(Refusal.INVALID, problem.get());
+        }
+        Optional<Job> other = spec.output().flatMap(state::jobByOutput);
+        if (other.isPresent()) {
+            return CommandContext.refused(
+                    Refusal.OUTPUT_IN_USE,
+                    other.get().id().value() + " writes to " + spec.output().orElse("") + " and is "
+                            + other.get().state() + ": wait for it, cancel it, or choose another output");
+        }
+        if (state.liveSubmitted() >= Limits.LIVE_JOBS) {
+            return CommandContext.refused(
+                    Refusal.LIMIT, "there are " + Limits.LIVE_JOBS + " live jobs: wait until one of them ends");
+        }
+        Optional<Reply> tooLarge = StateQuota.checkLiveJobs(context, spec)
+                .or(() -> StateQuota.checkBytes(context, spec, "this job", StateBytes.of(spec)));
+        if (tooLarge.isPresent()) {
+            return tooLarge.get();
+        }
+        Event.JobSubmitted submitted = new Event.JobSubmitted(state.nextJobId(), command.token(), spec);
+        context.emit(submitted);
+        return new Reply.JobAccepted(submitted.job());
+    }
+
+    private static Reply conflict(String job) {
+        return CommandContext.refused(
+                Refusal.TOKEN_CONFLICT,
+                "this token was used to submit " + job + ", which is another job: use a new token");
+    }
+
+    static Reply cancel(CommandContext context, Command.CancelJob command) {
+        Optional<Job> found = context.state().job(command.job());
+        if (found.isEmpty()) {
+            return unknown(command.job().value());
+        }
+        Job job = found.get();
+        if (job.steps().isLaterStep()) {
+            return refuseLaterStep(context, job);
+        }
+        String reason = Limits.truncate(command.reason(), Limits.REASON_LENGTH);
+        if (job.state().canBeStopped(context.format())) {
+            JobTermination.stop(context, job, JobState.CANCELLING, FailureCause.cancelled(reason));
+        }
+        if (command.isForced()
+                && context.format() >= LogFormat.V8
+                && job.state().isStopping()) {
+            JobTermination.skipCleanup(context, job, "the job was ended by force (" + reason + ")");
+            return CommandContext.accepted();
+        }
+        return switch (job.state()) {
+            case CANCELLING, CANCELLED -> CommandContext.accepted();
+            case PUBLISHING ->
+                CommandContext.refused(
+                        Refusal.WRONG_STATE, job + " is done and publishes its output: it can't be cancelled any more");
+            case SUBMITTED, PLANNING, RUNNING, STEPPING, FAILING, FAILED, SUCCEEDED ->
+                CommandContext.refused(
+                        Refusal.WRONG_STATE, job + " is " + job.state() + ": there is nothing to cancel");
+        };
+    }
+
+    static Reply expire(CommandContext context, Command.ExpireJob command) {
+        Optional<Job> found = context.state().job(command.job());
+        if (found.isEmpty()) {
+            return unknown(command.job().value());
+        }
+        Job job = found.get();
+        if (job.steps().isLaterStep()) {
+            return refuseLaterStep(context, job);
+        }
+        long deadline = job.spec().options().deadlineMillis();
+        long took = context.position().timeMillis() - job.submittedMillis();
+        if (!job.state().canBeStopped(context.format())) {
+            return CommandContext.refused(
+                    Refusal.WRONG_STATE, job + " is " + job.state() + ": its deadline means nothing any more");
+        }
+        if (deadline == 0 || took < deadline) {
+            return CommandContext.refused(Refusal.WRONG_STATE, job + " is in time");
+        }
+        JobTermination.stop(context, job, JobState.FAILING, FailureCause.deadlinePassed(deadline));
+        return CommandContext.accepted();
+    }
+
+    static Reply forget(CommandContext context, Command.ForgetJob command) {
+        Optional<Job> found = context.state().job(command.job());
+        if (found.isEmpty()) {
+            return unknown(command.job().value());
+        }
+        if (!found.get().isEnded()) {
+            return CommandContext.refused(
+                    Refusal.WRONG_STATE, found.get() + " is " + found.get().state() + ": it has not ended");
+        }
+        if (found.get().steps().isLaterStep()) {
+            return refuseLaterStep(context, found.get());
+        }
+        context.state().lastStep(found.get()).ifPresent(last -> context.emit(new Event.JobForgotten(last.id())));
+        context.emit(new Event.JobForgotten(command.job()));
+        return CommandContext.accepted();
+    }
+
+    private static Reply refuseLaterStep(CommandContext context, Job step) {
+        return CommandContext.refused(
+                Refusal.WRONG_STATE,
+                step + " is a step of " + context.state().firstStep(step) + ", and ends with it: name that");
+    }
+
+    static Reply unknown(String job) {
+        return CommandContext.refused(Refusal.UNKNOWN_JOB, "there is no job " + job + "; it may have been forgotten");
+    }
+}

@@ -1,0 +1,127 @@
+package dev.jangada.core.decide;
+
+import dev.jangada.core.Limits;
+import dev.jangada.core.command.JobOrigin;
+import dev.jangada.core.command.JobSpec;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Checks the bounds of a submitted job. Says what is wrong first of all, in a sentence. */
+final class JobSpecValidator {
+    private static final int TOKEN_LENGTH = 200;
+    private static final int NAME_LENGTH = 200;
+    private static final int DEFINITION_LENGTH = 500;
+    private static final int ARTIFACTS = 100;
+    private static final int DIGEST_LENGTH = 64;
+    private static final int ARGUMENTS = 1_000;
+    private static final int KEY_LENGTH = 200;
+    private static final int VALUE_LENGTH = 65_536;
+    private static final int INPUTS = 10_000;
+    private static final int PATH_LENGTH = 4_096;
+    private static final int TOTAL_LENGTH = 1 << 20;
+    private static final int SUBMITTER_LENGTH = 100;
+    private static final int LABELS_LENGTH = 250;
+    private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._/-]{0,62}");
+
+    private long total;
+    private Optional<String> wrong = Optional.empty();
+
+    private JobSpecValidator() {}
+
+    /** What is wrong, if anything is. */
+    static Optional<String> wrong(String token, JobSpec spec) {
+        JobSpecValidator check = new JobSpecValidator();
+        check.checkLength("the token", token, 1, TOKEN_LENGTH);
+        check.checkLength("the job's name", spec.name(), 0, NAME_LENGTH);
+        check.checkLength("the job's definition", spec.definition(), 1, DEFINITION_LENGTH);
+        check.checkLists(spec);
+        spec.output().ifPresent(output -> check.checkLength("the output", output, 1, PATH_LENGTH));
+        check.require(
+                check.total <= TOTAL_LENGTH,
+                "the job's texts have more than " + TOTAL_LENGTH
+                        + " characters: name directories or globs instead of files, and put long arguments into files");
+        check.checkOptions(spec.options());
+        check.checkOrigin(spec.origin());
+        return check.wrong;
+    }
+
+    private void checkLists(JobSpec spec) {
+        require(spec.artifacts().size() <= ARTIFACTS, "a job has at most " + ARTIFACTS + " jars");
+        for (String digest : spec.artifacts()) {
+            require(isDigest(digest), "a jar is named by its SHA-256 digest, 64 lower-case hex digits");
+            total += digest.length();
+        }
+        require(spec.arguments().size() <= ARGUMENTS, "a job has at most " + ARGUMENTS + " arguments");
+        for (JobSpec.Argument argument : spec.arguments()) {
+            checkLength("the name of an argument", argument.key(), 1, KEY_LENGTH);
+            checkLength("the value of an argument", argument.value(), 0, VALUE_LENGTH);
+        }
+        require(
+                spec.inputs().size() <= INPUTS,
+                "a job has at most " + INPUTS + " inputs: name directories or globs instead");
+        for (JobSpec.Input input : spec.inputs()) {
+            checkLength("an input", input.path(), 1, PATH_LENGTH);
+            checkLength("an input", input.displayName(), 0, PATH_LENGTH);
+        }
+    }
+
+    private void checkOrigin(JobOrigin origin) {
+        checkLength("the submitter", origin.submitter(), 0, SUBMITTER_LENGTH);
+        checkLength("the principal", origin.principal(), 0, 2 * SUBMITTER_LENGTH + 1);
+        checkLength("the text of all labels", origin.labelText(), 0, LABELS_LENGTH);
+        origin.labels()
+                .forEach((key, value) -> require(
+                        LABEL.matcher(key).matches() && LABEL.matcher(value).matches(),
+                        "the label '" + key + "=" + value
+                                + "' is not one: key and value are 1 to 63 ASCII letters, digits, dots,"
+                                + " dashes, slashes or underscores, and begin with a letter or digit"));
+    }
+
+    private void checkOptions(JobSpec.Options options) {
+        checkRange("the number of reducers", options.reducers(), 0, Limits.REDUCES_PER_JOB);
+        checkRange("the failure budget", options.failureBudget(), 1, Limits.BUDGET_PER_TASK);
+        checkRange("the loss budget", options.lossBudget(), 1, Limits.BUDGET_PER_TASK);
+        if (options.attemptTimeoutMillis() != 0) {
+            checkRange(
+                    "the attempt timeout in ms",
+                    options.attemptTimeoutMillis(),
+                    Limits.MIN_ATTEMPT_TIMEOUT_MILLIS,
+                    Limits.JOB_TIME_MILLIS);
+        }
+        checkRange("the deadline in ms", options.deadlineMillis(), 0, Limits.JOB_TIME_MILLIS);
+        long interval = options.checkpointMillis(); // unsigned, as the client has sent it
+        require(
+                interval >= 0 && interval <= Limits.JOB_TIME_MILLIS,
+                "the checkpoint interval in ms is " + Long.toUnsignedString(interval) + ": it must be 0 to "
+                        + Limits.JOB_TIME_MILLIS);
+        checkRange("the number of skippable records", options.skippableRecords(), 0, Integer.MAX_VALUE);
+    }
+
+    private void checkLength(String what, String text, int shortest, int longest) {
+        total += text.length();
+        if (text.length() < shortest || text.length() > longest) {
+            require(false, what + " has " + text.length() + " characters: it must have " + shortest + " to " + longest);
+        }
+    }
+
+    private void checkRange(String what, long value, long min, long max) {
+        if (value < min || value > max) {
+            require(false, what + " is " + value + ": it must be " + min + " to " + max);
+        }
+    }
+
+    private void require(boolean condition, String sentence) {
+        if (!condition && wrong.isEmpty()) {
+            wrong = Optional.of(sentence);
+        }
+    }
+
+    private static boolean isDigest(String digest) {
+        boolean hex = digest.length() == DIGEST_LENGTH;
+        for (int i = 0; hex && i < DIGEST_LENGTH; i++) {
+            char c = digest.charAt(i);
+            hex = (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f');
+        }
+        return hex;
+    }
+}

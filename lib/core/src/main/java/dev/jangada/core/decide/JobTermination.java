@@ -1,0 +1,170 @@
+package dev.jangada.core.decide;
+
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.command.AttemptResult;
+import dev.jangada.core.command.Failure;
+import dev.jangada.core.event.Event;
+import dev.jangada.core.event.RetryReason;
+import dev.jangada.core.event.StopCause;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.PublicationStatus;
+import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.Task;
+import dev.jangada.core.value.FailureCause;
+import java.util.Optional;
+
+/** Decides the consequences of an attempt that ended without a result, and takes down a job that can't succeed. */
+final class JobTermination {
+    private JobTermination() {}
+
+    /**
+     * An attempt of a job that goes on has ended without a result: the task is tried again, or its job fails. While
+     * another attempt of the task lives, nothing follows: that one may still bring the result, even if the budget is
+     * spent, for a backup must not make a job fail that would succeed without it.
+     */
+    static void retryOrFail(CommandContext context, Attempt ended, RetryReason why, String reason) {
+        if (ended.task().hasLiveAttempt()) {
+            return;
+        }
+        TaskId task = ended.id().task();
+        Job job = context.state().job(task.job()).orElseThrow();
+        Optional<FailureCause> spent = RetryBudgets.checkExhausted(job, task.kind(), ended, reason);
+        if (spent.isPresent()) {
+            failTask(context, job, task, spent.get());
+        } else {
+            context.emit(new Event.TaskRequeued(task, stateToWaitIn(job, task.kind()), why));
+        }
+    }
+
+    private static TaskState stateToWaitIn(Job job, TaskKind kind) {
+        boolean waitsForMaps = kind == TaskKind.REDUCE && !job.isCommitted(TaskKind.MAP);
+        return waitsForMaps ? TaskState.BLOCKED : TaskState.READY;
+    }
+
+    /** A failed attempt: like {@link #retryOrFail}, but for failures that no other attempt can mend. */
+    static void retryOrFail(CommandContext context, Attempt failed, Failure failure) {
+        TaskId task = failed.id().task();
+        Job job = context.state().job(task.job()).orElseThrow();
+        boolean isPermanent = failure.kind() == Failure.Kind.PERMANENT;
+        if (failed.task().hasLiveAttempt() && !isPermanent) {
+            return;
+        }
+        Optional<FailureCause> spent = isPermanent
+                ? Optional.of(RetryBudgets.failureCause(
+                        FailureCause.Kind.PERMANENT_FAILURE,
+                        failed,
+                        failed.task().failures(),
+                        failure.message()))
+                : RetryBudgets.checkExhausted(job, task.kind(), failed, failure.message());
+        if (spent.isPresent()) {
+            failTask(context, job, task, withLog(spent.get(), failure.logTail()));
+        } else {
+            RetryReason why =
+                    failure.kind() == Failure.Kind.FETCH ? RetryReason.FETCH_FAILED : RetryReason.ATTEMPT_FAILED;
+            context.emit(new Event.TaskRequeued(task, stateToWaitIn(job, task.kind()), why));
+        }
+    }
+
+    private static FailureCause withLog(FailureCause failureCause, String logTail) {
+        return new FailureCause(
+                failureCause.kind(),
+                failureCause.attempt(),
+                failureCause.worker(),
+                failureCause.count(),
+                failureCause.message(),
+                logTail);
+    }
+
+    private static void failTask(CommandContext context, Job job, TaskId task, FailureCause failureCause) {
+        job.task(task).ifPresent(known -> stopLive(context, known));
+        context.emit(new Event.TaskFailed(task));
+        if (task.kind() == TaskKind.ABORT) {
+            context.emit(new Event.CleanupSkipped(job.id(), failureCause.describe()));
+            finishUnchecked(context, job);
+        } else if (job.steps().writesCheckpoint()) {
+            CheckpointDecisions.abandon(context, job, failureCause);
+        } else {
+            stop(context, job, JobState.FAILING, failureCause);
+        }
+    }
+
+    /**
+     * Takes a job down: stops all that runs, and has a worker remove what it left, if it may have left anything. Without
+     * workers the job waits for one, as any other does. A job of several steps is taken down as a whole, and its first step
+     * cleans up.
+     */
+    static void stop(CommandContext context, Job step, JobState to, FailureCause failureCause) {
+        Job job = context.state().firstStep(step);
+        StepDecisions.stopLive(context, job, to, failureCause);
+        stopStep(context, job, to, failureCause);
+        boolean mayHaveLeft = job.counts().started() > 0 && job.spec().output().isPresent();
+        if (mayHaveLeft) {
+            context.emit(new Event.CleanupQueued(job.id()));
+        } else {
+            finish(context, job);
+        }
+    }
+
+    /** Stops all that runs for one step, or for a job that has one. */
+    static void stopStep(CommandContext context, Job job, JobState to, FailureCause failureCause) {
+        context.emit(new Event.JobStateChanged(job.id(), to, Optional.of(failureCause)));
+        for (Stage stage : job.stages()) {
+            stopLive(context, stage);
+        }
+        context.emit(new Event.TasksDropped(job.id()));
+    }
+
+    private static void stopLive(CommandContext context, Stage stage) {
+        for (int i = 0; i < stage.size(); i++) {
+            if (stage.state(i) == TaskState.RUNNING) {
+                stopLive(context, stage.task(i).orElseThrow());
+            }
+        }
+    }
+
+    private static void stopLive(CommandContext context, Task task) {
+        for (Attempt attempt : task.liveAttempts()) {
+            context.emit(new Event.AttemptStopped(attempt.id(), StopCause.JOB_ENDS, "the job is cancelled or fails"));
+        }
+    }
+
+    /** Ends a job that is being stopped without waiting for its cleanup. */
+    static void skipCleanup(CommandContext context, Job job, String why) {
+        stopLive(context, job.stage(TaskKind.ABORT).orElseThrow());
+        context.emit(new Event.TasksDropped(job.id()));
+        context.emit(new Event.CleanupSkipped(job.id(), why));
+        finishUnchecked(context, job);
+    }
+
+    /** The ABORT task is committed. If it found the output published, the job was stopped too late, and has succeeded. */
+    static void cleanedUp(CommandContext context, Job job, AttemptResult result) {
+        if (!(result instanceof AttemptResult.Cleaned cleaned)) {
+            finishUnchecked(context, job);
+        } else if (cleaned.isPublished() && PublicationStatus.wasAttempted(job)) {
+            context.emit(new Event.JobStateChanged(job.id(), JobState.SUCCEEDED, Optional.empty()));
+        } else {
+            finish(context, job);
+        }
+    }
+
+    /** Ends a job whose output no worker has checked. If that may be published, the job fails and says so. */
+    private static void finishUnchecked(CommandContext context, Job job) {
+        if (context.format() >= LogFormat.V8 && PublicationStatus.wasAttempted(job)) {
+            context.emit(new Event.JobStateChanged(
+                    job.id(), JobState.FAILED, job.failureCause().map(FailureCause::withUnknownOutcome)));
+        } else {
+            finish(context, job);
+        }
+    }
+
+    /** A job that was taken down has ended. */
+    static void finish(CommandContext context, Job job) {
+        JobState end = job.state() == JobState.CANCELLING ? JobState.CANCELLED : JobState.FAILED;
+        context.emit(new Event.JobStateChanged(job.id(), end, Optional.empty()));
+    }
+}

@@ -1,0 +1,56 @@
+package dev.jangada.core.decide;
+
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.command.Failure;
+import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Task;
+import dev.jangada.core.value.FailureCause;
+import java.util.Optional;
+
+/** Bounds the number of failures of a task before its job fails. */
+final class RetryBudgets {
+    /** A finished job is worth more patience than its options say: all that is left is to make it visible. */
+    private static final int PUBLISH_FAILURES = 20;
+
+    private static final int PUBLISH_LOSSES = 100;
+
+    /** A record is skipped after two failures at it, so a job that skips records survives two. */
+    private static final int MIN_FAILURES_WHEN_SKIPPING = 3;
+
+    private RetryBudgets() {}
+
+    static int failureBudget(Job job, TaskKind kind) {
+        int given = job.spec().options().failureBudget();
+        if (job.spec().options().skippableRecords() > 0) {
+            given = Math.max(given, MIN_FAILURES_WHEN_SKIPPING);
+        }
+        return kind == TaskKind.PUBLISH ? Math.max(given, PUBLISH_FAILURES) : given;
+    }
+
+    static int lossBudget(Job job, TaskKind kind) {
+        int given = job.spec().options().lossBudget();
+        return kind == TaskKind.PUBLISH ? Math.max(given, PUBLISH_LOSSES) : given;
+    }
+
+    /** The verdict if a budget of the task is spent by {@code last}, its last attempt. */
+    static Optional<FailureCause> checkExhausted(Job job, TaskKind kind, Attempt last, String why) {
+        Task task = last.task();
+        // A publisher that hangs holds a slot for the whole timeout, so it does not get the larger budget.
+        boolean hangs = kind == TaskKind.PUBLISH && last.failure().equals(Optional.of(Failure.Kind.TIMED_OUT));
+        int failures = hangs ? job.spec().options().failureBudget() : failureBudget(job, kind);
+        if (task.failures() >= failures) {
+            return Optional.of(failureCause(FailureCause.Kind.FAILURE_BUDGET_SPENT, last, task.failures(), why));
+        }
+        int losses = lossBudget(job, kind);
+        if (task.losses() >= losses || task.releases() >= losses) {
+            int count = Math.max(task.losses(), task.releases());
+            return Optional.of(failureCause(FailureCause.Kind.LOSS_BUDGET_SPENT, last, count, why));
+        }
+        return Optional.empty();
+    }
+
+    static FailureCause failureCause(FailureCause.Kind kind, Attempt attempt, int count, String message) {
+        return new FailureCause(kind, Optional.of(attempt.id()), Optional.of(attempt.worker()), count, message, "");
+    }
+}

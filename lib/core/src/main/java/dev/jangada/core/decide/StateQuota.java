@@ -1,0 +1,70 @@
+package dev.jangada.core.decide;
+
+import dev.jangada.core.Limits;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.Refusal;
+import dev.jangada.core.command.Reply;
+import dev.jangada.core.state.Job;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Refuses what would make the state larger than the masters can hold: then each of them would end, and not start again. */
+final class StateQuota {
+    private StateQuota() {}
+
+    /** The refusal if {@code bytes} more are too many; {@code who} begins the sentence. */
+    static Optional<Reply> checkBytes(CommandContext context, JobSpec spec, String who, long bytes) {
+        if (context.format() < LogFormat.V3) {
+            return Optional.empty();
+        }
+        long own = liveOfSubmitter(context, spec).mapToLong(Job::stateBytes).sum();
+        if (hasSubmitterQuota(context, spec) && own + bytes > Limits.STATE_BYTES_PER_SUBMITTER) {
+            return Optional.of(
+                    CommandContext.refused(
+                            Refusal.LIMIT,
+                            who + " needs " + kibibytes(bytes) + " in the masters, and the live jobs of "
+                                    + spec.origin().submitter() + " have " + kibibytes(own) + " of the "
+                                    + kibibytes(Limits.STATE_BYTES_PER_SUBMITTER)
+                                    + " that one person may have: wait for some or cancel them, or put what is large into files"));
+        }
+        long held = context.state().stateBytes();
+        if (held + bytes <= Limits.STATE_BYTES) {
+            return Optional.empty();
+        }
+        return Optional.of(CommandContext.refused(
+                Refusal.LIMIT,
+                who + " needs " + kibibytes(bytes) + " in the masters, and " + kibibytes(held) + " of "
+                        + kibibytes(Limits.STATE_BYTES)
+                        + " are taken by other jobs, those that ended last among them: try again when some have ended,"
+                        + " or put what is large into files"));
+    }
+
+    /** The refusal if the submitter of {@code spec} may have no other live job. */
+    static Optional<Reply> checkLiveJobs(CommandContext context, JobSpec spec) {
+        long live = liveOfSubmitter(context, spec)
+                .filter(job -> !job.steps().isLaterStep())
+                .count();
+        return hasSubmitterQuota(context, spec) && live >= Limits.LIVE_JOBS_PER_SUBMITTER
+                ? Optional.of(
+                        CommandContext.refused(
+                                Refusal.LIMIT,
+                                spec.origin().submitter() + " has " + live
+                                        + " live jobs, as many as one person may have: wait until one of them ends, or cancel one"))
+                : Optional.empty();
+    }
+
+    private static boolean hasSubmitterQuota(CommandContext context, JobSpec spec) {
+        return context.format() >= LogFormat.V7 && !spec.origin().submitter().isEmpty();
+    }
+
+    private static Stream<Job> liveOfSubmitter(CommandContext context, JobSpec spec) {
+        String submitter = spec.origin().submitter();
+        return context.state().liveJobs().stream()
+                .filter(job -> job.spec().origin().submitter().equals(submitter));
+    }
+
+    private static String kibibytes(long bytes) {
+        return (bytes + 1023) / 1024 + " KiB";
+    }
+}

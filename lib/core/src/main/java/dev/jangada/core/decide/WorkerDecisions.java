@@ -1,0 +1,215 @@
+package dev.jangada.core.decide;
+
+import dev.jangada.core.Generations;
+import dev.jangada.core.Limits;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.Refusal;
+import dev.jangada.core.command.Reply;
+import dev.jangada.core.command.WorkerProfile;
+import dev.jangada.core.event.Event;
+import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Worker;
+import java.util.Comparator;
+import java.util.Optional;
+
+/** Workers that come, are drained, are fenced and go. */
+final class WorkerDecisions {
+    private static final int INCARNATION_LENGTH = 100;
+    private static final int TEXT_LENGTH = 300;
+    private static final int PATH_LENGTH = 4_096;
+
+    private WorkerDecisions() {}
+
+    static Reply register(CommandContext context, Command.RegisterWorker command) {
+        Optional<String> problem = validate(command);
+        if (problem.isPresent()) {
+            return CommandContext.refused(Refusal.INVALID, problem.get());
+        }
+        Optional<Worker> known = context.state().worker(command.worker());
+        if (known.isEmpty()) {
+            return registerNew(context, command);
+        }
+        Worker worker = known.get();
+        boolean sameProcess = worker.incarnation().equals(command.incarnation());
+        if (!sameProcess && worker.wasSuperseded(command.incarnation())) {
+            return CommandContext.refused(
+                    Refusal.SUPERSEDED,
+                    "another process has registered as worker " + command.worker()
+                            + " since: stop this one, or give it an id of its own");
+        }
+        long generation = Generations.of(context.position().term());
+        boolean sameGeneration = Generations.of(worker.ref().epoch()) == generation;
+        if (sameProcess && sameGeneration && (worker.isTrusted() || worker.isDrained())) {
+            if (!worker.profile().equals(command.profile())) {
+                context.emit(new Event.WorkerProfileChanged(command.worker(), command.profile()));
+            }
+            return new Reply.WorkerAccepted(worker.ref());
+        }
+        if (worker.isTrusted()) {
+            LossDecisions.fence(
+                    context,
+                    worker,
+                    sameProcess
+                            ? "it registered again after the masters were recovered from a loss of data"
+                            : "a new process registered as worker " + command.worker());
+        }
+        long above = Math.max(worker.ref().epoch(), Generations.termBefore(generation));
+        return enroll(context, new WorkerRef(command.worker(), above + 1), command);
+    }
+
+    /** The id may be that of a forgotten worker, so its epoch starts above all that were forgotten. */
+    private static Reply registerNew(CommandContext context, Command.RegisterWorker command) {
+        ClusterState state = context.state();
+        if (state.workers().size() >= Limits.WORKERS) {
+            Optional<Worker> departed = context.format() >= LogFormat.V8 ? firstToForget(state) : Optional.empty();
+            if (departed.isEmpty()) {
+                String advice = context.format() >= LogFormat.V8
+                        ? " workers are running already: stop one before you start another"
+                        : " worker ids are known already: start workers under ids used before";
+                return CommandContext.refused(Refusal.LIMIT, Limits.WORKERS + advice);
+            }
+            context.emit(new Event.WorkerForgotten(departed.get().ref()));
+        }
+        long generation = Generations.of(context.position().term());
+        long floor = Math.max(state.forgottenEpoch(), Generations.termBefore(generation));
+        return enroll(context, new WorkerRef(command.worker(), floor + 1), command);
+    }
+
+    /** The worker that left first. Drained workers come last, because their processes may still run. */
+    private static Optional<Worker> firstToForget(ClusterState state) {
+        return state.workers().stream()
+                .filter(worker -> !worker.isTrusted())
+                .min(Comparator.comparing(Worker::isDrained).thenComparingLong(Worker::sinceMillis));
+    }
+
+    private static Reply enroll(CommandContext context, WorkerRef ref, Command.RegisterWorker command) {
+        context.emit(new Event.WorkerRegistered(ref, command.incarnation(), command.profile()));
+        return new Reply.WorkerAccepted(ref);
+    }
+
+    private static Optional<String> validate(Command.RegisterWorker command) {
+        WorkerProfile profile = command.profile();
+        if (command.incarnation().isEmpty() || command.incarnation().length() > INCARNATION_LENGTH) {
+            return Optional.of("a worker's incarnation has 1 to " + INCARNATION_LENGTH + " characters");
+        }
+        if (profile.slots() > Limits.SLOTS) {
+            return Optional.of("a worker has at most " + Limits.SLOTS + " slots, this one " + profile.slots());
+        }
+        boolean bounded = profile.address().length() <= TEXT_LENGTH
+                && profile.machine().length() <= TEXT_LENGTH
+                && profile.version().length() <= TEXT_LENGTH
+                && profile.directory().length() <= PATH_LENGTH;
+        return bounded ? Optional.empty() : Optional.of("what the worker says of itself is too long");
+    }
+
+    static Reply drain(CommandContext context, Command.DrainWorker command) {
+        Optional<Worker> found = context.state().worker(command.worker());
+        if (found.isEmpty()) {
+            return unknown(command.worker());
+        }
+        return switch (found.get().state()) {
+            case ACTIVE -> {
+                context.emit(new Event.WorkerDraining(command.worker()));
+                yield CommandContext.accepted();
+            }
+            case DRAINING -> CommandContext.accepted();
+            case FENCED, GONE ->
+                CommandContext.refused(
+                        Refusal.WRONG_STATE,
+                        "worker " + command.worker() + " is " + found.get().state() + ": there is nothing to drain");
+        };
+    }
+
+    /** The epoch of a drained worker was never void, and holds nothing: it can go on. That of a fenced one can't. */
+    static Reply resume(CommandContext context, Command.ResumeWorker command) {
+        if (context.format() < LogFormat.V7) {
+            return ClusterDecisions.needsNewerFormat("resuming a worker");
+        }
+        Optional<Worker> found = context.state().worker(command.worker());
+        if (found.isEmpty()) {
+            return unknown(command.worker());
+        }
+        Worker worker = found.get();
+        if (worker.state() == WorkerState.DRAINING || worker.isDrained()) {
+            context.emit(new Event.WorkerResumed(worker.id()));
+        }
+        return worker.isTrusted()
+                ? CommandContext.accepted()
+                : CommandContext.refused(
+                        Refusal.WRONG_STATE, "worker " + worker.id() + " is " + worker.state() + ": start it again");
+    }
+
+    static Reply fence(CommandContext context, Command.FenceWorker command) {
+        WorkerRef ref = command.worker();
+        if (context.state().worker(ref.worker()).isEmpty()) {
+            return unknown(ref.worker());
+        }
+        Optional<Worker> worker = context.state().trusted(ref);
+        if (worker.isEmpty()) {
+            return stale(ref);
+        }
+        LossDecisions.fence(
+                context, worker.get(), Limits.truncate(command.reason(), Limits.REASON_LENGTH), command.logs());
+        return CommandContext.accepted();
+    }
+
+    static Reply retire(CommandContext context, Command.RetireWorker command) {
+        Optional<Worker> found = context.state().worker(command.worker());
+        if (found.isEmpty()) {
+            return unknown(command.worker());
+        }
+        Worker worker = found.get();
+        return switch (worker.state()) {
+            case ACTIVE ->
+                CommandContext.refused(Refusal.WRONG_STATE, "worker " + worker.id() + " is ACTIVE: drain it first");
+            case DRAINING ->
+                worker.live().isEmpty() && worker.neededOutputs() == 0
+                        ? retire(context, worker)
+                        : CommandContext.refused(
+                                Refusal.WRONG_STATE,
+                                "worker " + worker.id() + " is still needed for "
+                                        + worker.live().size() + " live attempts and " + worker.neededOutputs()
+                                        + " map outputs");
+            case FENCED -> retire(context, worker);
+            case GONE -> CommandContext.accepted();
+        };
+    }
+
+    private static Reply retire(CommandContext context, Worker worker) {
+        context.emit(new Event.WorkerRetired(worker.id()));
+        return CommandContext.accepted();
+    }
+
+    static Reply forget(CommandContext context, Command.ForgetWorker command) {
+        if (context.format() < LogFormat.V8) {
+            return ClusterDecisions.needsNewerFormat("forgetting a worker");
+        }
+        WorkerRef ref = command.worker();
+        Optional<Worker> found = context.state().worker(ref.worker());
+        if (found.isEmpty()) {
+            return unknown(ref.worker());
+        }
+        if (found.get().isTrusted() || !found.get().ref().equals(ref)) {
+            return CommandContext.refused(
+                    Refusal.WRONG_STATE,
+                    ref + " is not forgotten: " + found.get() + " is "
+                            + found.get().state());
+        }
+        context.emit(new Event.WorkerForgotten(ref));
+        return CommandContext.accepted();
+    }
+
+    static Reply unknown(WorkerId worker) {
+        return CommandContext.refused(
+                Refusal.UNKNOWN_WORKER, "there is no worker " + worker + ": it must register first");
+    }
+
+    static Reply stale(WorkerRef worker) {
+        return CommandContext.refused(
+                Refusal.STALE_EPOCH, worker + " is fenced or replaced: what it holds is void, it must register again");
+    }
+}

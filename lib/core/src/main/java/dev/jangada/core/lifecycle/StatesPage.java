@@ -1,0 +1,48 @@
+package dev.jangada.core.lifecycle;
+
+/** Writes {@code docs/internals/states.md}: every state, every transition and a diagram for each noun, from the tables. */
+public final class StatesPage {
+    private StatesPage() {}
+
+    /** The page in Markdown. */
+    public static String markdown() {
+        StringBuilder page = new StringBuilder("# States\n\n");
+        page.append("Made from the transition tables of `core` (`Transitions.java`); don't edit. To write it ");
+        page.append("again: `mvn -pl lib/core test -Dtest=StatesPageTest -Dstates.update=true`.\n");
+        for (Transitions<?> table : Transitions.all()) {
+            append(page, table);
+        }
+        return page.toString();
+    }
+
+    private static <S extends Enum<S> & DocumentedState> void append(StringBuilder page, Transitions<S> table) {
+        page.append("\n## ").append(table.entity()).append("\n\n| state | meaning |\n|---|---|\n");
+        for (S state : table.states()) {
+            page.append("| ").append(state).append(state.isEnded() ? " (final)" : "");
+            page.append(" | ").append(state.description()).append(" |\n");
+        }
+        page.append("\n| from | to | when |\n|---|---|---|\n");
+        for (S state : table.initial()) {
+            page.append("| | ").append(state).append(" | it begins |\n");
+        }
+        for (Transitions.Edge<S> edge : table.edges()) {
+            page.append("| ").append(edge.from()).append(" | ").append(edge.to());
+            page.append(" | ").append(edge.trigger()).append(" |\n");
+        }
+        page.append("\n```mermaid\nstateDiagram-v2\n");
+        for (S state : table.initial()) {
+            page.append("    [*] --> ").append(state).append('\n');
+        }
+        for (Transitions.Edge<S> edge : table.edges()) {
+            page.append("    ")
+                    .append(edge.from())
+                    .append(" --> ")
+                    .append(edge.to())
+                    .append('\n');
+        }
+        for (S state : table.states()) {
+            page.append(state.isEnded() ? "    " + state + " --> [*]\n" : "");
+        }
+        page.append("```\n");
+    }
+}

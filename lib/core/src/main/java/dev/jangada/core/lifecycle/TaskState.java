@@ -1,0 +1,27 @@
+package dev.jangada.core.lifecycle;
+
+/** Defines the states of a task; the edges are in {@link Transitions#TASK}. */
+public enum TaskState implements DocumentedState {
+    BLOCKED("It waits for other tasks of its job."),
+    READY("It may be assigned to a worker; it has no live attempt."),
+    RUNNING("It has a live attempt."),
+    COMMITTED("It has one winning attempt, and its output exists."),
+    FAILED("It spent a budget, and so failed its job."),
+    DROPPED("Its job ends without it.");
+
+    private final String description;
+
+    TaskState(String description) {
+        this.description = description;
+    }
+
+    @Override
+    public String description() {
+        return description;
+    }
+
+    @Override
+    public boolean isEnded() {
+        return this == FAILED || this == DROPPED;
+    }
+}

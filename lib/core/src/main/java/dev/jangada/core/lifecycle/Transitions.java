@@ -1,0 +1,212 @@
+package dev.jangada.core.lifecycle;
+
+import dev.jangada.core.InvariantViolation;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Defines the allowed transitions between the states of each entity: data, from which the checks and {@code
+ * docs/internals/states.md} are made.
+ */
+public final class Transitions<S extends Enum<S> & DocumentedState> {
+    /** A job. */
+    public static final Transitions<JobState> JOB = new Builder<>("Job", JobState.class)
+            .startsIn(JobState.SUBMITTED)
+            .edge(
+                    JobState.SUBMITTED,
+                    JobState.PLANNING,
+                    "its PLAN task is assigned, or it is a step that writes a checkpoint")
+            .edge(JobState.PLANNING, JobState.RUNNING, "the plan is committed, or the core has planned a checkpoint")
+            .edge(JobState.RUNNING, JobState.PUBLISHING, "every map and reduce task is committed")
+            .edge(JobState.RUNNING, JobState.STEPPING, "the same, and its plan names a next step")
+            .edge(JobState.STEPPING, JobState.PUBLISHING, "its last step is done")
+            .edge(
+                    JobState.PUBLISHING,
+                    JobState.SUCCEEDED,
+                    "the PUBLISH task is committed, or there is nothing to publish")
+            .edge(JobState.SUBMITTED, JobState.CANCELLING, "somebody cancels it")
+            .edge(JobState.PLANNING, JobState.CANCELLING, "somebody cancels it")
+            .edge(JobState.RUNNING, JobState.CANCELLING, "somebody cancels it, or a result that it reads is lost")
+            .edge(JobState.STEPPING, JobState.CANCELLING, "somebody cancels it")
+            .edge(JobState.CANCELLING, JobState.CANCELLED, "what it left is removed, or can't be")
+            .edge(JobState.SUBMITTED, JobState.FAILING, "its deadline passes")
+            .edge(JobState.PLANNING, JobState.FAILING, "planning fails, or its deadline passes")
+            .edge(JobState.RUNNING, JobState.FAILING, "a task fails, or its deadline passes")
+            .edge(
+                    JobState.STEPPING,
+                    JobState.FAILING,
+                    "a later step fails, results are lost too often, or its deadline passes")
+            .edge(JobState.PUBLISHING, JobState.FAILING, "the PUBLISH task fails, or its deadline passes")
+            .edge(JobState.PUBLISHING, JobState.CANCELLING, "somebody cancels it")
+            .edge(JobState.CANCELLING, JobState.SUCCEEDED, "the cleanup finds its output published")
+            .edge(JobState.FAILING, JobState.SUCCEEDED, "the cleanup finds its output published")
+            .edge(JobState.CANCELLING, JobState.FAILED, "it is not known whether its output is published")
+            .edge(JobState.FAILING, JobState.FAILED, "what it left is removed, or can't be")
+            .build();
+
+    /** A task. */
+    public static final Transitions<TaskState> TASK = new Builder<>("Task", TaskState.class)
+            .startsIn(TaskState.BLOCKED)
+            .startsIn(TaskState.READY)
+            .edge(TaskState.BLOCKED, TaskState.READY, "what it waits for is committed")
+            .edge(TaskState.READY, TaskState.BLOCKED, "a reduce task, and a map output is lost")
+            .edge(TaskState.READY, TaskState.RUNNING, "an attempt is assigned")
+            .edge(TaskState.RUNNING, TaskState.COMMITTED, "an attempt commits")
+            .edge(TaskState.RUNNING, TaskState.READY, "its last live attempt ends without a result; budget is left")
+            .edge(TaskState.RUNNING, TaskState.BLOCKED, "the same of a reduce task while a map output is missing")
+            .edge(TaskState.RUNNING, TaskState.FAILED, "the same, and the budget is spent or the failure is permanent")
+            .edge(
+                    TaskState.COMMITTED,
+                    TaskState.READY,
+                    "its output is lost, and a reduce task or a later step needs it")
+            .edge(TaskState.COMMITTED, TaskState.BLOCKED, "it reduced a lost output of maps that are not deterministic")
+            .edge(TaskState.READY, TaskState.FAILED, "its output was lost too often")
+            .edge(TaskState.BLOCKED, TaskState.DROPPED, "its job is cancelled or fails")
+            .edge(TaskState.READY, TaskState.DROPPED, "its job is cancelled or fails")
+            .edge(TaskState.RUNNING, TaskState.DROPPED, "its job is cancelled or fails")
+            .build();
+
+    /** An attempt. */
+    public static final Transitions<AttemptState> ATTEMPT = new Builder<>("Attempt", AttemptState.class)
+            .startsIn(AttemptState.ASSIGNED)
+            .edge(AttemptState.ASSIGNED, AttemptState.RUNNING, "its worker says that it runs, or that it is done")
+            .edge(AttemptState.RUNNING, AttemptState.COMMITTED, "it is the first to commit")
+            .edge(AttemptState.ASSIGNED, AttemptState.FAILED, "its worker says that it failed, or it timed out")
+            .edge(AttemptState.RUNNING, AttemptState.FAILED, "its worker says that it failed, or it timed out")
+            .edge(
+                    AttemptState.ASSIGNED,
+                    AttemptState.LOST,
+                    "its worker is fenced, or its executor ended by nobody knows whose doing")
+            .edge(
+                    AttemptState.RUNNING,
+                    AttemptState.LOST,
+                    "its worker is fenced, or its executor ended by nobody knows whose doing")
+            .edge(
+                    AttemptState.ASSIGNED,
+                    AttemptState.STOPPED,
+                    "its job ends, another one commits first, or its worker gives it back")
+            .edge(
+                    AttemptState.RUNNING,
+                    AttemptState.STOPPED,
+                    "its job ends, another one commits first, or its worker gives it back")
+            .edge(AttemptState.COMMITTED, AttemptState.OUTPUT_LOST, "its output is lost, and needed")
+            .edge(
+                    AttemptState.COMMITTED,
+                    AttemptState.VOIDED,
+                    "a map output that it reduced is lost, and maps are not deterministic")
+            .build();
+
+    /** A worker. */
+    public static final Transitions<WorkerState> WORKER = new Builder<>("Worker", WorkerState.class)
+            .startsIn(WorkerState.ACTIVE)
+            .edge(WorkerState.ACTIVE, WorkerState.DRAINING, "an operator drains it")
+            .edge(WorkerState.ACTIVE, WorkerState.FENCED, "its lease ends, or a new process takes its id")
+            .edge(WorkerState.DRAINING, WorkerState.FENCED, "its lease ends, or a new process takes its id")
+            .edge(WorkerState.DRAINING, WorkerState.ACTIVE, "an operator resumes it")
+            .edge(WorkerState.DRAINING, WorkerState.GONE, "it is retired: nothing needs it any more")
+            .edge(WorkerState.FENCED, WorkerState.ACTIVE, "it registers again, with the next epoch")
+            .edge(WorkerState.FENCED, WorkerState.GONE, "it is retired")
+            .edge(
+                    WorkerState.GONE,
+                    WorkerState.ACTIVE,
+                    "it registers again, with the next epoch; or it was drained, and is resumed")
+            .build();
+
+    private final String entity;
+    private final Class<S> states;
+    private final Set<S> initial;
+    private final List<Edge<S>> edges;
+    private final Map<S, Map<S, Edge<S>>> byStates;
+
+    private Transitions(Builder<S> table) {
+        this.entity = table.entity;
+        this.states = table.states;
+        this.initial = Collections.unmodifiableSet(table.initial);
+        this.edges = List.copyOf(table.edges);
+        this.byStates = new EnumMap<>(table.states);
+        for (Edge<S> edge : edges) {
+            byStates.computeIfAbsent(edge.from(), from -> new EnumMap<>(table.states))
+                    .put(edge.to(), edge);
+        }
+    }
+
+    /** Every table, in the order of the documentation. */
+    public static List<Transitions<?>> all() {
+        return List.of(JOB, TASK, ATTEMPT, WORKER);
+    }
+
+    /** What the table is about. */
+    public String entity() {
+        return entity;
+    }
+
+    /** Every state, in order. */
+    public List<S> states() {
+        return List.of(states.getEnumConstants());
+    }
+
+    /** The states in which a new one may be. */
+    public Set<S> initial() {
+        return initial;
+    }
+
+    /** Every edge, in the order of the documentation. */
+    public List<Edge<S>> edges() {
+        return edges;
+    }
+
+    /** The edge from one state to another; throws {@link InvariantViolation} if there is none. */
+    public Edge<S> edge(S from, S to, Object thing) {
+        Map<S, Edge<S>> next = byStates.get(from);
+        Edge<S> edge = next == null ? null : next.get(to);
+        if (edge == null) {
+            throw new InvariantViolation(entity + " " + thing + " can't go from " + from + " to " + to);
+        }
+        return edge;
+    }
+
+    /**
+     * One allowed step.
+     *
+     * @param entity whose step it is
+     * @param trigger what makes it happen
+     */
+    public record Edge<S extends Enum<S>>(String entity, S from, S to, String trigger) {
+        @Override
+        public String toString() {
+            return entity + " " + from + " -> " + to;
+        }
+    }
+
+    private static final class Builder<S extends Enum<S> & DocumentedState> {
+        private final String entity;
+        private final Class<S> states;
+        private final EnumSet<S> initial;
+        private final List<Edge<S>> edges = new ArrayList<>();
+
+        Builder(String entity, Class<S> states) {
+            this.entity = entity;
+            this.states = states;
+            this.initial = EnumSet.noneOf(states);
+        }
+
+        Builder<S> startsIn(S state) {
+            initial.add(state);
+            return this;
+        }
+
+        Builder<S> edge(S from, S to, String when) {
+            edges.add(new Edge<>(entity, from, to, when));
+            return this;
+        }
+
+        Transitions<S> build() {
+            return new Transitions<>(this);
+        }
+    }
+}

@@ -1,0 +1,225 @@
+package dev.jangada.core.policy;
+
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.Failure;
+import dev.jangada.core.command.FetchErrorKind;
+import dev.jangada.core.lifecycle.AttemptState;
+import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Worker;
+import dev.jangada.core.value.FailedAttempt;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Decides which workers get no tasks because of what the leader has measured: full disks, and links that are down.
+ *
+ * <p>Invariant: no link is known to be down between two workers that get tasks, and cuts alone never remove the last
+ * worker. So a job runs on one side of a cut. Immutable.
+ */
+public final class Availability {
+    /** Nothing is known against any worker. */
+    public static final Availability ALL = new Availability(List.of(), Map.of(), Map.of());
+
+    /** If every disk is nearly full, workers with at least this much room still get tasks. */
+    static final long LAST_RESORT_BYTES = 16L << 20;
+
+    private static final int FAILURES_TO_DISTRUST = 2;
+
+    private final List<FailedLink> failedLinks;
+    private final Map<WorkerId, Set<WorkerId>> conflicts;
+    private final Map<WorkerId, Reason> unavailable;
+
+    /** Names why a worker gets no tasks. */
+    public enum Reason {
+        /** Its disk is full. */
+        DISK_FULL("its disk is full"),
+        /** A link is down between it and a worker that gets tasks. */
+        CUT_OFF("it is cut off from other workers");
+
+        private final String clause;
+
+        Reason(String clause) {
+            this.clause = clause;
+        }
+
+        /** Returns the reason as a clause about the worker, for messages. */
+        public String clause() {
+            return clause;
+        }
+    }
+
+    private Availability(
+            List<FailedLink> failedLinks, Map<WorkerId, Set<WorkerId>> conflicts, Map<WorkerId, Reason> unavailable) {
+        this.failedLinks = List.copyOf(failedLinks);
+        this.conflicts = conflicts;
+        this.unavailable = Collections.unmodifiableMap(unavailable);
+    }
+
+    /**
+     * Decides for the active workers of {@code state}.
+     *
+     * @param fullDisks the free bytes of each worker whose disk counts as full
+     */
+    public static Availability of(ClusterState state, List<FailedLink> failedLinks, Map<WorkerId, Long> fullDisks) {
+        if (failedLinks.isEmpty() && fullDisks.isEmpty()) {
+            return ALL;
+        }
+        Map<WorkerId, Integer> slots = new TreeMap<>();
+        for (Worker worker : state.workers()) {
+            if (worker.state() == WorkerState.ACTIVE) {
+                slots.put(worker.id(), worker.profile().slots());
+            }
+        }
+        Map<WorkerId, Reason> unavailable = new TreeMap<>();
+        boolean areAllFull = fullDisks.keySet().containsAll(slots.keySet());
+        fullDisks.forEach((worker, free) -> {
+            if (!(areAllFull && free >= LAST_RESORT_BYTES) && slots.remove(worker) != null) {
+                unavailable.put(worker, Reason.DISK_FULL);
+            }
+        });
+        Map<WorkerId, Set<WorkerId>> conflicts = conflicts(failedLinks);
+        // The largest set without conflicts is NP-hard to find. The greedy choice is exact for a clean partition.
+        for (WorkerId worker : byPreference(slots, conflicts, failing(state))) {
+            if (!unavailable.containsKey(worker)) {
+                conflicts.getOrDefault(worker, Set.of()).stream()
+                        .filter(slots::containsKey)
+                        .forEach(other -> unavailable.put(other, Reason.CUT_OFF));
+            }
+        }
+        return new Availability(failedLinks, conflicts, unavailable);
+    }
+
+    /** Returns the other ends of each worker's cuts. One direction is enough, because every worker reads from every other. */
+    private static Map<WorkerId, Set<WorkerId>> conflicts(List<FailedLink> failedLinks) {
+        Map<WorkerId, Set<WorkerId>> conflicts = new TreeMap<>();
+        for (FailedLink link : failedLinks) {
+            link.to().worker().filter(to -> !to.equals(link.from())).ifPresent(to -> {
+                conflicts.computeIfAbsent(link.from(), first -> new TreeSet<>()).add(to);
+                conflicts.computeIfAbsent(to, first -> new TreeSet<>()).add(link.from());
+            });
+        }
+        return conflicts;
+    }
+
+    /**
+     * Orders workers by the slots that keeping them costs. Among equals, a worker whose tasks keep failing comes last: it
+     * may be cut off from the storage as well. The id decides the rest, so that a new leader chooses the same side.
+     */
+    private static List<WorkerId> byPreference(
+            Map<WorkerId, Integer> slots, Map<WorkerId, Set<WorkerId>> conflicts, Set<WorkerId> failing) {
+        Map<WorkerId, Long> cost = new TreeMap<>();
+        conflicts.forEach((worker, others) -> {
+            if (slots.containsKey(worker)) {
+                cost.put(
+                        worker,
+                        others.stream()
+                                .mapToLong(other -> slots.getOrDefault(other, 0))
+                                .sum());
+            }
+        });
+        List<WorkerId> order = new ArrayList<>(cost.keySet());
+        order.sort(Comparator.comparingLong((WorkerId worker) -> cost.getOrDefault(worker, 0L))
+                .thenComparing(failing::contains)
+                .thenComparing(Comparator.naturalOrder()));
+        return order;
+    }
+
+    private static Set<WorkerId> failing(ClusterState state) {
+        Map<WorkerId, Integer> failures = new TreeMap<>();
+        for (Job job : state.liveJobs()) {
+            for (FailedAttempt failed : job.steps().isLaterStep() ? List.<FailedAttempt>of() : job.recentFailures()) {
+                if (failed.failure().kind() == Failure.Kind.ENVIRONMENT
+                        && state.trusted(failed.worker()).isPresent()) {
+                    failures.merge(failed.worker().worker(), 1, Integer::sum);
+                }
+            }
+        }
+        failures.values().removeIf(count -> count < FAILURES_TO_DISTRUST);
+        return failures.keySet();
+    }
+
+    /** Returns the links that are down, including those to masters. */
+    public List<FailedLink> failedLinks() {
+        return failedLinks;
+    }
+
+    /** Returns the active workers that get no tasks, ordered by id. */
+    public Map<WorkerId, Reason> unavailable() {
+        return unavailable;
+    }
+
+    /** Returns whether {@code worker} is active and available. */
+    public boolean getsTasks(Worker worker) {
+        return worker.state() == WorkerState.ACTIVE && !unavailable.containsKey(worker.id());
+    }
+
+    /** Returns the worker that a report could not reach, or empty if the report is about something else. */
+    public static Optional<Worker> unreachableHolder(ClusterState state, Command.ReportOutputLost report) {
+        boolean isOfCheckpoint = state.job(report.reader().task().job())
+                .flatMap(step -> step.steps().step())
+                .filter(step -> step.stored().contains(report.lost().task().job()))
+                .isPresent();
+        if (report.errorKind() != FetchErrorKind.UNREACHABLE || isOfCheckpoint) {
+            return Optional.empty();
+        }
+        return state.job(report.lost().task().job())
+                .flatMap(job -> job.attempt(report.lost()))
+                .flatMap(output -> state.trusted(output.worker()));
+    }
+
+    /**
+     * Returns what to propose for a worker's report of a failed fetch. Across a known cut, a reader that gets tasks needs no
+     * second witness, and any other reader is no witness: its report is dropped. Otherwise the report stays as it is.
+     */
+    public Optional<Command.ReportOutputLost> filterReport(ClusterState state, Command.ReportOutputLost report) {
+        Set<WorkerId> beyond = conflicts.getOrDefault(report.worker().worker(), Set.of());
+        if (unreachableHolder(state, report)
+                .filter(holder -> beyond.contains(holder.id()))
+                .isEmpty()) {
+            return Optional.of(report);
+        }
+        return state.trusted(report.worker())
+                .filter(this::getsTasks)
+                .map(reader -> new Command.ReportOutputLost(
+                        report.reader(), report.worker(), report.lost(), FetchErrorKind.CUT_OFF, report.cause()));
+    }
+
+    /**
+     * Returns commands that take back the maps and reduces that wait in the queues of unavailable workers. Each of them
+     * would otherwise fail in its turn. Attempts that have started may still succeed, and are left alone.
+     */
+    public List<Command.ReleaseAttempt> releases(ClusterState state) {
+        List<Command.ReleaseAttempt> releases = new ArrayList<>();
+        unavailable.forEach((id, reason) -> {
+            for (Attempt attempt : state.worker(id).map(Worker::liveById).orElse(List.of())) {
+                if (mayRelease(state, attempt)) {
+                    String why = "taken back from worker " + id + ": " + reason.clause();
+                    releases.add(new Command.ReleaseAttempt(attempt.id(), attempt.worker(), why));
+                }
+            }
+        });
+        return releases;
+    }
+
+    private static boolean mayRelease(ClusterState state, Attempt attempt) {
+        TaskKind kind = attempt.id().task().kind();
+        int budget = state.job(attempt.id().task().job())
+                .map(job -> job.spec().options().lossBudget())
+                .orElse(0);
+        return attempt.state() == AttemptState.ASSIGNED
+                && (kind == TaskKind.MAP || kind == TaskKind.REDUCE)
+                && attempt.task().releases() + 1 < budget;
+    }
+}

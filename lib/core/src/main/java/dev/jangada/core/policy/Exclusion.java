@@ -1,0 +1,210 @@
+package dev.jangada.core.policy;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.TaskId;
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.command.Failure;
+import dev.jangada.core.event.JobHistoryEvent;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Task;
+import dev.jangada.core.state.Worker;
+import dev.jangada.core.value.FailedAttempt;
+import dev.jangada.core.value.Step;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Excludes workers from new tasks when tasks fail there and succeed elsewhere. Evidence is a task with a failed attempt
+ * on the worker, in its present epoch, and a committed one on another worker. Two such tasks of a job exclude the
+ * worker from that job; such tasks of three jobs within ten minutes exclude it from all, until ten minutes after the
+ * last of these failures. Never more than half of the active workers are excluded, those with the most evidence first:
+ * code that fails now and then fails everywhere. Failures count as long as their job remembers them.
+ *
+ * <p>The steps of a job share their evidence. The tasks of an earlier step are dropped, so its failures count whichever
+ * worker finished the task, and only for ten minutes. Workers that the {@link Availability} rules out are excluded from
+ * all jobs, and do not count among the active ones.
+ */
+public final class Exclusion {
+    /** Nobody is excluded. */
+    public static final Exclusion NONE = new Exclusion(Map.of(), Map.of(), Availability.ALL);
+
+    private static final int MIN_TASKS_PER_JOB = 2;
+    private static final int MIN_JOBS = 3;
+    private static final long CLUSTER_MILLIS = 600_000;
+    private static final int MAX_TASKS_IN_REASON = 3;
+
+    private final Map<WorkerId, String> everywhere;
+
+    /** By the id of the job's first step. */
+    private final Map<JobId, Map<WorkerId, String>> byJob;
+
+    private final Availability availability;
+
+    private Exclusion(
+            Map<WorkerId, String> everywhere, Map<JobId, Map<WorkerId, String>> byJob, Availability availability) {
+        this.everywhere = everywhere;
+        this.byJob = byJob;
+        this.availability = availability;
+    }
+
+    /** Who is excluded; {@code nowMillis} is the wall clock of the leader, as in the stamps of the log. */
+    public static Exclusion of(ClusterState state, long nowMillis) {
+        return of(state, nowMillis, Availability.ALL);
+    }
+
+    /** The same, together with the workers that are unavailable. */
+    public static Exclusion of(ClusterState state, long nowMillis, Availability availability) {
+        Map<JobId, Map<WorkerId, Set<TaskId>>> evidence = new LinkedHashMap<>();
+        Map<WorkerId, Set<JobId>> recentJobs = new TreeMap<>();
+        for (Job job : state.jobs()) {
+            boolean isOld = job.isEnded() && nowMillis - job.endedMillis() > CLUSTER_MILLIS;
+            // The first step remembers the failures of the later ones.
+            for (FailedAttempt failed :
+                    isOld || job.steps().isLaterStep() ? List.<FailedAttempt>of() : job.recentFailures()) {
+                WorkerId worker = failed.worker().worker();
+                if (!concernsWorker(state, failed) || availability.unavailable().containsKey(worker)) {
+                    continue;
+                }
+                Optional<Attempt> attempt = succeededElsewhere(state, failed);
+                if (attempt.isPresent() || isRecentInDroppedStep(state, job, failed, nowMillis)) {
+                    evidence.computeIfAbsent(job.id(), first -> new TreeMap<>())
+                            .computeIfAbsent(worker, first -> new TreeSet<>())
+                            .add(failed.attempt().task());
+                }
+                if (attempt.isPresent() && nowMillis - attempt.get().endedMillis() <= CLUSTER_MILLIS) {
+                    recentJobs
+                            .computeIfAbsent(worker, first -> new TreeSet<>(Comparator.comparing(JobId::value)))
+                            .add(job.id());
+                }
+            }
+        }
+        return evidence.isEmpty()
+                ? new Exclusion(Map.of(), Map.of(), availability)
+                : decide(state, evidence, recentJobs, availability);
+    }
+
+    private static boolean concernsWorker(ClusterState state, FailedAttempt failed) {
+        Failure.Kind kind = failed.failure().kind();
+        boolean isOthersFault = kind == Failure.Kind.FETCH || kind == Failure.Kind.EXECUTOR_LOST;
+        return !isOthersFault && state.trusted(failed.worker()).isPresent();
+    }
+
+    private static Optional<Task> task(ClusterState state, TaskId id) {
+        return state.job(id.job()).flatMap(step -> step.task(id));
+    }
+
+    /** The failed attempt, if another worker has committed its task. */
+    private static Optional<Attempt> succeededElsewhere(ClusterState state, FailedAttempt failed) {
+        TaskId id = failed.attempt().task();
+        return task(state, id)
+                .flatMap(Task::committed)
+                .filter(winner ->
+                        !winner.worker().worker().equals(failed.worker().worker()))
+                .flatMap(winner -> state.job(id.job()))
+                .flatMap(step -> step.attempt(failed.attempt()));
+    }
+
+    private static boolean isRecentInDroppedStep(ClusterState state, Job first, FailedAttempt failed, long nowMillis) {
+        return first.state() == JobState.STEPPING
+                && task(state, failed.attempt().task()).isEmpty()
+                && first.history().stream()
+                        .anyMatch(entry -> nowMillis - entry.timeMillis() <= CLUSTER_MILLIS
+                                && entry.event() instanceof JobHistoryEvent.AttemptEnded ended
+                                && ended.attempt().equals(failed.attempt()));
+    }
+
+    private static Exclusion decide(
+            ClusterState state,
+            Map<JobId, Map<WorkerId, Set<TaskId>>> evidence,
+            Map<WorkerId, Set<JobId>> recentJobs,
+            Availability availability) {
+        long active = state.workers().stream().filter(availability::getsTasks).count();
+        Map<WorkerId, String> everywhere = new TreeMap<>();
+        for (Map.Entry<WorkerId, Set<JobId>> each : worst(recentJobs, MIN_JOBS, active / 2)) {
+            everywhere.put(
+                    each.getKey(),
+                    "excluded: tasks of " + each.getValue().size() + " jobs failed there and succeeded elsewhere in the"
+                            + " last 10 minutes");
+        }
+        Map<JobId, Map<WorkerId, String>> byJob = new LinkedHashMap<>();
+        evidence.forEach((job, byWorker) -> {
+            byWorker.keySet().removeAll(everywhere.keySet());
+            Map<WorkerId, String> excluded = new TreeMap<>();
+            long max = active / 2 - everywhere.size();
+            worst(byWorker, MIN_TASKS_PER_JOB, max)
+                    .forEach(each -> excluded.put(each.getKey(), reason(state, job, each.getValue())));
+            if (!excluded.isEmpty()) {
+                byJob.put(job, excluded);
+            }
+        });
+        return new Exclusion(everywhere, byJob, availability);
+    }
+
+    /** Those with at least {@code least} items, most first, at most {@code most} of them. */
+    private static <T> List<Map.Entry<WorkerId, Set<T>>> worst(Map<WorkerId, Set<T>> evidence, int min, long max) {
+        List<Map.Entry<WorkerId, Set<T>>> worst = new ArrayList<>(evidence.entrySet());
+        worst.removeIf(each -> each.getValue().size() < min);
+        worst.sort(Comparator.comparingInt(
+                        (Map.Entry<WorkerId, Set<T>> each) -> -each.getValue().size())
+                .thenComparing(Map.Entry::getKey));
+        return worst.subList(0, (int) Math.min(worst.size(), Math.max(0, max)));
+    }
+
+    private static String reason(ClusterState state, JobId job, Set<TaskId> tasks) {
+        List<String> named =
+                tasks.stream().limit(MAX_TASKS_IN_REASON).map(TaskId::toString).toList();
+        int more = tasks.size() - named.size();
+        boolean areAllKnown = tasks.stream().allMatch(id -> task(state, id).isPresent());
+        return "excluded from " + job.value() + ": " + String.join(", ", named)
+                + (more > 0 ? " and " + more + " more" : "") + " failed there"
+                + (areAllKnown ? " and succeeded elsewhere" : "");
+    }
+
+    /** Why a worker gets no new task of a job, which is named by any of its steps; empty if it may. */
+    public Optional<String> from(JobId job, WorkerId worker) {
+        return unavailable(worker).or(() -> forFailures(job, worker));
+    }
+
+    /** The same, without the workers that are unavailable. */
+    public Optional<String> forFailures(JobId job, WorkerId worker) {
+        Optional<String> fromAll = fromAll(worker);
+        return fromAll.isPresent() || byJob.isEmpty()
+                ? fromAll
+                : Optional.ofNullable(
+                        byJob.getOrDefault(Step.first(job), Map.of()).get(worker));
+    }
+
+    private Optional<String> unavailable(WorkerId worker) {
+        return Optional.ofNullable(availability.unavailable().get(worker))
+                .map(reason -> "gets no tasks: " + reason.clause());
+    }
+
+    /** Why failures keep all new tasks from a worker; empty if they do not. */
+    public Optional<String> fromAll(WorkerId worker) {
+        return Optional.ofNullable(everywhere.get(worker));
+    }
+
+    /** All reasons that keep new tasks from a worker. */
+    public List<String> reasons(Worker worker) {
+        List<String> reasons = new ArrayList<>();
+        unavailable(worker.id()).ifPresent(reasons::add);
+        fromAll(worker.id()).ifPresent(reasons::add);
+        byJob.values().forEach(excluded -> {
+            String reason = excluded.get(worker.id());
+            if (reason != null) {
+                reasons.add(reason);
+            }
+        });
+        return reasons;
+    }
+}

@@ -1,0 +1,10 @@
+package dev.jangada.core.policy;
+
+import dev.jangada.core.WorkerId;
+
+/**
+ * A link that is down: a worker has failed several times in a row to reach an endpoint.
+ *
+ * @param error what the last failure said
+ */
+public record FailedLink(WorkerId from, Endpoint to, String error) {}

@@ -1,0 +1,195 @@
+package dev.jangada.core.policy;
+
+import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.lifecycle.AttemptState;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.Task;
+import dev.jangada.core.state.Worker;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects running attempts for speculative execution on another worker. An attempt gets one if
+ *
+ * <ul>
+ *   <li>it has given no sign of life for a while, which needs no others to compare with;
+ *   <li>its progress rate is well below that of the others of its stage and a new attempt would be done first (LATE,
+ *       Zaharia et al., OSDI'08); the number of these is capped, and the one with the most time left comes first;
+ *   <li>its stage is near its end and it has taken longer than others (backup tasks, Dean and Ghemawat, OSDI'04).
+ * </ul>
+ *
+ * <p>Backups take only places that no ready task needs, and none on a worker that is slow itself. Used once.
+ */
+public final class Speculation {
+    /** LATE's SpeculativeCap: at most this share of the slots runs backups of slow attempts. */
+    private static final double CAP_SHARE = 0.1;
+    /** So that both attempts on a slow worker with two slots can be overtaken at once, in a small cluster as well. */
+    private static final int MIN_CAP = 2;
+    /** A task whose backups come to nothing, too, is not helped by another one. */
+    private static final int MAX_SPECULATIVE_PER_TASK = 3;
+
+    private final ClusterState state;
+    private final AttemptActivity.Source activity;
+    private final Set<TaskId> inFlight;
+    private final Exclusion exclusion;
+    private final Map<Stage, List<Attempt>> byStage = new LinkedHashMap<>();
+    private final List<Candidate> candidates = new ArrayList<>();
+    private final Set<WorkerId> suspects = new LinkedHashSet<>();
+    private int speculativeAttempts;
+    private int slots;
+
+    private Speculation(
+            ClusterState state, AttemptActivity.Source activity, Set<TaskId> inFlight, Exclusion exclusion) {
+        this.exclusion = exclusion;
+        this.state = state;
+        this.activity = activity;
+        this.inFlight = inFlight;
+    }
+
+    /**
+     * The backups to propose.
+     *
+     * @param spare workers with places left when all ready tasks that can be placed are
+     * @param waiting how many ready tasks are not placed: so many of the places are left to them
+     * @param inFlight tasks of which an assignment is proposed and not decided yet
+     * @param exclusion workers that get no tasks of some job, or of any
+     */
+    public static List<Command.AssignAttempt> speculativeAttempts(
+            ClusterState state,
+            List<Placement.FreeCapacity> spare,
+            int waiting,
+            AttemptActivity.Source activity,
+            Set<TaskId> inFlight,
+            Exclusion exclusion) {
+        int free = spare.stream().mapToInt(Placement.FreeCapacity::free).sum() - waiting;
+        if (free <= 0) {
+            return List.of();
+        }
+        Speculation speculation = new Speculation(state, activity, inFlight, exclusion);
+        speculation.scan(spare);
+        return speculation.choose(free);
+    }
+
+    /** Whether tasks of this kind get backups at all. */
+    static boolean supportsSpeculation(TaskKind kind) {
+        return kind == TaskKind.MAP || kind == TaskKind.REDUCE;
+    }
+
+    private void scan(List<Placement.FreeCapacity> spare) {
+        for (Placement.FreeCapacity open : spare) {
+            if (open.free() > 0) {
+                candidates.add(new Candidate(open.worker(), open.free()));
+            }
+        }
+        for (Worker worker : state.workers()) {
+            slots += worker.isTrusted() ? worker.profile().slots() : 0;
+            for (Attempt attempt : worker.live()) {
+                speculativeAttempts += attempt.isSpeculative() ? 1 : 0;
+                TaskId task = attempt.task().id();
+                if (supportsSpeculation(task.kind())) {
+                    stageOf(task)
+                            .ifPresent(stage -> byStage.computeIfAbsent(stage, first -> new ArrayList<>())
+                                    .add(attempt));
+                }
+            }
+        }
+    }
+
+    /** The stage, if its job may have backups in it now: a reduce that lacks a map output waits, wherever it runs. */
+    private Optional<Stage> stageOf(TaskId task) {
+        return state.job(task.job())
+                .filter(job -> job.state() == JobState.RUNNING)
+                .filter(job -> job.spec().options().speculation())
+                .filter(job -> task.kind() == TaskKind.MAP || job.isCommitted(TaskKind.MAP))
+                .flatMap(job -> job.stage(task.kind()));
+    }
+
+    private List<Command.AssignAttempt> choose(int free) {
+        List<StragglerDetector.Straggler> slow = new ArrayList<>();
+        byStage.forEach((stage, live) -> findStragglers(stage, live, slow));
+        slow.sort(Comparator.comparingDouble((StragglerDetector.Straggler each) -> -each.remainingMillis())
+                .thenComparing(each -> each.attempt().id()));
+        List<Command.AssignAttempt> chosen = new ArrayList<>();
+        for (StragglerDetector.Straggler each : slow) {
+            boolean isOverCap = each.isCapped() && speculativeAttempts >= Math.max(MIN_CAP, (int) (CAP_SHARE * slots));
+            Candidate candidate =
+                    isOverCap || !maySpeculate(each.attempt().task()) ? null : candidateFor(each.attempt());
+            if (candidate != null && chosen.size() < free) {
+                candidate.free--;
+                speculativeAttempts++;
+                chosen.add(
+                        new Command.AssignAttempt(each.attempt().task().id(), candidate.worker, each.reason(), true));
+            }
+        }
+        return chosen;
+    }
+
+    private void findStragglers(Stage stage, List<Attempt> live, List<StragglerDetector.Straggler> slow) {
+        StragglerDetector pace = new StragglerDetector(stage, live, activity);
+        for (Attempt attempt : live) {
+            Optional<StragglerDetector.Straggler> failureCause =
+                    activity.of(attempt.id()).flatMap(observed -> pace.classify(attempt, observed));
+            if (failureCause.isPresent()) {
+                slow.add(failureCause.get());
+                if (failureCause.get().isSuspect()) {
+                    suspects.add(attempt.worker().worker());
+                }
+            }
+        }
+    }
+
+    private boolean maySpeculate(Task task) {
+        int before = 0;
+        for (Attempt attempt : task.attempts()) {
+            before += attempt.isSpeculative() ? 1 : 0;
+        }
+        return before < MAX_SPECULATIVE_PER_TASK && task.liveAttempts().size() == 1 && !inFlight.contains(task.id());
+    }
+
+    /** The worker with the most free places where the task neither runs nor has failed, and that is not slow itself. */
+    private @Nullable Candidate candidateFor(Attempt attempt) {
+        Candidate best = null;
+        for (Candidate candidate : candidates) {
+            WorkerId worker = candidate.worker.worker();
+            boolean isElsewhere = !worker.equals(attempt.worker().worker());
+            boolean isGood = isElsewhere
+                    && !suspects.contains(worker)
+                    && !failedOn(attempt.task(), worker)
+                    && exclusion.from(attempt.task().id().job(), worker).isEmpty();
+            if (isGood && candidate.free > 0 && (best == null || candidate.free > best.free)) {
+                best = candidate;
+            }
+        }
+        return best;
+    }
+
+    private static boolean failedOn(Task task, WorkerId worker) {
+        return task.attempts().stream()
+                .anyMatch(attempt -> attempt.state() == AttemptState.FAILED
+                        && attempt.worker().worker().equals(worker));
+    }
+
+    private static final class Candidate {
+        private final WorkerRef worker;
+        private int free;
+
+        Candidate(WorkerRef worker, int free) {
+            this.worker = worker;
+            this.free = free;
+        }
+    }
+}

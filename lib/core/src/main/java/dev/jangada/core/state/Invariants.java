@@ -1,0 +1,310 @@
+package dev.jangada.core.state;
+
+import dev.jangada.core.InvariantViolation;
+import dev.jangada.core.Limits;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.lifecycle.AttemptState;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.lifecycle.Transitions;
+import dev.jangada.core.lifecycle.WorkerState;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks what is true of every state between two commands. Costs time in proportion to the state, and almost no memory;
+ * for tests, the simulator and a master after a failover.
+ */
+public final class Invariants {
+    private final ClusterState state;
+    private final List<String> violations = new ArrayList<>();
+
+    private Invariants(ClusterState state) {
+        this.state = state;
+    }
+
+    /** Throws {@link InvariantViolation} with all that is wrong. */
+    public static void check(ClusterState state) {
+        List<String> violations = violations(state);
+        if (!violations.isEmpty()) {
+            throw new InvariantViolation(String.join("; ", violations));
+        }
+    }
+
+    /** All that is wrong; empty if nothing is. */
+    public static List<String> violations(ClusterState state) {
+        Invariants invariants = new Invariants(state);
+        int live = 0;
+        for (Job job : state.jobs()) {
+            invariants.checkJob(job);
+            live += job.isEnded() ? 0 : 1;
+        }
+        invariants.require(
+                live == state.liveJobs().size(),
+                "the index of live jobs is wrong",
+                state.liveJobs().size());
+        for (Worker worker : state.workers()) {
+            invariants.checkWorker(worker);
+        }
+        invariants.require(
+                state.terms().size() <= Limits.TERMS,
+                "too many terms",
+                state.terms().size());
+        invariants.require(state.workers().size() <= Limits.WORKERS, "too many", "workers");
+        invariants.require(state.journal().isConsistent(), "it is out of order or bounds", "the journal");
+        invariants.require(state.usage().isConsistent(state.timeMillis()), "it is out of bounds", "slot time");
+        invariants.require(state.revokedSubjects() <= Limits.REVOKED_SUBJECTS, "too many", "revoked subjects");
+        return invariants.violations;
+    }
+
+    private void require(boolean condition, String message, Object about) {
+        if (!condition) {
+            violations.add(about + ": " + message);
+        }
+    }
+
+    private void require(boolean condition, String message, Stage stage, int index) {
+        if (!condition) {
+            violations.add(stage.id(index) + ": " + message);
+        }
+    }
+
+    private void checkJob(Job job) {
+        int started = 0;
+        int live = 0;
+        for (Stage stage : job.stages()) {
+            checkCounts(stage);
+            for (int i = 0; i < stage.size(); i++) {
+                Task task = stage.taskOrNull(i);
+                int liveHere = task == null ? 0 : checkAttempts(job, task);
+                live += liveHere;
+                started += task == null ? 0 : task.started();
+                checkTask(stage, i, task, liveHere);
+            }
+        }
+        require(started == job.counts().started(), "its count of attempts is wrong", job);
+        require(live == job.counts().live(), "its count of live attempts is wrong", job);
+        require(!job.isEnded() || live == 0, "it has ended and has live attempts", job);
+        checkStages(job);
+        checkNoMixedOutputs(job);
+        checkOutcome(job);
+        checkCounters(job);
+        if (!job.steps().isSingleStep() || job.state() == JobState.STEPPING) {
+            new StepInvariants(state, this::require).check(job);
+        }
+    }
+
+    private void checkCounts(Stage stage) {
+        int sum = 0;
+        int ready = 0;
+        for (int i = stage.nextReady(0); i >= 0; i = stage.nextReady(i + 1)) {
+            ready++;
+            require(stage.state(i) == TaskState.READY, "it is in the index of ready tasks", stage, i);
+        }
+        require(ready == stage.count(TaskState.READY), "the count of ready tasks is wrong", stage.kind());
+        for (TaskState each : Transitions.TASK.initial()) {
+            require(stage.count(each) >= 0, "a count is negative", stage.kind());
+        }
+        for (int i = 0; i < stage.size(); i++) {
+            sum += stage.state(i) == TaskState.COMMITTED ? 1 : 0;
+        }
+        require(sum == stage.count(TaskState.COMMITTED), "the count of committed tasks is wrong", stage.kind());
+    }
+
+    private void checkTask(Stage stage, int index, @Nullable Task task, int live) {
+        TaskState taskState = stage.state(index);
+        int committed = 0;
+        for (int i = 0; task != null && i < task.attempts().size(); i++) {
+            committed += task.attempts().get(i).state() == AttemptState.COMMITTED ? 1 : 0;
+        }
+        require(committed <= 1, "it has more than one committed attempt", stage, index);
+        require((taskState == TaskState.COMMITTED) == (committed == 1), "winner and state differ", stage, index);
+        require((taskState == TaskState.RUNNING) == (live > 0), "live attempts and state differ", stage, index);
+        require(live <= 2, "it has more than two live attempts", stage, index);
+        if (task != null && live == 2) {
+            List<Attempt> both = task.liveAttempts();
+            Attempt first = both.get(0);
+            Attempt second = both.get(1);
+            require(second.isSpeculative(), "its second live attempt is no backup", stage, index);
+            boolean apart = !first.worker().worker().equals(second.worker().worker());
+            require(apart, "it runs twice on one worker", stage, index);
+            require(stage.kind() == TaskKind.MAP || stage.kind() == TaskKind.REDUCE, "it has a backup", stage, index);
+        }
+    }
+
+    private int checkAttempts(Job job, Task task) {
+        int live = 0;
+        List<Attempt> attempts = task.attempts();
+        require(attempts.size() <= Limits.ATTEMPTS_REMEMBERED, "it remembers too many attempts", task);
+        for (int i = 0; i < attempts.size(); i++) {
+            Attempt attempt = attempts.get(i);
+            require(i == 0 || attempts.get(i - 1).number() < attempt.number(), "numbers don't grow", attempt);
+            require(
+                    attempt.slotSinceMillis() == 0 || attempt.slotSinceMillis() >= attempt.assignedMillis(),
+                    "it ran before it was assigned",
+                    attempt);
+            if (attempt.isLive()) {
+                live++;
+                Worker worker = state.workerOrNull(attempt.worker().worker());
+                require(worker != null && worker.isTrusted(), "it is live on a worker that is not", attempt);
+                require(worker != null && worker.ref().equals(attempt.worker()), "its epoch is stale", attempt);
+                require(worker != null && worker.live().contains(attempt), "its worker does not know it", attempt);
+            } else if (attempt.keepsRunFile() && StepResult.isOutputNeeded(job, task.kind())) {
+                require(
+                        state.trusted(attempt.worker()).isPresent(),
+                        "its output is needed, its worker fenced",
+                        attempt);
+            }
+        }
+        require(
+                !attempts.isEmpty()
+                        && task.started() > attempts.get(attempts.size() - 1).number(),
+                "count",
+                task);
+        return live;
+    }
+
+    private void checkStages(Job job) {
+        Stage maps = job.stageOrNull(TaskKind.MAP);
+        Stage reduces = job.stageOrNull(TaskKind.REDUCE);
+        Stage publish = job.stageOrNull(TaskKind.PUBLISH);
+        Stage abort = job.stageOrNull(TaskKind.ABORT);
+        if (job.state() == JobState.RUNNING && maps != null && reduces != null) {
+            boolean done = maps.isCommitted();
+            require(!done || reduces.count(TaskState.BLOCKED) == 0, "reduces are blocked, and every map is done", job);
+            require(done || reduces.count(TaskState.READY) == 0, "reduces are ready, and a map is not done", job);
+            require(!done || !reduces.isCommitted(), "all is done, and it is not published", job);
+        }
+        require((maps != null) == job.plan().isPresent(), "tasks and plan differ", job);
+        require(
+                abort == null || job.failureCause().isPresent() || wasFoundPublished(job),
+                "it has an ABORT task, and no verdict",
+                job);
+        require(
+                publish == null || publish.size() == 0 || publish.state(0) != TaskState.READY || publishing(job),
+                "its PUBLISH task is ready too early or too late",
+                job);
+        if (job.state().isStopping()) {
+            require(abort != null && !abort.state(0).isEnded() && !abort.isCommitted(), "nothing ends it", job);
+        }
+        if (job.failureCause().isPresent()) {
+            for (Stage stage : job.stages()) {
+                boolean over =
+                        stage.count(TaskState.BLOCKED) + stage.count(TaskState.READY) + stage.count(TaskState.RUNNING)
+                                == 0;
+                require(
+                        over || (stage.kind() == TaskKind.ABORT && !job.isEnded()),
+                        "it stops, and goes on",
+                        stage.kind());
+            }
+        }
+    }
+
+    /** Where maps are not deterministic, all reduces must have read the same outputs: those that are there now. */
+    private void checkNoMixedOutputs(Job job) {
+        Stage reduces = job.stageOrNull(TaskKind.REDUCE);
+        if (job.isDeterministic() || reduces == null || job.state().isStopping() || job.isEnded()) {
+            return;
+        }
+        boolean mapped = job.isCommitted(TaskKind.MAP);
+        require(mapped || reduces.count(TaskState.RUNNING) == 0, "a reduce may read what is lost", job);
+        for (int i = 0; i < reduces.size(); i++) {
+            Task task = reduces.taskOrNull(i);
+            if (task != null && reduces.state(i) == TaskState.COMMITTED) {
+                long read = task.committed().map(Attempt::consumedVersion).orElse(-1L);
+                require(mapped && read == job.mapOutputsVersion(), "it read outputs that are lost", reduces, i);
+            }
+        }
+    }
+
+    private static boolean publishing(Job job) {
+        return job.state() == JobState.PUBLISHING;
+    }
+
+    private static boolean wasFoundPublished(Job job) {
+        return job.state() == JobState.SUCCEEDED
+                && job.isCommitted(TaskKind.ABORT)
+                && PublicationStatus.wasAttempted(job);
+    }
+
+    private void checkOutcome(Job job) {
+        if (job.state() == JobState.SUCCEEDED || job.state() == JobState.PUBLISHING) {
+            for (Stage stage : job.stages()) {
+                boolean mayBeOpen = stage.kind() == TaskKind.PUBLISH && (publishing(job) || wasFoundPublished(job));
+                boolean committed = stage.isCommitted() || mayBeOpen;
+                require(committed, "it publishes or succeeded, and is not done", stage.kind());
+            }
+            require(job.plan().isPresent(), "it succeeded without a plan", job);
+        }
+        boolean stopped = job.state().isStopping() || (job.isEnded() && job.state() != JobState.SUCCEEDED);
+        require(stopped == job.failureCause().isPresent(), "state and verdict differ", job);
+        if (job.state() == JobState.CANCELLED) {
+            require(
+                    !PublicationStatus.wasAttempted(job) || job.isCommitted(TaskKind.ABORT),
+                    "it may be published",
+                    job);
+        }
+        if (PublicationStatus.isUnknown(job)) {
+            require(job.state() == JobState.FAILED && PublicationStatus.wasAttempted(job), "its outcome is known", job);
+        }
+        require(job.isEnded() == job.endedMillis() > 0 || job.submittedMillis() <= 0, "state and end differ", job);
+    }
+
+    private void checkCounters(Job job) {
+        CounterTable table = job.counterTable();
+        if (table.size() == 0) {
+            return;
+        }
+        long[] sums = new long[table.size()];
+        for (Stage stage : job.stages()) {
+            for (int i = 0; i < stage.size(); i++) {
+                Task task = stage.taskOrNull(i);
+                if (task != null && stage.state(i) == TaskState.COMMITTED) {
+                    task.committed().ifPresent(attempt -> add(sums, attempt.counters()));
+                }
+            }
+        }
+        for (int i = 0; i < sums.length; i++) {
+            require(sums[i] == table.total(i), "the sum of a counter is wrong", job);
+        }
+    }
+
+    private static void add(long[] sums, long[] values) {
+        for (int i = 0; i < values.length; i++) {
+            sums[i] += values[i];
+        }
+    }
+
+    private void checkWorker(Worker worker) {
+        require(!worker.isDrained() || worker.state() == WorkerState.GONE, "it is drained, and not gone", worker);
+        require(worker.isTrusted() || worker.live().isEmpty(), "it is not trusted and owns a live attempt", worker);
+        require(worker.isTrusted() || worker.neededOutputs() == 0, "it is not trusted, and its outputs are", worker);
+        for (Attempt attempt : worker.live()) {
+            require(
+                    attempt.isLive() && attempt.worker().equals(worker.ref()),
+                    "its index of attempts is wrong",
+                    worker);
+        }
+        for (Job job : state.jobs()) {
+            int outputs = 0;
+            if (job.state() == JobState.RUNNING || job.steps().isResultNeeded()) {
+                outputs = outputsOn(worker, job, TaskKind.MAP) + outputsOn(worker, job, TaskKind.REDUCE);
+            }
+            require(worker.neededOutputs(job.id()) == outputs, "its count of outputs is wrong", worker);
+        }
+    }
+
+    private static int outputsOn(Worker worker, Job job, TaskKind kind) {
+        Stage stage = StepResult.isOutputNeeded(job, kind) ? job.stageOrNull(kind) : null;
+        int count = 0;
+        for (int i = 0; stage != null && i < stage.size(); i++) {
+            Task task = stage.taskOrNull(i);
+            for (int j = 0; task != null && j < task.attempts().size(); j++) {
+                Attempt attempt = task.attempts().get(j);
+                count += attempt.keepsRunFile() && attempt.worker().equals(worker.ref()) ? 1 : 0;
+            }
+        }
+        return count;
+    }
+}

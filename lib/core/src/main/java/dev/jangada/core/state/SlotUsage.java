@@ -1,0 +1,120 @@
+package dev.jangada.core.state;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.EntryPosition;
+import dev.jangada.core.Limits;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.value.StableHash;
+import dev.jangada.core.value.Step;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * Sums up for how long attempts held slots, by hour, submitter, job name and labels; it outlives the jobs. An attempt is charged
+ * when it ends, however it does. Beyond the bounds of {@link Limits} an hour loses detail, never time. Owned by its {@link ClusterState}.
+ */
+public final class SlotUsage {
+    public static final long HOUR_MILLIS = 3_600_000;
+
+    private static final Comparator<Account> ORDER = Comparator.comparing(Account::submitter)
+            .thenComparing(Account::name)
+            .thenComparing(Account::labels);
+
+    private final NavigableMap<Long, Map<Account, Row>> hours = new TreeMap<>();
+    private int size;
+
+    /** Names who is charged; a part is empty if it is not known, or if there was no room for it. */
+    public record Account(String submitter, String name, String labels) {
+        /** That of a job. */
+        public static Account of(JobSpec spec) {
+            return new Account(
+                    spec.origin().submitter(), spec.name(), spec.origin().labelText());
+        }
+    }
+
+    /**
+     * Holds the slot time of one account in one hour.
+     *
+     * @param hour since the Unix epoch
+     * @param lastJob the last one that was charged here
+     */
+    public record Row(long hour, Account account, long slotMillis, JobId lastJob) {}
+
+    /** What an attempt has used until {@code untilMillis}, a row for each hour. */
+    public static List<Row> of(Job job, Attempt attempt, long untilMillis) {
+        List<Row> rows = new ArrayList<>(1);
+        long since = attempt.slotSinceMillis();
+        long at = since == 0 ? untilMillis : Math.max(since, untilMillis - Limits.JOURNAL_RETENTION_MILLIS);
+        JobId first = job.steps().step().map(Step::first).orElse(job.id());
+        while (at < untilMillis) {
+            long millis = Math.min(untilMillis - at, HOUR_MILLIS - at % HOUR_MILLIS);
+            rows.add(new Row(at / HOUR_MILLIS, Account.of(job.spec()), millis, first));
+            at += millis;
+        }
+        return rows;
+    }
+
+    /** All rows, the oldest first. A copy. */
+    public List<Row> rows() {
+        List<Row> rows = new ArrayList<>(size);
+        hours.values().forEach(hour -> rows.addAll(hour.values()));
+        return rows;
+    }
+
+    void charge(Job job, Attempt ended, EntryPosition now) {
+        if (now.format() < LogFormat.V7) {
+            return;
+        }
+        for (Row row : of(job, ended, now.timeMillis())) {
+            add(new Row(row.hour(), accountWithinLimit(row), row.slotMillis(), row.lastJob()));
+        }
+        long oldest = (now.timeMillis() - Limits.JOURNAL_RETENTION_MILLIS) / HOUR_MILLIS;
+        while (size > Limits.USAGE_ROWS || (size > 0 && hours.firstKey() < oldest)) {
+            size -= hours.pollFirstEntry().getValue().size();
+        }
+    }
+
+    private Account accountWithinLimit(Row row) {
+        Map<Account, Row> hour = hours.get(row.hour());
+        if (hour == null || hour.size() < Limits.USAGE_ROWS_PER_HOUR || hour.containsKey(row.account())) {
+            return row.account();
+        }
+        Account ofSubmitter = new Account(row.account().submitter(), "", "");
+        return hour.size() < 2 * Limits.USAGE_ROWS_PER_HOUR || hour.containsKey(ofSubmitter)
+                ? ofSubmitter
+                : new Account("", "", "");
+    }
+
+    void add(Row row) {
+        Map<Account, Row> hour = hours.computeIfAbsent(row.hour(), first -> new TreeMap<>(ORDER));
+        int before = hour.size();
+        hour.merge(
+                row.account(),
+                row,
+                (sum, more) ->
+                        new Row(sum.hour(), sum.account(), sum.slotMillis() + more.slotMillis(), more.lastJob()));
+        size += hour.size() - before;
+    }
+
+    void addTo(StableHash hash) {
+        for (Row row : rows()) {
+            Account account = row.account();
+            hash.add(row.hour()).add(account.submitter()).add(account.name()).add(account.labels());
+            hash.add(row.slotMillis()).add(row.lastJob().value());
+        }
+    }
+
+    /** Whether the bounds are kept, and each row has some time, in an hour that has begun. */
+    boolean isConsistent(long nowMillis) {
+        List<Row> rows = rows();
+        return rows.size() == size
+                && size <= Limits.USAGE_ROWS
+                && hours.values().stream().allMatch(hour -> hour.size() <= 2 * Limits.USAGE_ROWS_PER_HOUR + 1)
+                && rows.stream().allMatch(row -> row.slotMillis() > 0 && row.hour() <= nowMillis / HOUR_MILLIS);
+    }
+}

@@ -1,0 +1,60 @@
+package dev.jangada.core.state;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.AttemptId;
+import dev.jangada.core.InvariantViolation;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.WorkerRef;
+
+/** Finds what events are about, which must be there. */
+record StateLookup(ClusterState cluster) {
+    Job job(JobId id) {
+        Job job = cluster.jobOrNull(id);
+        if (job == null) {
+            throw new InvariantViolation("an event is about job " + id.value() + ", which does not exist");
+        }
+        return job;
+    }
+
+    Stage stage(JobId job, TaskKind kind) {
+        Stage stage = job(job).stageOrNull(kind);
+        if (stage == null) {
+            throw new InvariantViolation("an event is about stage " + kind + " of " + job.value() + ", which has none");
+        }
+        return stage;
+    }
+
+    Attempt attempt(AttemptId id) {
+        return job(id.task().job())
+                .attempt(id)
+                .orElseThrow(() -> new InvariantViolation("an event is about " + id + ", which does not exist"));
+    }
+
+    Worker worker(WorkerRef ref) {
+        Worker worker = worker(ref.worker());
+        require(worker.ref().epoch() == ref.epoch(), worker, "is meant as", ref);
+        return worker;
+    }
+
+    Worker worker(WorkerId id) {
+        Worker worker = cluster.workerOrNull(id);
+        if (worker == null) {
+            throw new InvariantViolation("an event is about worker " + id + ", which is not known");
+        }
+        return worker;
+    }
+
+    static void require(boolean condition, Object thing, String what) {
+        if (!condition) {
+            throw new InvariantViolation(thing + " " + what);
+        }
+    }
+
+    /** For what is asked of each attempt: no text is made that nobody reads. */
+    static void require(boolean condition, Object thing, String what, Object of) {
+        if (!condition) {
+            throw new InvariantViolation(thing + " " + what + " " + of);
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package dev.jangada.core.state;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.CounterSet;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.value.Step;
+import dev.jangada.core.value.StepsTaken;
+import java.util.Optional;
+
+/**
+ * Checks what is true of jobs that go on in steps: one step is live, what it may read is whole, nothing else is kept, and
+ * counters are the sums over the steps that count. Part of {@link Invariants}.
+ */
+final class StepInvariants {
+    private final ClusterState state;
+    private final Report report;
+
+    /** Receives each claim. */
+    interface Report {
+        void require(boolean condition, String what, Object about);
+    }
+
+    StepInvariants(ClusterState state, Report report) {
+        this.state = state;
+        this.report = report;
+    }
+
+    void check(Job job) {
+        JobSteps steps = job.steps();
+        if (job.state() == JobState.STEPPING) {
+            boolean isDone = job.isCommitted(TaskKind.MAP) && job.isCommitted(TaskKind.REDUCE);
+            report.require(isDone, "it goes on, and is not done", job);
+        }
+        if (steps.isResultNeeded()) {
+            boolean isWhole = job.state() == JobState.STEPPING
+                    && StepResult.parts(job).size()
+                            == job.stage(StepResult.producerKind(job))
+                                    .map(Stage::size)
+                                    .orElse(-1);
+            report.require(isWhole, "a step may read its result, and that is not whole", job);
+            report.require(
+                    live(job).filter(live -> live.steps().reads(job.id())).isPresent(),
+                    "its result is kept, and nobody may read it",
+                    job);
+        }
+        if (steps.step().isPresent()) {
+            checkLater(job, steps.step().get());
+        } else {
+            boolean hasLive = live(job).isPresent();
+            report.require(hasLive == (job.state() == JobState.STEPPING), "a job that goes on has one live step", job);
+            report.require(hasLive || steps.checkpoints().latest().isEmpty(), "nobody needs its checkpoint", job);
+            int undone = steps.taken().map(StepsTaken::undone).orElse(0);
+            report.require(
+                    steps.checkpoints().rollbacks() <= undone
+                            && steps.checkpoints().rollbackMillis()
+                                    <= steps.checkpoints().sinceMillis(),
+                    "its checkpoints record a rollback that did not happen",
+                    job);
+            if (steps.checkpoints().begun() == 0) { // else the steps that count have no numbers in a row
+                steps.taken().ifPresent(taken -> checkCounters(job, taken));
+            }
+        }
+    }
+
+    /** The step of the job of {@code step} that is still to be done. */
+    private Optional<Job> live(Job step) {
+        JobId id = step.steps().step().map(Step::first).orElse(step.id());
+        return state.job(id)
+                .flatMap(state::lastStep)
+                .filter(last -> last.state().isWorking());
+    }
+
+    private void checkLater(Job step, Step stepInfo) {
+        Job first = state.jobOrNull(stepInfo.first());
+        if (first == null || first.steps().isLaterStep()) {
+            report.require(false, "it is a step of a job that is not there", step);
+            return;
+        }
+        int last = first.steps().taken().map(StepsTaken::last).orElse(1);
+        report.require(step.id().equals(stepInfo.id()) && stepInfo.number() <= last, "its number is wrong", step);
+        report.require(stepInfo.number() == last || step.steps().isResultNeeded(), "nobody needs it", step);
+        report.require(
+                stepInfo.number() == last || !step.state().isWorking(), "it is live, and not the last step", step);
+        if (step.state().isWorking()) {
+            report.require(
+                    first.steps().checkpoints().missing(stepInfo.stored()).isEmpty(),
+                    "it may read a result that the checkpoint lacks",
+                    step);
+            for (JobId id : stepInfo.reads()) {
+                Job result = state.jobOrNull(id);
+                boolean isThere = result != null
+                        && result.steps().isResultNeeded()
+                        && state.firstStep(result).equals(first);
+                report.require(isThere, "it may read a result that is not kept, or of another job", step);
+            }
+        }
+    }
+
+    /** As far as the steps that count are all here. */
+    private void checkCounters(Job first, StepsTaken taken) {
+        CounterSet sum = CounterSet.EMPTY;
+        for (int number = taken.since(); number <= taken.last(); number++) {
+            Job step = state.jobOrNull(Step.id(first.id(), number));
+            if (step == null) {
+                return;
+            }
+            boolean isDone = number == 1 || step.state() == JobState.STEPPING || step.state() == JobState.SUCCEEDED;
+            sum = isDone ? sum.plus(step.stepCounters()) : sum;
+        }
+        report.require(sum.equals(taken.counters()), "its counters are not the sums over its steps", first);
+    }
+}

@@ -1,0 +1,199 @@
+package dev.jangada.core.state;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.EntryPosition;
+import dev.jangada.core.Limits;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.WorkerProfile;
+import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.value.StableHash;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** A worker in its current epoch. Mutable, owned by its {@link ClusterState}; changes only in {@link EventApplier}. */
+public final class Worker {
+    private WorkerRef ref;
+    private String incarnation;
+    private WorkerProfile profile;
+    private WorkerState state = WorkerState.ACTIVE;
+    private long sinceMillis;
+    private String reason = "";
+    private boolean isDrained;
+    private final ArrayDeque<String> superseded = new ArrayDeque<>();
+
+    /** Derived from the tasks: what it runs, and how many outputs that are still needed it keeps for each job. */
+    private final Set<Attempt> live = new LinkedHashSet<>();
+
+    private final Map<JobId, Integer> outputs = new LinkedHashMap<>();
+
+    Worker(WorkerRef ref, String incarnation, WorkerProfile profile, long sinceMillis) {
+        this.ref = ref;
+        this.incarnation = incarnation;
+        this.profile = profile;
+        this.sinceMillis = sinceMillis;
+    }
+
+    static Worker of(ClusterImage.WorkerImage image) {
+        Worker worker = new Worker(image.ref(), image.incarnation(), image.profile(), image.sinceMillis());
+        worker.state = image.state();
+        worker.reason = image.reason();
+        worker.isDrained = image.isDrained();
+        worker.superseded.addAll(image.superseded());
+        return worker;
+    }
+
+    ClusterImage.WorkerImage image() {
+        return new ClusterImage.WorkerImage(
+                ref, incarnation, profile, state, sinceMillis, reason, List.copyOf(superseded), isDrained);
+    }
+
+    void addTo(StableHash hash) {
+        hash.add(ref.worker().value()).add(ref.epoch()).add(incarnation);
+        hash.add(profile.address()).add(profile.machine()).add(profile.directory());
+        hash.add(profile.slots()).add(profile.version());
+        hash.add(state).add(sinceMillis).add(reason).add(superseded.size());
+        superseded.forEach(hash::add);
+        hash.add(live.size()).add(outputs.size());
+        if (isDrained) {
+            hash.add("drained");
+        }
+    }
+
+    public WorkerId id() {
+        return ref.worker();
+    }
+
+    /** Its id and current epoch. */
+    public WorkerRef ref() {
+        return ref;
+    }
+
+    /** The random id of its current process. */
+    public String incarnation() {
+        return incarnation;
+    }
+
+    public WorkerProfile profile() {
+        return profile;
+    }
+
+    public WorkerState state() {
+        return state;
+    }
+
+    /** Whether its epoch is good: it may report, and its outputs may be read. */
+    public boolean isTrusted() {
+        return state.isTrusted();
+    }
+
+    /** When it reached its state. */
+    public long sinceMillis() {
+        return sinceMillis;
+    }
+
+    /** Why it was fenced last. */
+    public String reason() {
+        return reason;
+    }
+
+    /** Whether {@code process} was replaced by another one under this id. */
+    public boolean wasSuperseded(String process) {
+        return superseded.contains(process);
+    }
+
+    /** The live attempts that it holds, in no order that means anything. */
+    public Collection<Attempt> live() {
+        return Collections.unmodifiableSet(live);
+    }
+
+    /** The live attempts that it holds, by id. A copy. */
+    public List<Attempt> liveById() {
+        List<Attempt> sorted = new ArrayList<>(live);
+        sorted.sort((one, other) -> one.id().compareTo(other.id()));
+        return sorted;
+    }
+
+    /** How many live attempts it may hold. */
+    public int capacity() {
+        return profile.slots() * Limits.ATTEMPTS_PER_SLOT;
+    }
+
+    /** How many committed map outputs it keeps that a job still needs. */
+    public int neededOutputs() {
+        int sum = 0;
+        for (int count : outputs.values()) {
+            sum += count;
+        }
+        return sum;
+    }
+
+    /** How many committed map outputs it keeps that {@code job} still needs. */
+    public int neededOutputs(JobId job) {
+        return outputs.getOrDefault(job, 0);
+    }
+
+    void register(WorkerRef next, String process, WorkerProfile reported) {
+        if (!process.equals(incarnation)) {
+            if (superseded.size() == Limits.SUPERSEDED) {
+                superseded.removeFirst();
+            }
+            superseded.addLast(incarnation);
+        }
+        ref = next;
+        incarnation = process;
+        profile = reported;
+    }
+
+    void changeProfile(WorkerProfile reported) {
+        profile = reported;
+    }
+
+    /** Whether it is GONE by draining: its process stays without work, whoever leads, until it is resumed. */
+    public boolean isDrained() {
+        return isDrained;
+    }
+
+    void transitionTo(WorkerState to, String why, EntryPosition now) {
+        isDrained = state == WorkerState.DRAINING && to == WorkerState.GONE && now.format() >= LogFormat.V7;
+        state = to;
+        reason = why;
+        sinceMillis = now.timeMillis();
+    }
+
+    void addLive(Attempt attempt) {
+        live.add(attempt);
+    }
+
+    void removeLive(Attempt attempt) {
+        live.remove(attempt);
+    }
+
+    void addOutput(JobId job) {
+        outputs.merge(job, 1, Integer::sum);
+    }
+
+    void removeOutput(JobId job) {
+        Integer left = outputs.merge(job, -1, Integer::sum);
+        if (left == 0) {
+            outputs.remove(job);
+        }
+    }
+
+    void releaseOutputs(JobId job) {
+        outputs.remove(job);
+    }
+
+    @Override
+    public String toString() {
+        return ref.toString();
+    }
+}

@@ -1,0 +1,32 @@
+package dev.jangada.core.value;
+
+import dev.jangada.core.lifecycle.AttemptState;
+
+/**
+ * Counts the attempts of all tasks of a job.
+ *
+ * @param started all of them
+ * @param failed those that failed
+ * @param lost those whose worker was fenced under them
+ * @param live those that a worker holds now
+ */
+public record JobCounts(int started, int failed, int lost, int live) {
+    public static final JobCounts NONE = new JobCounts(0, 0, 0, 0);
+
+    public JobCounts assigned() {
+        return new JobCounts(started + 1, failed, lost, live + 1);
+    }
+
+    /** The sums of both. */
+    public JobCounts plus(JobCounts other) {
+        return new JobCounts(started + other.started, failed + other.failed, lost + other.lost, live + other.live);
+    }
+
+    public JobCounts ended(AttemptState state) {
+        return new JobCounts(
+                started,
+                failed + (state == AttemptState.FAILED ? 1 : 0),
+                lost + (state == AttemptState.LOST ? 1 : 0),
+                live - 1);
+    }
+}

@@ -1,0 +1,58 @@
+package dev.jangada.core.value;
+
+import dev.jangada.core.command.JobOrigin;
+import dev.jangada.core.command.JobSpec;
+
+/** A stable hash of what a client asked for, to tell a repeated submit from another one. */
+public final class SpecHash {
+    private SpecHash() {}
+
+    /** The hash of all parts of {@code spec} but its origin. */
+    public static long of(JobSpec spec) {
+        StableHash hash = new StableHash();
+        addTo(hash, spec.with(JobOrigin.NONE));
+        return hash.value();
+    }
+
+    public static void addTo(StableHash hash, JobSpec spec) {
+        hash.add(spec.name()).add(spec.definition()).add(spec.artifacts().size());
+        spec.artifacts().forEach(hash::add);
+        hash.add(spec.arguments().size());
+        for (JobSpec.Argument argument : spec.arguments()) {
+            hash.add(argument.key()).add(argument.value());
+        }
+        hash.add(spec.inputs().size());
+        for (JobSpec.Input input : spec.inputs()) {
+            hash.add(input.path()).add(input.displayName());
+        }
+        hash.add(spec.output().isPresent()).add(spec.output().orElse(""));
+        JobSpec.Options options = spec.options();
+        hash.add(options.reducers())
+                .add(options.overwrite())
+                .add(options.failureBudget())
+                .add(options.lossBudget());
+        addNonDefaultOptions(hash, options);
+        if (options.checkpointMillis() != JobSpec.Options.CHECKPOINT_MILLIS) { // since log format 6
+            hash.add("checkpoints").add(options.checkpointMillis());
+        }
+        if (!spec.origin().equals(JobOrigin.NONE)) { // since log format 7
+            hash.add(spec.origin().submitter()).add(spec.origin().labelText());
+        }
+        if (!spec.origin().principal().isEmpty()) { // since log format 8
+            hash.add(spec.origin().principal()).add(spec.origin().isOperator());
+        }
+    }
+
+    /** Adds nothing for the defaults: the hashes of jobs forgotten before there were such options stay the same. */
+    private static void addNonDefaultOptions(StableHash hash, JobSpec.Options options) {
+        JobSpec.Options fallback = JobSpec.Options.DEFAULT;
+        boolean isUsual = options.speculation() == fallback.speculation()
+                && options.attemptTimeoutMillis() == fallback.attemptTimeoutMillis()
+                && options.deadlineMillis() == fallback.deadlineMillis()
+                && options.skippableRecords() == fallback.skippableRecords();
+        if (!isUsual) {
+            hash.add(options.speculation()).add(options.attemptTimeoutMillis());
+            hash.add(options.deadlineMillis()).add(options.skippableRecords());
+        }
+    }
+}

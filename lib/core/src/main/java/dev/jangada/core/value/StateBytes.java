@@ -1,0 +1,54 @@
+package dev.jangada.core.value;
+
+import dev.jangada.core.command.Failure;
+import dev.jangada.core.command.JobOrigin;
+import dev.jangada.core.command.JobSpec;
+
+/** Estimates the memory that texts of the replicated state take; equal on all masters, whatever their JVMs do. */
+public final class StateBytes {
+    /** Of the objects around a text. */
+    private static final long TEXT = 64;
+
+    private static final int LATIN = 0xff;
+
+    private StateBytes() {}
+
+    /** What a job takes that was submitted so. */
+    public static long of(JobSpec spec) {
+        long bytes = of(spec.name())
+                + of(spec.definition())
+                + spec.output().map(StateBytes::of).orElse(0L);
+        if (!spec.origin().equals(JobOrigin.NONE)) {
+            bytes += of(spec.origin().submitter())
+                    + of(spec.origin().labelText())
+                    + 2 * TEXT * spec.origin().labels().size();
+        }
+        if (!spec.origin().principal().isEmpty()) {
+            bytes += of(spec.origin().principal());
+        }
+        for (String artifact : spec.artifacts()) {
+            bytes += of(artifact);
+        }
+        for (JobSpec.Argument argument : spec.arguments()) {
+            bytes += of(argument.key()) + of(argument.value());
+        }
+        for (JobSpec.Input input : spec.inputs()) {
+            bytes += of(input.path()) + of(input.displayName());
+        }
+        return bytes;
+    }
+
+    public static long of(Failure failure) {
+        return of(failure.message()) + of(failure.logTail());
+    }
+
+    /** A JVM keeps a byte for each character, or two if one of them is not Latin. */
+    private static long of(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) > LATIN) {
+                return TEXT + 2L * text.length();
+            }
+        }
+        return TEXT + text.length();
+    }
+}

@@ -1,0 +1,228 @@
+package dev.jangada.core;
+
+import dev.jangada.core.command.AttemptResult;
+import dev.jangada.core.command.AttemptStatistics;
+import dev.jangada.core.command.ClusterEvent;
+import dev.jangada.core.command.Failure;
+import dev.jangada.core.command.JobOrigin;
+import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.NextStep;
+import dev.jangada.core.command.PartMetadata;
+import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.PoisonRecord;
+import dev.jangada.core.command.Reply;
+import dev.jangada.core.command.WorkerProfile;
+import dev.jangada.core.event.HistoryEntry;
+import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.Worker;
+import dev.jangada.core.value.Checkpoint;
+import dev.jangada.core.value.FailureCause;
+import dev.jangada.core.value.RetryRestrictions;
+import dev.jangada.core.value.Step;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.StringJoiner;
+
+/** Tells events, replies and states in the words of a transcript. */
+final class TranscriptFormatter {
+    private TranscriptFormatter() {}
+
+    /** The name of a record in kebab case, and its values. */
+    static String tell(Record what) {
+        StringJoiner line = new StringJoiner(" ").add(kebab(what.getClass().getSimpleName()));
+        for (RecordComponent component : what.getClass().getRecordComponents()) {
+            try {
+                Object value = component.getAccessor().invoke(what);
+                String told = value instanceof Boolean isSo ? claim(component.getName(), isSo) : value(value);
+                if (!told.isEmpty()) {
+                    line.add(told);
+                }
+            } catch (ReflectiveOperationException e) {
+                throw new LinkageError(e.getMessage(), e);
+            }
+        }
+        return line.toString();
+    }
+
+    /** {@code backup} if something is a backup, nothing if it is not. */
+    private static String claim(String name, boolean isSo) {
+        return isSo ? kebab(name.replaceFirst("^is", "")) : "";
+    }
+
+    static String tell(Reply reply) {
+        if (reply instanceof Reply.Refused refused) {
+            return "= refused " + refused.code() + ": " + refused.message();
+        }
+        return "= " + tell((Record) reply);
+    }
+
+    private static String value(Object value) {
+        if (value instanceof Optional<?> optional) {
+            return optional.isEmpty() ? "" : value(optional.get());
+        }
+        if (value instanceof AttemptStatistics ran) {
+            return ran.equals(AttemptStatistics.NONE)
+                    ? ""
+                    : "ran " + ran.runMillis() + " ms" + (ran.hotKey().isEmpty() ? "" : ", hot key " + ran.hotKey());
+        }
+        if (value instanceof ClusterEvent event) {
+            return (event.kind() + " " + event.subject()).strip()
+                    + (event.isOver() ? " is over: " : ": ")
+                    + event.text();
+        }
+        if (value instanceof JobSpec spec) {
+            return "'" + spec.name() + "' to " + spec.output().orElse("nowhere")
+                    + (spec.origin().equals(JobOrigin.NONE)
+                            ? ""
+                            : " of " + spec.origin().submitter() + " "
+                                    + spec.origin().labels())
+                    + (spec.origin().principal().isEmpty()
+                            ? ""
+                            : " as " + spec.origin().principal())
+                    + (spec.origin().isOperator() ? " (operator)" : "");
+        }
+        if (value instanceof PoisonRecord record) {
+            return record.position() + " '" + record.where() + "'";
+        }
+        if (value instanceof FailureCause failureCause) {
+            return failureCause.kind() + " '" + failureCause.describe() + "'";
+        }
+        if (value instanceof Failure failure) {
+            return failure.kind() + " '" + failure.message() + "'"
+                    + failure.record().map(record -> " at " + value(record)).orElse("");
+        }
+        if (value instanceof WorkerProfile profile) {
+            return "slots=" + profile.slots() + " at " + profile.address();
+        }
+        return valueOfWork(value);
+    }
+
+    private static String valueOfWork(Object value) {
+        if (value instanceof PlanSummary plan) {
+            return "maps=" + plan.maps() + " reduces=" + plan.reduces()
+                    + (plan.deterministic() ? "" : " not deterministic") + (plan.publishes() ? "" : " not published");
+        }
+        if (value instanceof NextStep next) {
+            return "then from " + next.from() + (next.keeps().isEmpty() ? "" : " keeping " + value(next.keeps()));
+        }
+        if (value instanceof Step step) {
+            String from =
+                    step.from().size() == 0 ? "the beginning" : step.from().toString();
+            return step.id() + " from " + from + " reading " + value(step.reads())
+                    + (step.stored().isEmpty() ? "" : " and of the checkpoint " + value(step.stored()))
+                    + (step.writesCheckpoint() ? " to write a checkpoint" : "");
+        }
+        if (value instanceof Checkpoint to) {
+            return "after " + to.steps() + " steps, from " + to.from() + " with " + value(to.ids()) + ", counters "
+                    + to.counters().values() + ", of the last step "
+                    + to.lastCounters().values();
+        }
+        if (value instanceof CounterSet set) {
+            return set.values().isEmpty() ? "" : set.values().toString();
+        }
+        if (value instanceof PartMetadata part) {
+            return part.name();
+        }
+        if (value instanceof List<?> list) {
+            StringJoiner items = new StringJoiner(" ", "[", "]");
+            list.forEach(item -> items.add(value(item)));
+            return items.toString();
+        }
+        if (value instanceof AttemptResult result) {
+            return "(" + tell((Record) result) + ")";
+        }
+        if (value instanceof String text) {
+            return text.indexOf(' ') >= 0 ? "'" + text + "'" : text;
+        }
+        return String.valueOf(value);
+    }
+
+    private static String kebab(String name) {
+        return name.replaceAll("([a-z])([A-Z])", "$1-$2").toLowerCase(Locale.ROOT);
+    }
+
+    /** A job in some lines. */
+    static List<String> show(Job job) {
+        List<String> lines = new ArrayList<>();
+        lines.add(job + " " + job.state() + " outputs at version " + job.mapOutputsVersion() + ", attempts "
+                + job.counts().started() + " failed " + job.counts().failed() + " lost "
+                + job.counts().lost() + " live " + job.counts().live() + ", failovers " + job.failovers());
+        job.failureCause().ifPresent(failureCause -> lines.add("  because " + failureCause.describe()));
+        for (Stage stage : job.stages()) {
+            StringJoiner line = new StringJoiner(" ");
+            line.add("  " + stage.kind());
+            for (int i = 0; i < stage.size(); i++) {
+                String attempts = stage.task(i)
+                        .map(task -> attempts(task.attempts()) + caution(task.restrictions()))
+                        .orElse("");
+                line.add(stage.state(i) + attempts);
+            }
+            lines.add(line.toString());
+        }
+        if (!job.counters().values().isEmpty()) {
+            lines.add("  counters " + job.counters().values());
+        }
+        job.steps()
+                .taken()
+                .ifPresent(taken -> lines.add("  counts since step " + taken.since() + ", last " + taken.last()
+                        + (taken.undone() == 0 ? "" : ", undone " + taken.undone())
+                        + (taken.attempts().started() == 0
+                                ? ""
+                                : ", attempts of later steps "
+                                        + taken.attempts().started()
+                                        + " failed " + taken.attempts().failed() + " lost "
+                                        + taken.attempts().lost())));
+        if (job.steps().isResultNeeded()) {
+            lines.add("  its result is kept");
+        }
+        return lines;
+    }
+
+    private static String caution(RetryRestrictions restrictions) {
+        return (restrictions.runsAlone() ? " alone" : "")
+                + (restrictions.skips().isEmpty() ? "" : " skips " + value(restrictions.skips()));
+    }
+
+    private static String attempts(List<Attempt> attempts) {
+        StringJoiner told = new StringJoiner(" ", "(", ")");
+        attempts.forEach(attempt -> told.add(attempt.state() + "@" + attempt.worker()));
+        return told.toString();
+    }
+
+    static List<String> workers(ClusterState state) {
+        List<String> lines = new ArrayList<>();
+        for (Worker worker : state.workers()) {
+            lines.add(
+                    worker + " " + worker.state() + " attempts " + worker.live().size() + " needed outputs "
+                            + worker.neededOutputs() + (worker.reason().isEmpty() ? "" : ": " + worker.reason()));
+        }
+        return lines;
+    }
+
+    static List<String> history(Job job) {
+        List<String> lines = new ArrayList<>();
+        for (HistoryEntry entry : job.history()) {
+            lines.add("  " + entry.timeMillis() + " term " + entry.term() + " " + tell((Record) entry.event()));
+        }
+        return lines;
+    }
+
+    static List<String> journal(ClusterState state) {
+        return state.journal().entries().values().stream()
+                .map(entry -> "  " + entry.sequence() + " at " + entry.timeMillis() + " " + value(entry.event()))
+                .toList();
+    }
+
+    static List<String> usage(ClusterState state) {
+        return state.usage().rows().stream()
+                .map(row -> "  hour " + row.hour() + " " + tell(row.account()) + ": " + row.slotMillis() + " ms, last "
+                        + row.lastJob())
+                .toList();
+    }
+}

@@ -1,0 +1,80 @@
+package dev.jangada.core.policy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.api.internal.SplitAffinity;
+import dev.jangada.core.Blob;
+import dev.jangada.core.TaskId;
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.JobSpec;
+import java.nio.ByteBuffer;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class AffinityTest {
+    private static final int MAPS = 60;
+
+    /** The worker that each map of a new job over a data set prefers. */
+    private static Map<TaskId, WorkerRef> preferred(TestCluster world, List<WorkerRef> workers) {
+        JobId job = world.planned(
+                workers.get(0),
+                IntStream.range(0, MAPS)
+                        .mapToObj(i -> Blob.copyOf(ByteBuffer.allocate(SplitAffinity.BYTES)
+                                .put(SplitAffinity.MARK)
+                                .putLong(((long) i << 32) / MAPS)
+                                .array()))
+                        .toList(),
+                1,
+                JobSpec.Options.DEFAULT);
+        return Affinity.preferredWorkers(world.state(), world.state().job(job).orElseThrow());
+    }
+
+    private static Map<TaskId, WorkerRef> preferred(String... names) {
+        TestCluster world = new TestCluster();
+        return preferred(world, Stream.of(names).map(world::worker).toList());
+    }
+
+    @Test
+    void addedWorkerTakesOnlyItsShareOfPartitions() {
+        Map<TaskId, WorkerRef> before = preferred("w1", "w2");
+        Map<TaskId, WorkerRef> moved = preferred("w1", "w2", "w3");
+        moved.entrySet().removeAll(before.entrySet());
+
+        assertThat(moved.values())
+                .hasSizeBetween(MAPS / 6, MAPS / 2)
+                .allMatch(worker -> worker.toString().equals("w3@1"));
+    }
+
+    @Test
+    void freeWorkerGetsItsOwnPartitionsFirstAndThenThoseOfOthersEachOnce() {
+        TestCluster world = new TestCluster();
+        WorkerRef free = world.worker("w1");
+        Map<TaskId, WorkerRef> own = preferred(world, List.of(free, world.worker("w2")));
+        own.values().retainAll(List.of(free));
+
+        List<TaskId> assigned = Placement.assign(
+                        world.state(),
+                        List.of(new Placement.FreeCapacity(free, 2 * MAPS)),
+                        Set.of(),
+                        2 * MAPS,
+                        0,
+                        Exclusion.NONE)
+                .stream()
+                .map(Command.AssignAttempt::task)
+                .toList();
+
+        assertThat(assigned)
+                .hasSize(MAPS)
+                .doesNotHaveDuplicates()
+                .startsWith(own.keySet().toArray(TaskId[]::new));
+        assertThat(assigned.subList(own.size(), MAPS))
+                .isSortedAccordingTo(Comparator.comparingInt(TaskId::index).reversed());
+    }
+}

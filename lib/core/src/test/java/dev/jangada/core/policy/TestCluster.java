@@ -1,0 +1,131 @@
+package dev.jangada.core.policy;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.AttemptId;
+import dev.jangada.core.Blob;
+import dev.jangada.core.CounterSet;
+import dev.jangada.core.EntryPosition;
+import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.AttemptResult;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.Failure;
+import dev.jangada.core.command.JobOrigin;
+import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.NextStep;
+import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.Reply;
+import dev.jangada.core.command.WorkerProfile;
+import dev.jangada.core.decide.Coordinator;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Task;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** A small cluster for tests of policies; every command must be accepted. */
+final class TestCluster {
+    private final Coordinator coordinator = new Coordinator(new ClusterState());
+    private JobOrigin origin = JobOrigin.NONE;
+    private long index;
+    private long millis = 1_000;
+
+    ClusterState state() {
+        return coordinator.state();
+    }
+
+    void at(long time) {
+        millis = time;
+    }
+
+    void apply(Command command) {
+        Reply reply = coordinator
+                .apply(new EntryPosition(1, ++index, millis), command)
+                .reply();
+        if (reply instanceof Reply.Refused) {
+            throw new AssertionError(command + ": " + reply);
+        }
+    }
+
+    WorkerRef worker(String id) {
+        WorkerProfile profile = new WorkerProfile(id + ":1", "machine", "/tmp", 2, "test");
+        apply(new Command.RegisterWorker(new WorkerId(id), id, profile));
+        return state().worker(new WorkerId(id)).orElseThrow().ref();
+    }
+
+    JobId submit() {
+        return submit(JobSpec.Options.DEFAULT);
+    }
+
+    JobId submit(JobSpec.Options options) {
+        JobId job = state().nextJobId();
+        Optional<String> output = Optional.of("/out/" + job);
+        JobSpec spec = new JobSpec("count", "builtin:x", List.of(), List.of(), List.of(), output, options, origin);
+        apply(new Command.SubmitJob(job.value(), spec));
+        return job;
+    }
+
+    /** A job that is planned, by {@code worker}. */
+    JobId planned(WorkerRef worker, int maps, int reduces) {
+        return planned(worker, maps, reduces, JobSpec.Options.DEFAULT);
+    }
+
+    JobId planned(WorkerRef worker, int maps, int reduces, JobSpec.Options options) {
+        return planned(worker, Collections.nCopies(maps, Blob.EMPTY), reduces, options);
+    }
+
+    JobId planned(WorkerRef worker, List<Blob> splits, int reduces, JobSpec.Options options) {
+        JobId job = submit(options);
+        AttemptId plan = new TaskId(job, TaskKind.PLAN, 0).attempt(0);
+        assign(plan.task(), worker);
+        apply(new Command.AddSplits(plan, worker, 0, splits));
+        PlanSummary summary = new PlanSummary(splits.size(), reduces, true, false, Blob.EMPTY, 1, 1);
+        apply(new Command.CommitAttempt(plan, worker, new AttemptResult.Planned(summary)));
+        return job;
+    }
+
+    /** Plans {@code step} as maps alone, whose result the next step reads. */
+    void planWithNextStep(JobId step, WorkerRef worker, int maps) {
+        AttemptId plan = run(new TaskId(step, TaskKind.PLAN, 0), worker);
+        apply(new Command.AddSplits(plan, worker, 0, Collections.nCopies(maps, Blob.EMPTY)));
+        PlanSummary summary = new PlanSummary(maps, 0, true, true, Blob.EMPTY, 1, 1);
+        NextStep next = new NextStep(Blob.EMPTY, List.of());
+        apply(new Command.CommitAttempt(plan, worker, new AttemptResult.Planned(summary, Optional.of(next))));
+    }
+
+    void assign(TaskId task, WorkerRef worker) {
+        apply(new Command.AssignAttempt(task, worker, "test"));
+    }
+
+    /** Assigns a task's next attempt, and starts it. */
+    AttemptId run(TaskId task, WorkerRef worker) {
+        AttemptId attempt = task.attempt(state().job(task.job())
+                .orElseThrow()
+                .task(task)
+                .map(Task::started)
+                .orElse(0));
+        assign(task, worker);
+        apply(new Command.StartAttempt(attempt, worker));
+        return attempt;
+    }
+
+    void commitMap(AttemptId attempt, WorkerRef worker) {
+        apply(new Command.CommitAttempt(
+                attempt, worker, new AttemptResult.Mapped(CounterSet.EMPTY, 1, Optional.empty())));
+    }
+
+    void fail(AttemptId attempt, WorkerRef worker) {
+        apply(new Command.FailAttempt(attempt, worker, new Failure(Failure.Kind.USER_CODE, "broken", "")));
+    }
+
+    void fail(AttemptId attempt, WorkerRef worker, Failure.Kind kind) {
+        apply(new Command.FailAttempt(attempt, worker, new Failure(kind, "no route to the storage", "")));
+    }
+
+    void submitAs(String submitter) {
+        origin = new JobOrigin(submitter, new TreeMap<>());
+    }
+}

@@ -1,0 +1,152 @@
+package dev.jangada.core.policy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.AttemptId;
+import dev.jangada.core.Blob;
+import dev.jangada.core.CounterSet;
+import dev.jangada.core.Limits;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.AttemptResult;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.NextStep;
+import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.state.Invariants;
+import dev.jangada.core.state.Job;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A cluster keeps working while workers are replaced, however often that happens. */
+class WorkerChurnTest {
+    private static final long LOSS_INTERVAL_MILLIS = 20_000;
+
+    private final TestCluster world = new TestCluster();
+    private long now = 1_000;
+
+    /** Each case needs more losses than the loss budget of 100. A copy to the checkpoint takes one second. */
+    @ParameterizedTest
+    @CsvSource({"30000, 2000, 800", "3600000, 2000, 800", "30000, 18000, 150"})
+    void loopFinishesAlthoughAWorkerIsLostEvery20Seconds(long interval, long stepMillis, int steps) {
+        Job job = runLoop(interval, stepMillis, steps);
+
+        assertThat(job.state()).as("%s", job.failureCause()).isEqualTo(JobState.PUBLISHING);
+        assertThat(job.steps().taken().orElseThrow().undone()).isGreaterThan(100);
+        assertThat(now).as("the time that the loop took").isLessThan(3 * steps * stepMillis);
+    }
+
+    @Test
+    void loopThatCompletesNoCheckpointBetweenLossesFails() {
+        assertThat(runLoop(30_000, 19_500, 10).state()).isEqualTo(JobState.FAILING);
+    }
+
+    private Job runLoop(long interval, long stepMillis, int steps) {
+        WorkerRef worker = world.worker("w0");
+        Job job = world.state()
+                .job(world.submit(JobSpec.Options.DEFAULT.withCheckpointMillis(interval)))
+                .orElseThrow();
+        long nextLoss = now + LOSS_INTERVAL_MILLIS;
+        while (job.state().isWorking() || job.state() == JobState.STEPPING) {
+            Job step = world.state().lastStep(job).orElse(job);
+            now += step.steps().writesCheckpoint() ? 1_000 : stepMillis;
+            if (now < nextLoss) {
+                run(step, worker, steps);
+            } else {
+                now = nextLoss;
+                nextLoss += LOSS_INTERVAL_MILLIS;
+                world.at(now);
+                world.apply(new Command.FenceWorker(worker, "killed"));
+                worker = world.worker("w" + now);
+            }
+        }
+        Invariants.check(world.state());
+        return job;
+    }
+
+    /** Runs a step of one map. The length of its starting point is the number of steps before it. */
+    private void run(Job step, WorkerRef worker, int steps) {
+        JobId id = step.id();
+        boolean isLast = false;
+        if (!step.steps().writesCheckpoint()) {
+            int done = step.steps().step().map(place -> place.from().size()).orElse(0) + 1;
+            isLast = done == steps;
+            AttemptId plan = world.run(new TaskId(id, TaskKind.PLAN, 0), worker);
+            if (!isLast) {
+                world.apply(new Command.AddSplits(plan, worker, 0, List.of(Blob.EMPTY)));
+            }
+            PlanSummary summary = new PlanSummary(isLast ? 0 : 1, 0, true, true, Blob.EMPTY, 1, 1);
+            Optional<NextStep> next =
+                    isLast ? Optional.empty() : Optional.of(new NextStep(Blob.copyOf(new byte[done]), List.of()));
+            world.apply(new Command.CommitAttempt(plan, worker, new AttemptResult.Planned(summary, next)));
+        }
+        if (!isLast) {
+            AttemptId map = world.run(new TaskId(id, TaskKind.MAP, 0), worker);
+            world.at(now);
+            long bytes = step.steps().writesCheckpoint() ? 0 : 1;
+            world.apply(new Command.CommitAttempt(
+                    map, worker, new AttemptResult.Mapped(CounterSet.EMPTY, bytes, Optional.empty())));
+        }
+    }
+
+    @Test
+    void newWorkerReplacesTheOldestDepartedOneWhenTheTableIsFull() {
+        WorkerRef active = world.worker("active");
+        WorkerRef drained = world.worker("drained");
+        world.apply(new Command.DrainWorker(drained.worker()));
+        world.apply(new Command.RetireWorker(drained.worker()));
+        for (int i = 0; i < Limits.WORKERS + 10; i++) {
+            world.at(++now);
+            world.apply(new Command.FenceWorker(world.worker("w" + i), "killed"));
+        }
+
+        assertThat(world.state().workers().size()).isEqualTo(Limits.WORKERS);
+        assertThat(world.state().trusted(active)).isPresent();
+        assertThat(world.state().worker(drained.worker())).isPresent();
+        assertThat(world.state().worker(new WorkerId("w11"))).isEmpty();
+        assertThat(world.state().worker(new WorkerId("w12"))).isPresent();
+        assertThat(world.worker("w0").epoch()).isGreaterThan(1);
+        Invariants.check(world.state());
+    }
+
+    @Test
+    void thirtyThousandWorkersComeAndGoWithinADay() {
+        world.apply(new Command.RaiseFormat(LogFormat.LATEST));
+        for (int i = 1; i <= 30_000; i++) {
+            world.at(++now);
+            world.apply(new Command.FenceWorker(world.worker("w" + i), "killed"));
+            if (i % 500 == 0) {
+                Retention.departed(world.state(), id -> false, now).forEach(world::apply);
+            }
+        }
+
+        assertThat(world.state().workers().size()).isEqualTo(Retention.MAX_DEPARTED);
+        assertThat(world.state().worker(new WorkerId("w29001"))).isPresent();
+    }
+
+    @Test
+    void workerIsForgottenAfterADayUnlessItIsStillAttached() {
+        world.worker("active");
+        WorkerRef drained = world.worker("drained");
+        world.apply(new Command.DrainWorker(drained.worker()));
+        world.apply(new Command.RetireWorker(drained.worker()));
+        long late = now + Retention.DEPARTED_KEPT_MILLIS + 1;
+        assertThat(Retention.departed(world.state(), id -> false, late))
+                .as("older masters do not know the command")
+                .isEmpty();
+        world.apply(new Command.RaiseFormat(LogFormat.LATEST));
+
+        assertThat(Retention.departed(world.state(), id -> false, late - 1)).isEmpty();
+        assertThat(Retention.departed(world.state(), id -> true, late)).isEmpty();
+        assertThat(Retention.departed(world.state(), id -> false, late))
+                .containsExactly(new Command.ForgetWorker(drained));
+    }
+}

@@ -1,0 +1,48 @@
+package dev.jangada.data;
+
+import dev.jangada.api.text.Utf8;
+import dev.jangada.storage.StorageException;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Looks up keys, each in the newest run first, and passes over those that no run has. Owned by one thread. */
+final class LookupCursor implements ObjectCursor {
+    private final Snapshot snapshot;
+    private final Iterator<Utf8> keys;
+    private final Map<Table, TableReader> tables = new HashMap<>();
+
+    private record Table(int run, HashPartition partition) {}
+
+    LookupCursor(Snapshot snapshot, Iterator<Utf8> keys) {
+        this.snapshot = snapshot;
+        this.keys = keys;
+    }
+
+    @Override
+    public @Nullable StoredObject next() throws StorageException {
+        List<Run> runs = snapshot.version().runs();
+        while (keys.hasNext()) {
+            Utf8 key = keys.next();
+            for (int i = runs.size() - 1; i >= 0; i--) {
+                Run run = runs.get(i);
+                Optional<Utf8> value = tables.computeIfAbsent(
+                                new Table(i, HashPartition.of(key, run.parts().size())),
+                                table -> snapshot.table(run, table.partition(), PartCache.NONE))
+                        .find(key);
+                if (value.isPresent()) {
+                    return new StoredObject(key, value.get());
+                }
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public void close() throws StorageException {
+        TableReader.closeAll(tables.values());
+    }
+}

@@ -1,0 +1,65 @@
+package dev.jangada.data;
+
+import dev.jangada.storage.Ancestor;
+import dev.jangada.storage.Principal;
+import dev.jangada.storage.Storage;
+import dev.jangada.storage.StorageException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Keeps a user from writing inside what belongs to others. Readers take every file below an output for a part of it, so writing there
+ * changes the output.
+ *
+ * <p>One check before the job prepares its output is enough. From then on the job has files at that place, and nobody can publish an
+ * output above them. Thread-safe.
+ */
+public final class OutputNesting {
+
+    private OutputNesting() {}
+
+    /**
+     * Checks the place of a job's output.
+     *
+     * @param output a directory or the {@link DataSetAddress address of a data set}
+     * @throws StorageException if the user is {@link Principal#isRestricted restricted} and the place is, or lies in, an output that they
+     *     may not change, or lies among the files of a data set or of a running job; or if the storage fails
+     */
+    public static void check(String output, Principal user, Storage storage) throws StorageException {
+        if (!user.isRestricted()) {
+            return;
+        }
+        String subject = "The output " + DataSetAddress.displayName(output);
+        Optional<DataSetAddress> dataSet = DataSetAddress.parse(output);
+        String directory = dataSet.isPresent() ? dataSet.get().open(storage).directory() : output;
+        List<Ancestor> ancestors = storage.ancestors(directory);
+        for (int i = 0; i < ancestors.size(); i++) {
+            Ancestor at = ancestors.get(i);
+            checkOwner(i == 0 && dataSet.isEmpty() ? subject : inside(subject, at), at, user);
+            if (at.isStaging()) {
+                throw StorageException.permanent(subject + " lies in " + at.path()
+                        + ", a name that is reserved for the files of running jobs; choose another place.");
+            }
+            if (VersionLog.DIRECTORIES.contains(at.name())
+                    && i + 1 < ancestors.size()
+                    && VersionLog.isAt(ancestors.get(i + 1).path(), storage)) {
+                throw StorageException.permanent(subject + " lies among the files of the data set at "
+                        + ancestors.get(i + 1).path() + "; choose another place.");
+            }
+        }
+        for (String name : dataSet.isPresent() ? VersionLog.DIRECTORIES : List.<String>of()) {
+            Ancestor own = storage.ancestors(directory + "/" + name).get(0);
+            checkOwner(inside(subject, own), own, user);
+        }
+    }
+
+    private static String inside(String subject, Ancestor output) {
+        return subject + " would be written inside the output " + output.path() + ", which";
+    }
+
+    private static void checkOwner(String subject, Ancestor directory, Principal user) throws StorageException {
+        if (directory.publisher().isPresent()) {
+            user.checkMayChange(subject, directory.publisher().get().principal().name());
+        }
+    }
+}

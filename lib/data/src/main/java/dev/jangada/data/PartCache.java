@@ -1,0 +1,108 @@
+package dev.jangada.data;
+
+import dev.jangada.storage.StorageException;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * Caches parts of data sets on a worker's disk, and evicts those that were not used for the longest time. The directory is all its state,
+ * so the worker's JVMs share it; whatever goes wrong with it costs time only. Thread-safe.
+ *
+ * @param directory where the copies lie
+ * @param maxBytes of all of them, but for those that several tasks begin to copy at the same moment
+ */
+public record PartCache(Path directory, long maxBytes) {
+    /** Keeps nothing. */
+    public static final PartCache NONE = new PartCache(Path.of(""), 0);
+
+    private static final int CHUNK_BYTES = 1 << 20;
+
+    /** What an entry counts at least, which bounds their number. */
+    private static final long MIN_BYTES = 1 << 20;
+
+    /** Of the room that the disk would have without the cache, it takes one part in so many: map outputs need the rest. */
+    private static final int SHARE_OF_DISK = 4;
+
+    /** Reads a part where it lies. */
+    @FunctionalInterface
+    interface Source {
+        byte[] read(long position, int length) throws StorageException;
+    }
+
+    /**
+     * Opens the copy of a part, which is made now if there is none.
+     *
+     * @return empty if there is no room for it, or the disk fails
+     * @throws StorageException if the source fails
+     */
+    Optional<FileChannel> open(String entry, long bytes, Source source) throws StorageException {
+        if (bytes > maxBytes) {
+            return Optional.empty();
+        }
+        Path file = directory.resolve(entry);
+        try {
+            if (Files.exists(file)) {
+                Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
+            } else if (makeRoom(bytes)) {
+                fill(file, bytes, source);
+            }
+            return Optional.of(FileChannel.open(file));
+        } catch (StorageException e) {
+            throw e;
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private void fill(Path file, long bytes, Source source) throws IOException {
+        Path draft = directory.resolve("new-" + UUID.randomUUID());
+        try {
+            try (RandomAccessFile out = new RandomAccessFile(draft.toFile(), "rw")) {
+                out.setLength(bytes); // So others count all of it.
+                for (long at = 0; at < bytes; at += CHUNK_BYTES) {
+                    out.write(source.read(at, (int) Math.min(CHUNK_BYTES, bytes - at)));
+                }
+            }
+            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+    }
+
+    private record Copy(Path file, long bytes, long usedMillis) {}
+
+    private boolean makeRoom(long bytes) throws IOException {
+        List<Copy> copies;
+        try (Stream<Path> files = Files.list(Files.createDirectories(directory))) {
+            copies = files.map(file -> new Copy(
+                            file,
+                            Math.max(MIN_BYTES, file.toFile().length()),
+                            file.toFile().lastModified()))
+                    .sorted(Comparator.comparingLong(Copy::usedMillis))
+                    .toList();
+        }
+        long taken = copies.stream().mapToLong(Copy::bytes).sum();
+        long room = Math.min(maxBytes, (taken + directory.toFile().getUsableSpace()) / SHARE_OF_DISK) - bytes;
+        for (int i = 0; room >= 0 && taken > room; i++) {
+            Files.deleteIfExists(copies.get(i).file());
+            taken -= copies.get(i).bytes();
+        }
+        return room >= 0;
+    }
+
+    /** Deletes a copy that is damaged. If it stays, the next reader rejects it as well. */
+    void evict(String entry) {
+        boolean unused = directory.resolve(entry).toFile().delete();
+    }
+}

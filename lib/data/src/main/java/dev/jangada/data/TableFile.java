@@ -1,0 +1,119 @@
+package dev.jangada.data;
+
+import dev.jangada.storage.PartSummary;
+import dev.jangada.storage.ReadableFile;
+import dev.jangada.storage.StorageException;
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+
+/** Supplies the bytes of a part: from a copy in the cache as long as that is intact, else from the home. Owned by one thread. */
+final class TableFile implements Closeable {
+    private final Snapshot snapshot;
+    private final Run run;
+    private final PartSummary part;
+    private final String path;
+    private PartCache cache;
+    private @Nullable ReadableFile original;
+    private @Nullable FileChannel copy;
+
+    TableFile(Snapshot snapshot, Run run, PartSummary part, PartCache cache) {
+        this.snapshot = snapshot;
+        this.run = run;
+        this.part = part;
+        this.path = snapshot.log().runDirectory(run.tag()) + "/" + part.name();
+        this.cache = cache;
+    }
+
+    long length() {
+        return part.bytes();
+    }
+
+    int crc32c() {
+        return part.crc32c();
+    }
+
+    private String entry() {
+        return run.tag() + "-" + part.name() + "-" + HexFormat.of().toHexDigits(part.crc32c());
+    }
+
+    /** A range of bytes; {@code goesOn} announces that those behind it will be read, too. */
+    byte[] read(long position, int length, boolean hasMore) throws StorageException {
+        if (copy == null && original == null) {
+            copy = cache.open(entry(), part.bytes(), (at, count) -> readOriginal(at, count, true))
+                    .orElse(null);
+        }
+        if (copy != null) {
+            try {
+                byte[] bytes = new byte[length];
+                new DataInputStream(Channels.newInputStream(copy.position(position))).readFully(bytes);
+                return bytes;
+            } catch (IOException e) {
+                reject(e.toString());
+            }
+        }
+        return readOriginal(position, length, hasMore);
+    }
+
+    private byte[] readOriginal(long position, int length, boolean hasMore) throws StorageException {
+        byte[] bytes = new byte[length];
+        try {
+            if (original == null) {
+                original = snapshot.log().warehouse().storage().open(path);
+            }
+            if (hasMore) {
+                original.expect(position, part.bytes());
+            }
+            for (int done = 0; done < length; ) {
+                int read = original.read(position + done, bytes, done, length - done);
+                if (read < 0) {
+                    throw damaged("it is shorter than " + part.bytes() + " bytes");
+                }
+                done += read;
+            }
+        } catch (StorageException e) {
+            throw snapshot.explain(run, e);
+        }
+        snapshot.countFetched(length);
+        return bytes;
+    }
+
+    /**
+     * Rejects what was read last; the next read is of the original.
+     *
+     * @throws StorageException if that was the original
+     */
+    void reject(String reason) throws StorageException {
+        if (copy == null) {
+            throw damaged(reason);
+        }
+        closeCopy();
+        cache.evict(entry());
+        cache = PartCache.NONE;
+    }
+
+    private StorageException damaged(String reason) {
+        return StorageException.permanent(path + " is damaged: " + reason + "; restore it, or save the data set '"
+                + snapshot.log().name() + "' again.");
+    }
+
+    private void closeCopy() {
+        try (FileChannel open = copy) {
+            copy = null;
+        } catch (IOException e) {
+            // It was only read.
+        }
+    }
+
+    @Override
+    public void close() throws StorageException {
+        closeCopy();
+        if (original != null) {
+            original.close();
+        }
+    }
+}

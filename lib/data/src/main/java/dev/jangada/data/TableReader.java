@@ -1,0 +1,106 @@
+package dev.jangada.data;
+
+import dev.jangada.api.text.Utf8;
+import dev.jangada.storage.StorageException;
+import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reads one part of a run, either all of it or by keys, and uses no byte before its checksum was compared. Owned by one thread. */
+final class TableReader implements ObjectCursor {
+    /** Enough for the index of a part of the usual size. */
+    private static final int TAIL_BYTES = 32 << 10;
+
+    private final TableFile file;
+
+    private @Nullable TableIndex index;
+    private ByteBuffer block = ByteBuffer.allocate(0);
+    private int blockNumber = -1;
+
+    TableReader(TableFile file) {
+        this.file = file;
+    }
+
+    private TableIndex index() throws StorageException {
+        while (index == null) {
+            byte[] tail = tail(TAIL_BYTES);
+            long needed = TableIndex.tailBytes(tail);
+            if (needed > tail.length && needed <= TableIndex.MAX_BYTES) {
+                tail = tail(needed);
+            }
+            index = TableIndex.decode(tail, file.crc32c()).orElse(null);
+            if (index == null) {
+                file.reject("its index is not the one that was written");
+            }
+        }
+        return index;
+    }
+
+    private byte[] tail(long bytes) throws StorageException {
+        int length = (int) Math.min(bytes, file.length());
+        return file.read(file.length() - length, length, false);
+    }
+
+    private void load(int number, boolean hasMore) throws StorageException {
+        TableIndex.Block where = index().blocks().get(number);
+        while (blockNumber != number) {
+            byte[] bytes = file.read(where.offset(), where.length(), hasMore);
+            if (TableIndex.checksum(bytes, 0, bytes.length) == where.crc32c()) {
+                block = ByteBuffer.wrap(bytes);
+                blockNumber = number;
+            } else {
+                file.reject("the checksum of the block at byte " + where.offset() + " is wrong");
+            }
+        }
+        block.rewind();
+    }
+
+    @Override
+    public @Nullable StoredObject next() throws StorageException {
+        if (!block.hasRemaining() && blockNumber + 1 < index().blocks().size()) {
+            load(blockNumber + 1, true);
+        }
+        return block.hasRemaining() ? take() : null;
+    }
+
+    private StoredObject take() {
+        int keyLength = block.getInt();
+        int valueLength = block.getInt();
+        return new StoredObject(TableIndex.take(block, keyLength), TableIndex.take(block, valueLength));
+    }
+
+    /** The value of a key. Keys that are asked for in their order share the blocks that are read. */
+    Optional<Utf8> find(Utf8 key) throws StorageException {
+        int number = index().find(key);
+        if (number >= 0) {
+            for (load(number, false); block.hasRemaining(); ) {
+                StoredObject object = take();
+                if (object.key().equals(key)) {
+                    return Optional.of(object.value().copy());
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public void close() throws StorageException {
+        file.close();
+    }
+
+    /** Closes all of them, whichever fail. */
+    static void closeAll(Collection<TableReader> tables) throws StorageException {
+        StorageException first = null;
+        for (TableReader table : tables) {
+            try {
+                table.close();
+            } catch (StorageException e) {
+                first = first == null ? e : first;
+            }
+        }
+        if (first != null) {
+            throw first;
+        }
+    }
+}

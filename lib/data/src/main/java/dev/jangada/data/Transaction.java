@@ -1,0 +1,235 @@
+package dev.jangada.data;
+
+import dev.jangada.storage.InputFile;
+import dev.jangada.storage.JobIdentity;
+import dev.jangada.storage.Manifest;
+import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.StorageException;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Adds one run to a data set, all or nothing. Holds no state beyond names, so each process of a job has its own; every method may be
+ * repeated after a crash, and called by several of them at once.
+ */
+public final class Transaction {
+    /** Each is a request for who looks for a key, and an open file for who reads all. */
+    private static final int MAX_RUNS = 100;
+
+    private final VersionLog log;
+    private final JobIdentity job;
+
+    /** Names what becomes of the objects that a data set has. */
+    public enum Mode {
+        /** There must be no such data set. */
+        CREATE,
+        /** They are replaced; nobody may change them meanwhile. */
+        REPLACE,
+        /** They stay, and so do those that others add meanwhile. */
+        APPEND,
+        /** They stay; nobody may change them meanwhile, since the new ones are computed from them. */
+        UPDATE
+    }
+
+    /** That of a job. */
+    public Transaction(VersionLog log, JobIdentity job) {
+        this.log = log;
+        this.job = job;
+    }
+
+    /** Who writes without being a job. */
+    static JobIdentity writer(String what) {
+        return new JobIdentity("none", UUID.randomUUID().toString(), what);
+    }
+
+    /** Where the run's tables are written, once it is prepared. */
+    public OutputArea area() throws StorageException {
+        return log.warehouse().storage().output(log.runDirectory(job.tag()), job);
+    }
+
+    /** Refuses an input of files that holds the data set. */
+    public void checkDisjoint(List<String> inputs, List<InputFile> files) throws StorageException {
+        log.warehouse().storage().checkDisjoint(inputs, files, log.directory());
+    }
+
+    /**
+     * Begins. Who reads the data set to write it takes a snapshot after this.
+     *
+     * @throws StorageException if the data set is not as the mode needs it
+     */
+    public void prepare(Mode mode, Schemas schemas) throws StorageException {
+        Version base = log.latest();
+        checkOwner(base);
+        boolean appends = mode == Mode.APPEND || mode == Mode.UPDATE;
+        if (appends) {
+            checkAppend(base, schemas);
+        } else if (mode == Mode.CREATE && base.exists()) {
+            throw StorageException.permanent("The data set '" + log.name()
+                    + "' exists; give --overwrite to replace it or --append to add to it, or choose another name.");
+        }
+        begin(appends ? Version.Operation.APPEND : Version.Operation.SAVE, base, mode != Mode.APPEND, schemas);
+    }
+
+    void begin(Version.Operation operation, Version base, boolean isExclusive, Schemas schemas)
+            throws StorageException {
+        log.recordIntent(new WriteIntent(job, log.warehouse().now(), operation, base.number(), isExclusive, schemas));
+        area().prepare(false);
+    }
+
+    private void checkOwner(Version version) throws StorageException {
+        if (version.exists()) {
+            job.principal().checkMayChange("The data set '" + log.name() + "'", version.owner());
+        }
+    }
+
+    /**
+     * Begins to remove the data set; {@link #remove} does it.
+     *
+     * @throws StorageException if there is no such data set, or the job's user may not change it
+     */
+    public void prepareRemoval() throws StorageException {
+        Version base = log.snapshot().version();
+        checkOwner(base);
+        log.recordIntent(new WriteIntent(
+                job, log.warehouse().now(), Version.Operation.REMOVE, base.number(), false, base.schemas()));
+    }
+
+    /**
+     * Removes the data set and deletes its runs.
+     *
+     * @return false if the removal is not prepared, which is also the case after an earlier call has finished
+     * @throws StorageException if the data set now belongs to another user, the job was aborted, or the storage fails
+     */
+    public boolean remove() throws StorageException {
+        Optional<WriteIntent> intent = log.intent(job.tag());
+        if (intent.isEmpty()) {
+            return false;
+        }
+        Version own = log.commit(job.tag(), intent.get().base(), Version.Operation.REMOVE, latest -> {
+            checkOwner(latest);
+            return Version.Content.NONE;
+        });
+        if (own.operation() != Version.Operation.REMOVE) {
+            throw over();
+        }
+        new Maintenance(log).afterRemoval(log.read(own.number() - 1).orElse(Version.NONE));
+        log.deleteRun(job.tag());
+        return true;
+    }
+
+    private void checkAppend(Version to, Schemas schemas) throws StorageException {
+        if (to.exists() && !to.schemas().equals(schemas)) {
+            throw StorageException.permanent("The data set '" + log.name() + "' has " + to.schemas() + ", so " + schemas
+                    + " can't be added to it: replace it, or choose another name.");
+        }
+        if (to.runs().size() >= MAX_RUNS) {
+            throw StorageException.permanent("The data set '" + log.name() + "' has " + MAX_RUNS
+                    + " runs, the most that it can have: merge them with jangada data compact " + log.name() + ".");
+        }
+    }
+
+    /**
+     * Makes the run a part of the data set, and then tidies up.
+     *
+     * @param manifest its tables, by their partitions
+     * @throws StorageException if somebody else has changed what must not change, the writer was aborted, or the storage fails
+     */
+    public void publish(Manifest manifest) throws StorageException {
+        WriteIntent intent = intent();
+        Run run = new Run(job.tag(), manifest.parts());
+        commit(intent, manifest, latest -> {
+            checkOwner(latest);
+            if (intent.isExclusive() && latest.changed() > intent.base()) {
+                throw conflict(log.read(latest.changed()).orElse(latest));
+            }
+            List<Run> runs = new ArrayList<>();
+            if (intent.operation() == Version.Operation.APPEND) {
+                checkAppend(latest, intent.schemas());
+                runs.addAll(latest.runs());
+            }
+            runs.add(run);
+            boolean keepsOwner = intent.operation() == Version.Operation.APPEND && latest.exists();
+            return new Version.Content(
+                    intent.schemas(),
+                    runs,
+                    keepsOwner ? latest.owner() : job.principal().name());
+        });
+        new Maintenance(log).afterCommit();
+    }
+
+    WriteIntent intent() throws StorageException {
+        return log.intent(job.tag()).orElseThrow(this::over);
+    }
+
+    void commit(WriteIntent intent, Manifest manifest, VersionLog.Change change) throws StorageException {
+        area().publish(manifest);
+        if (log.commit(job.tag(), intent.base(), intent.operation(), change).operation() != intent.operation()) {
+            throw over();
+        }
+    }
+
+    private StorageException conflict(Version other) {
+        String done = switch (other.operation()) {
+            case SAVE -> "replaced";
+            case REMOVE -> "removed";
+            case APPEND, MERGE, ABANDON -> "changed";
+        };
+        return StorageException.permanent("The data set '" + log.name() + "' was " + done + " by " + other.writer()
+                + " at " + other.time().truncatedTo(ChronoUnit.SECONDS)
+                + ", while this job ran; nothing was saved: run the job again, or choose another name.");
+    }
+
+    private StorageException over() {
+        return StorageException.permanent(
+                "What " + job.job() + " wrote for the data set '" + log.name() + "' is no longer in " + log.warehouse()
+                        + ": it was cleared away, or not all workers see the same home; run the job again.");
+    }
+
+    /** Whether the data set exists now. */
+    public boolean dataSetExists() throws StorageException {
+        return log.latest().exists();
+    }
+
+    /** Discards the run unless it is committed, and sees to it that it never will be. Returns whether it is. */
+    public boolean abort() throws StorageException {
+        area().abort();
+        String writer = job.tag();
+        Optional<WriteIntent> intent = log.intent(writer);
+        if (intent.isEmpty()) {
+            return false;
+        }
+        if (intent.get().operation() == Version.Operation.REMOVE || log.isPublished(writer)) {
+            long beforeOldest = log.numbers().stream().findFirst().orElse(1L) - 1;
+            Version own = log.commit(
+                    writer, Math.max(intent.get().base(), beforeOldest), Version.Operation.ABANDON, Version::content);
+            if (own.hasRun(writer)) {
+                return true;
+            }
+        }
+        log.deleteRun(writer);
+        return false;
+    }
+
+    /** Writes to the storage. */
+    @FunctionalInterface
+    interface Work {
+        void run() throws StorageException;
+    }
+
+    /** For writers that have no masters to clear up after them. */
+    void runOrAbort(Work work) throws StorageException {
+        try {
+            work.run();
+        } catch (StorageException e) {
+            try {
+                abort();
+            } catch (StorageException also) {
+                e.addSuppressed(also);
+            }
+            throw e;
+        }
+    }
+}

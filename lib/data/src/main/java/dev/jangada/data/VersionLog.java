@@ -1,0 +1,217 @@
+package dev.jangada.data;
+
+import dev.jangada.api.internal.DataSetNames;
+import dev.jangada.storage.MetadataStore;
+import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.Storage;
+import dev.jangada.storage.StorageException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** Orders the changes of one data set, whoever makes them: a version is a file that only one writer can create. Thread-safe. */
+public final class VersionLog {
+    /** The directories of a data set. */
+    static final List<String> DIRECTORIES = List.of("versions", "writers", "runs");
+
+    private static final String JSON = ".json";
+
+    /** Ends the name of an empty file that says that a version was made, so that its loss is noticed. */
+    private static final String RECEIPT = ".made";
+
+    private static final Pattern VERSION_FILE = Pattern.compile("[0-9]{10,18}\\.(json|made)");
+
+    /** Each try that fails is another writer's success. */
+    private static final int MAX_TRIES = 1_000;
+
+    private final Warehouse warehouse;
+    private final String name;
+    private final String directory;
+    private final MetadataStore files;
+
+    VersionLog(Warehouse warehouse, String name) throws StorageException {
+        this.warehouse = warehouse;
+        this.name = DataSetNames.check(name);
+        this.directory = warehouse.location() + "/" + name;
+        this.files = warehouse.storage().metadata(warehouse.location());
+    }
+
+    /** Computes what is in the next version, or refuses. */
+    @FunctionalInterface
+    interface Change {
+        Version.Content after(Version latest) throws StorageException;
+    }
+
+    /** The data set's name. */
+    public String name() {
+        return name;
+    }
+
+    /** Where its files lie. */
+    public String directory() {
+        return directory;
+    }
+
+    Warehouse warehouse() {
+        return warehouse;
+    }
+
+    /** The latest version, which may say that there is no such data set. */
+    public Version latest() throws StorageException {
+        List<Long> numbers = numbers();
+        if (numbers.isEmpty()) {
+            return Version.NONE;
+        }
+        long last = numbers.get(numbers.size() - 1);
+        return read(last)
+                .orElseThrow(() -> StorageException.permanent(versionFile(last, JSON)
+                        + ", the latest version of the data set, is missing: restore it, or delete "
+                        + versionFile(last, RECEIPT) + " to go on from the one before."));
+    }
+
+    /**
+     * The data set as it is now.
+     *
+     * @throws StorageException also if there is none
+     */
+    public Snapshot snapshot() throws StorageException {
+        Version latest = latest();
+        if (!latest.exists()) {
+            throw StorageException.permanent("There is no data set '" + name + "' in " + warehouse
+                    + ": see what is there with jangada data ls, or name another home with --home.");
+        }
+        return new Snapshot(this, latest, PartCache.NONE);
+    }
+
+    /** The data set as it was in the version with an {@link Version#id id}, read through a cache. */
+    public Snapshot snapshot(long id, PartCache cache) throws StorageException {
+        long number = Version.numberOf(id);
+        return new Snapshot(
+                this, read(number).filter(version -> version.id() == id).orElseThrow(() -> superseded(number)), cache);
+    }
+
+    /** Whether a directory holds the versions of a data set, which may have been removed. */
+    static boolean isAt(String directory, Storage storage) throws StorageException {
+        return storage.metadata(directory).names(directory + "/versions").stream()
+                .anyMatch(VERSION_FILE.asMatchPredicate());
+    }
+
+    /** The numbers of the versions that are kept, the oldest first. */
+    List<Long> numbers() throws StorageException {
+        return files.names(directory + "/versions").stream()
+                .filter(VERSION_FILE.asMatchPredicate())
+                .map(file -> Long.parseLong(file.substring(0, file.indexOf('.'))))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    Optional<Version> read(long number) throws StorageException {
+        return decode(versionFile(number, JSON), MetadataCodec::version);
+    }
+
+    StorageException superseded(long number) {
+        return StorageException.permanent(
+                "Version " + number + " of the data set '" + name + "' is no longer in " + warehouse
+                        + ": what was replaced is kept for a day, or until jangada data rm or compact; read it again.");
+    }
+
+    /**
+     * Gives a writer its version, unless it has one.
+     *
+     * @param base the writer has none up to this number
+     * @return the writer's version, which another of its processes may have made, and by another operation
+     */
+    Version commit(String writer, long base, Version.Operation operation, Change change) throws StorageException {
+        long checked = base;
+        for (int tries = 0; tries < MAX_TRIES; tries++) {
+            Version latest = latest();
+            Optional<Version> own = find(writer, latest, checked);
+            if (own.isPresent()) {
+                confirm(own.get());
+                return own.get();
+            }
+            Version next = latest.next(warehouse.now(), operation, writer, change.after(latest));
+            files.create(versionFile(next.number(), JSON), MetadataCodec.encode(next));
+            checked = latest.number();
+        }
+        throw StorageException.temporary(
+                "Others have changed the data set '" + name + "' " + MAX_TRIES
+                        + " times while this writer tried to: let fewer write at once.",
+                null);
+    }
+
+    private void confirm(Version version) {
+        try {
+            files.create(versionFile(version.number(), RECEIPT), new byte[0]);
+        } catch (StorageException e) {
+            // The version counts without it, so its writer must not be told that it has failed.
+        }
+    }
+
+    /** The version of a writer, looked for in the chain that leads from one version back to a number. */
+    Optional<Version> find(String writer, Version from, long after) throws StorageException {
+        Version at = from;
+        while (at.number() > after + 1 && !at.writer().equals(writer)) {
+            String parent = at.parent();
+            at = read(at.number() - 1)
+                    .filter(before -> before.writer().equals(parent))
+                    .orElseThrow(
+                            () -> StorageException.permanent(
+                                    "The data set '" + name
+                                            + "' has been changed by others for more than a day since this writer began, so nobody can tell whether its objects are in it: write them again."));
+        }
+        return at.writer().equals(writer) ? Optional.of(at) : Optional.empty();
+    }
+
+    /** Notes what a writer is about to do, unless one of its processes has. */
+    void recordIntent(WriteIntent intent) throws StorageException {
+        files.create(intentFile(intent.job().tag()), MetadataCodec.encode(intent));
+    }
+
+    Optional<WriteIntent> intent(String writer) throws StorageException {
+        return decode(intentFile(writer), MetadataCodec::intent);
+    }
+
+    /** The tags of all writers that have a run, or may get one. */
+    List<String> writers() throws StorageException {
+        return files.names(directory + "/writers").stream()
+                .filter(file -> file.endsWith(JSON))
+                .map(file -> file.substring(0, file.length() - JSON.length()))
+                .toList();
+    }
+
+    String runDirectory(String writer) {
+        return directory + "/runs/" + writer;
+    }
+
+    boolean isPublished(String writer) throws StorageException {
+        return files.read(runDirectory(writer) + "/" + OutputArea.MANIFEST).isPresent();
+    }
+
+    /** The intent goes last: with a new one, a publisher that comes late could commit the same run again. */
+    void deleteRun(String writer) throws StorageException {
+        files.delete(runDirectory(writer));
+        files.delete(intentFile(writer));
+    }
+
+    void deleteVersion(long number) throws StorageException {
+        files.delete(versionFile(number, RECEIPT));
+        files.delete(versionFile(number, JSON));
+    }
+
+    private <T> Optional<T> decode(String file, Function<JsonObject, T> reader) throws StorageException {
+        Optional<byte[]> bytes = files.read(file);
+        return bytes.isEmpty() ? Optional.empty() : Optional.of(JsonObject.decode(bytes.get(), file, reader));
+    }
+
+    private String versionFile(long number, String ending) {
+        return String.format(Locale.ROOT, "%s/versions/%010d%s", directory, number, ending);
+    }
+
+    private String intentFile(String writer) {
+        return directory + "/writers/" + writer + JSON;
+    }
+}

@@ -1,0 +1,209 @@
+package dev.jangada.data;
+
+import static dev.jangada.data.TestWriter.all;
+import static dev.jangada.data.TestWriter.texts;
+import static dev.jangada.data.TestWriter.write;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.jangada.data.Transaction.Mode;
+import dev.jangada.storage.support.ParallelRequests;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** What must hold for data sets in any storage. Most tests let something happen before each request of a writer in turn. */
+public abstract class WarehouseContract extends OwnershipContract {
+    private static final Map<String, String> OLD = Map.of("a", "old", "b", "old");
+    private static final Map<String, String> NEW = Map.of("b", "new", "c", "new");
+    private static final Map<String, String> OTHER = Map.of("d", "other");
+
+    private interface Story {
+        SteppedStorage tell(Warehouse warehouse, int step) throws IOException;
+    }
+
+    private Warehouse withOld() throws IOException {
+        Warehouse warehouse = Warehouse.at(freshPlace());
+        texts(warehouse).putAll(OLD);
+        return warehouse;
+    }
+
+    private void atEachStep(Story story) throws IOException {
+        int step = 0;
+        while (story.tell(withOld(), step).hasHappened()) {
+            step++;
+        }
+        assertThat(step).isGreaterThan(6);
+    }
+
+    private static Warehouse later(Warehouse warehouse, int days) {
+        return new Warehouse(
+                warehouse.location(), warehouse.storage(), Clock.offset(Clock.systemUTC(), Duration.ofDays(days)));
+    }
+
+    private static SteppedStorage killedAt(int step) {
+        return new SteppedStorage(step, () -> {
+            throw new SteppedStorage.Killed();
+        });
+    }
+
+    @Test
+    void writerThatIsKilledAtAnyStepIsFollowedByOneThatCommitsOnce() throws IOException {
+        atEachStep((warehouse, step) -> {
+            TestWriter writer = write(warehouse, Mode.REPLACE, 2, NEW);
+            SteppedStorage storage = killedAt(step);
+            try {
+                writer.publish(storage.home(warehouse.location()));
+            } catch (SteppedStorage.Killed e) {
+                assertThat(all(warehouse)).isIn(OLD, NEW);
+            }
+            writer.publish(warehouse);
+            assertThat(all(warehouse)).isEqualTo(NEW);
+            assertThat(warehouse.versions("x").latest().number()).isEqualTo(2);
+            return storage;
+        });
+    }
+
+    @Test
+    void ofTwoThatReplaceAtOnceExactlyOneSucceeds() throws IOException {
+        atEachStep((warehouse, step) -> {
+            TestWriter one = write(warehouse, Mode.REPLACE, 1, NEW);
+            TestWriter other = write(warehouse, Mode.REPLACE, 1, OTHER);
+            SteppedStorage storage = new SteppedStorage(step, () -> other.tryPublish(warehouse));
+            boolean hasWon = one.tryPublish(storage.home(warehouse.location()));
+            assertThatThrownBy(() -> (hasWon ? other : one).publish(warehouse))
+                    .hasMessageContainingAll(
+                            "'x' was replaced by",
+                            (hasWon ? one : other).manifest().owner().tag());
+            (hasWon ? other : one).abort(warehouse);
+            assertThat(all(warehouse)).isEqualTo(hasWon ? NEW : OTHER);
+            assertThat(warehouse.versions("x").writers()).hasSize(2);
+            return storage;
+        });
+    }
+
+    @Test
+    void twoThatAppendAtOnceBothSucceed() throws IOException {
+        atEachStep((warehouse, step) -> {
+            TestWriter other = write(warehouse, Mode.APPEND, 1, OTHER);
+            SteppedStorage storage = new SteppedStorage(step, () -> other.publish(warehouse));
+            write(warehouse, Mode.APPEND, 2, NEW).publish(storage.home(warehouse.location()));
+            other.publish(warehouse);
+            assertThat(all(warehouse)).isEqualTo(Map.of("a", "old", "b", "new", "c", "new", "d", "other"));
+            assertThat(warehouse.versions("x").latest().runs()).hasSize(3);
+            return storage;
+        });
+    }
+
+    @Test
+    void publisherThatWakesUpAfterTheAbortChangesNothing() throws IOException {
+        atEachStep((warehouse, step) -> {
+            TestWriter writer = write(warehouse, Mode.REPLACE, 1, NEW);
+            AtomicReference<Map<String, String>> atTheEnd = new AtomicReference<>(NEW);
+            SteppedStorage storage = new SteppedStorage(step, () -> {
+                assertThat(writer.abort(warehouse)).isEqualTo(all(warehouse).equals(NEW));
+                atTheEnd.set(all(warehouse));
+            });
+            boolean hasSucceeded = writer.tryPublish(storage.home(warehouse.location()));
+            assertThat(all(warehouse)).isEqualTo(atTheEnd.get()).isEqualTo(hasSucceeded ? NEW : OLD);
+            return storage;
+        });
+    }
+
+    @Test
+    void publisherThatWakesUpDaysAndVersionsLaterChangesNothing() throws IOException {
+        atEachStep((warehouse, step) -> {
+            TestWriter writer = write(warehouse, Mode.APPEND, 1, NEW);
+            SteppedStorage storage = new SteppedStorage(step, () -> {
+                writer.publish(warehouse);
+                write(warehouse, Mode.REPLACE, 1, OTHER).publish(warehouse);
+                texts(later(warehouse, 2)).putAll(OTHER);
+                assertThat(warehouse.versions("x").numbers()).containsExactly(3L, 4L);
+            });
+            writer.tryPublish(storage.home(warehouse.location()));
+            if (storage.hasHappened()) {
+                new Maintenance(later(warehouse, 4).versions("x")).compact(Maintenance.GRACE);
+                assertThat(all(warehouse)).isEqualTo(OTHER);
+            }
+            return storage;
+        });
+    }
+
+    @Test
+    void objectsAreReadAndAddedWhileRunsAreMerged() throws IOException {
+        atEachStep((warehouse, step) -> {
+            texts(warehouse).putAll(NEW);
+            SteppedStorage storage = new SteppedStorage(step, () -> {
+                assertThat(texts(warehouse).get("a")).contains("old");
+                assertThat(texts(warehouse).get("b")).contains("new");
+                texts(warehouse).putAll(Map.of("c", "newest"));
+            });
+            new Maintenance(storage.home(warehouse.location()).versions("x")).compact(Maintenance.GRACE);
+            assertThat(all(warehouse))
+                    .isEqualTo(Map.of("a", "old", "b", "new", "c", storage.hasHappened() ? "newest" : "new"));
+            return storage;
+        });
+    }
+
+    @Test
+    void nextMergeCleansUpAfterAKilledOne() throws IOException {
+        atEachStep((warehouse, step) -> {
+            texts(warehouse).putAll(NEW);
+            SteppedStorage storage = killedAt(step);
+            try {
+                new Maintenance(storage.home(warehouse.location()).versions("x")).compact(Duration.ZERO);
+            } catch (SteppedStorage.Killed e) {
+                new Maintenance(warehouse.versions("x")).compact(Duration.ZERO);
+            }
+            assertThat(all(warehouse)).isEqualTo(Map.of("a", "old", "b", "new", "c", "new"));
+            assertThat(warehouse.versions("x").writers()).hasSize(1);
+            return storage;
+        });
+    }
+
+    @Test
+    void readerThatBeganBeforeASaveSeesItsVersionForADay() throws IOException {
+        Warehouse warehouse = withOld();
+        Snapshot before = warehouse.versions("x").snapshot();
+
+        write(warehouse, Mode.REPLACE, 2, NEW).publish(warehouse);
+        assertThat(all(before)).isEqualTo(OLD);
+
+        texts(later(warehouse, 2)).putAll(OTHER);
+        assertThatThrownBy(() -> all(before)).hasMessageContaining("Version 1 of the data set 'x' is no longer in");
+    }
+
+    @Test
+    void threadsThatAppendLoseNothing() throws IOException {
+        Warehouse warehouse = Warehouse.at(freshPlace());
+        List<String> keys = IntStream.range(0, 20).mapToObj(String::valueOf).toList();
+
+        ParallelRequests.each(keys, 4, key -> {
+            warehouse.data("x", String.class, String.class).putAll(Map.of(key, key));
+            return key;
+        });
+
+        assertThat(all(warehouse).keySet()).containsExactlyInAnyOrderElementsOf(keys);
+        assertThat(warehouse.versions("x").snapshot().verify()).isEmpty();
+    }
+
+    @Test
+    void removedDataSetIsGoneAndItsNameIsFree() throws IOException {
+        Warehouse warehouse = withOld();
+        assertThat(warehouse.list()).containsOnlyKeys("x");
+        TestWriter update = write(warehouse, Mode.UPDATE, 1, NEW);
+
+        texts(warehouse).remove();
+
+        assertThat(warehouse.list()).isEmpty();
+        assertThatThrownBy(() -> all(warehouse)).hasMessageContaining("There is no data set 'x' in");
+        assertThatThrownBy(() -> update.publish(warehouse)).hasMessageContaining("'x' was removed by");
+        warehouse.data("x", Long.class, Double.class).putAll(Map.of(1L, 0.5));
+        assertThat(warehouse.data("x", Long.class, Double.class).get(1L)).contains(0.5);
+    }
+}

@@ -1,0 +1,169 @@
+package dev.jangada.engine;
+
+import dev.jangada.api.function.PairFlatMapFunction;
+import dev.jangada.api.function.TaskContext;
+import dev.jangada.api.function.TextSearch;
+import dev.jangada.engine.collect.PairCollector;
+import dev.jangada.engine.collect.PairCollectors;
+import dev.jangada.engine.input.RecordReader;
+import dev.jangada.engine.input.RecordReaders;
+import dev.jangada.engine.run.RunFile;
+import dev.jangada.engine.sink.PartName;
+import dev.jangada.engine.sink.PartOutput;
+import dev.jangada.engine.sink.PartStage;
+import dev.jangada.engine.sink.StepResultWriter;
+import dev.jangada.engine.source.RecordSource;
+import dev.jangada.engine.task.Counter;
+import dev.jangada.engine.task.CounterTally;
+import dev.jangada.engine.task.FailureLatch;
+import dev.jangada.engine.task.IoFailures;
+import dev.jangada.engine.task.SkipMode;
+import dev.jangada.engine.task.TaskEnvironment;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.engine.task.UserCodeException;
+import dev.jangada.engine.user.LocatedTaskContext;
+import dev.jangada.engine.user.PairEmitter;
+import dev.jangada.engine.user.Pipeline;
+import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.physical.MapBranch;
+import dev.jangada.planner.physical.StepSink;
+import dev.jangada.planner.shuffle.Shuffle;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Runs map tasks. */
+public final class MapRunner {
+
+    private static final int CHECK_EVERY = 1 << 8;
+
+    private final PhysicalStep plan;
+    private final MapBranch branch;
+    private final MapTask task;
+    private final TaskEnvironment environment;
+    private final CounterTally tally = new CounterTally();
+    private final FailureLatch latch;
+
+    private MapRunner(PhysicalStep plan, MapTask task, TaskEnvironment environment, FailureLatch latch) {
+        this.latch = latch;
+        this.plan = plan;
+        this.branch = plan.branches().get(task.split().source());
+        this.task = task;
+        this.environment = environment;
+    }
+
+    /**
+     * Runs one attempt in the calling thread.
+     *
+     * @throws UserCodeException when the job's functions fail
+     * @throws dev.jangada.engine.task.TaskCancelledException when the environment says so, or the thread is interrupted
+     * @throws TaskException when something else makes it impossible to go on
+     */
+    public static MapResult run(PhysicalStep plan, MapTask task, TaskEnvironment environment) throws TaskException {
+        try (FailureLatch latch = new FailureLatch()) {
+            MapRunner attempt = new MapRunner(plan, task, environment, latch);
+            environment.cancellation().check();
+            MapResult result = attempt.tally.counting(plan.graph(), attempt::write);
+            latch.end(); // As late as can be: threads of user code may still emit.
+            return result;
+        } catch (IOException e) {
+            throw IoFailures.of(e);
+        }
+    }
+
+    private MapResult write() throws IOException, TaskException {
+        if (plan.shuffle().isPresent()) {
+            return writeRun(plan.shuffle().get());
+        }
+        Optional<StepSink.Parts> parts = plan.parts(task.split().source());
+        return parts.isPresent() ? writePart(parts.get()) : writeResult();
+    }
+
+    private MapResult writePart(StepSink.Parts parts) throws IOException, TaskException {
+        String name = PartName.ofMap(task.index());
+        try (RecordReader reader = open();
+                PartOutput output = PartOutput.start(parts.format(), environment.output(), name, task.attempt())) {
+            output.begin(plan.graph(), task.index());
+            TaskContext context = new LocatedTaskContext(reader, tally, latch);
+            PartStage last = new PartStage(parts, output, latch, environment.cancellation());
+            readAll(reader, Pipeline.of(branch.transforms(), last, context, latch));
+            tally.add(Counter.MAP_OUTPUT_RECORDS, last.count());
+            tally.add(Counter.MAP_OUTPUT_BYTES, last.bytes());
+            environment.progress().progress(1);
+            return new MapResult(Optional.empty(), output.commit(tally), tally.snapshot());
+        }
+    }
+
+    /** What later steps read. */
+    private MapResult writeResult() throws IOException, TaskException {
+        try (RecordReader reader = open();
+                StepResultWriter output = StepResultWriter.start(plan, environment, tally)) {
+            TaskContext context = new LocatedTaskContext(reader, tally, latch);
+            Pipeline.Stage last = output.stage(reader, context, latch);
+            readAll(reader, Pipeline.of(branch.transforms(), last, context, latch));
+            RunFile run = output.finish();
+            environment.progress().progress(1);
+            return new MapResult(Optional.of(run), Optional.empty(), tally.snapshot());
+        }
+    }
+
+    private MapResult writeRun(Shuffle shuffle) throws IOException, TaskException {
+        try (RecordReader reader = open();
+                PairCollector collector =
+                        PairCollectors.of(shuffle, task.partitions(), task.ranges(), environment, tally)) {
+            TaskContext context = new LocatedTaskContext(reader, tally, latch);
+            PairEmitter emitter = PairEmitter.of(
+                    PairCollectors.encoding(shuffle), collector, context, environment.cancellation(), latch);
+            PairFlatMapFunction<Object, Object, Object> function =
+                    branch.function().orElseThrow();
+            readAll(reader, Pipeline.of(branch.transforms(), record -> function.map(record, emitter), context, latch));
+            tally.add(Counter.MAP_OUTPUT_RECORDS, emitter.records());
+            tally.add(Counter.MAP_OUTPUT_BYTES, emitter.bytes());
+            RunFile run = collector.finish(environment.workDirectory().resolve("map-output.run"));
+            environment.progress().progress(1);
+            return new MapResult(Optional.of(run), Optional.empty(), tally.snapshot());
+        }
+    }
+
+    private RecordReader open() throws IOException, TaskException {
+        Optional<TextSearch> search = branch.search();
+        if (search.isPresent()
+                && task.split().data().isEmpty()
+                && !environment.skipMode().isOn()) {
+            return RecordReaders.search(search.get(), task.split(), environment.storage(), environment.cancellation());
+        }
+        return RecordSource.of(branch.source()).open(task.split(), environment, latch);
+    }
+
+    private void readAll(RecordReader reader, Pipeline.Stage first) throws IOException, TaskException {
+        long total = Math.max(1, task.split().bytes());
+        long records = 0;
+        long skipped = 0;
+        SkipMode skipMode = environment.skipMode();
+        boolean maySkip = skipMode.isOn();
+        while (reader.next()) {
+            if (maySkip && skipMode.skipsRecord(records, reader)) {
+                skipped++;
+                records++;
+                continue;
+            }
+            try {
+                first.accept(reader.record());
+            } catch (Throwable e) {
+                latch.check();
+                throw UserCodeException.atRecord(
+                        "the map function failed at", records, LocatedTaskContext.describe(reader), e);
+            }
+            if (latch.isSet()) {
+                latch.check(); // User code caught what stopped it.
+            }
+            environment.cancellation().check(); // for each record, since its function may take long
+            if ((++records & (CHECK_EVERY - 1)) == 0) {
+                environment.progress().progress(Math.min(1, (double) reader.bytesRead() / total));
+            }
+        }
+        tally.add(Counter.RECORDS_SKIPPED, skipped);
+        tally.add(Counter.MAP_INPUT_RECORDS, records + reader.passedOver());
+        tally.add(Counter.MAP_INPUT_BYTES, reader.bytesRead());
+        tally.add(Counter.DATA_FETCHED_BYTES, reader.fetchedBytes());
+    }
+}

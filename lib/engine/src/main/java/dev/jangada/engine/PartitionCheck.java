@@ -1,0 +1,56 @@
+package dev.jangada.engine;
+
+import dev.jangada.engine.collect.KeyPartitioner;
+import dev.jangada.engine.collect.KeyRanges;
+import dev.jangada.engine.run.RecordCursor;
+import dev.jangada.engine.task.JobContractException;
+import dev.jangada.engine.task.ReduceTask;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.engine.user.KeyText;
+import dev.jangada.planner.shuffle.Partitioning;
+import dev.jangada.planner.shuffle.ShuffleSpec;
+import java.io.IOException;
+
+/**
+ * Asks the job's partitioner again, where its keys arrive. One that gives another answer than in the map task, such as the hash
+ * code of an array, has sent equal keys to several partitions.
+ */
+final class PartitionCheck extends RecordCursor {
+
+    private final RecordCursor source;
+    private final ShuffleSpec spec;
+    private final KeyPartitioner partitioner;
+    private final int partition;
+
+    private PartitionCheck(RecordCursor source, ShuffleSpec spec, ReduceTask task) {
+        this.source = source;
+        this.spec = spec;
+        this.partitioner = KeyPartitioner.of(spec, task.partitions(), KeyRanges.NONE);
+        this.partition = task.partition();
+    }
+
+    /** The records of a cursor, checked if the partitioner is the job's own. */
+    static RecordCursor of(RecordCursor source, ShuffleSpec stage, ReduceTask task) {
+        return stage.partitioning() instanceof Partitioning.ByFunction && task.partitions() > 1
+                ? new PartitionCheck(source, stage, task)
+                : source;
+    }
+
+    @Override
+    public boolean advance() throws IOException, TaskException {
+        if (!source.advance()) {
+            return false;
+        }
+        copyPositionFrom(source);
+        if (!isRepeated) {
+            int now = partitioner.partition(bytes, keyOffset, keyLength);
+            if (now != partition) {
+                throw new JobContractException("the partitioner gives partition " + now + " for key "
+                        + KeyText.of(spec.keyType(), bytes, keyOffset, keyLength) + ", and gave " + partition
+                        + " in the map task: it must follow from what the key holds, not from the hashCode() of an array or an"
+                        + " enum, from chance or from what it was asked before");
+            }
+        }
+        return true;
+    }
+}

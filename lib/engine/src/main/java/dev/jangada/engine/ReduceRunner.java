@@ -1,0 +1,301 @@
+package dev.jangada.engine;
+
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.function.Emitter;
+import dev.jangada.api.function.TaskContext;
+import dev.jangada.api.internal.KeyBytes;
+import dev.jangada.api.type.Type;
+import dev.jangada.engine.collect.Combiner;
+import dev.jangada.engine.collect.Combiners;
+import dev.jangada.engine.collect.LongValues;
+import dev.jangada.engine.run.GroupCursor;
+import dev.jangada.engine.run.RecordCursor;
+import dev.jangada.engine.run.RunFile;
+import dev.jangada.engine.shuffle.ShuffledSegments;
+import dev.jangada.engine.sink.PartOutput;
+import dev.jangada.engine.sink.PartStage;
+import dev.jangada.engine.sink.StepResultWriter;
+import dev.jangada.engine.task.Counter;
+import dev.jangada.engine.task.CounterTally;
+import dev.jangada.engine.task.FailureLatch;
+import dev.jangada.engine.task.IoFailures;
+import dev.jangada.engine.task.OutputException;
+import dev.jangada.engine.task.ReduceTask;
+import dev.jangada.engine.task.SegmentSource;
+import dev.jangada.engine.task.SkipMode;
+import dev.jangada.engine.task.TaskCancelledException;
+import dev.jangada.engine.task.TaskEnvironment;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.engine.task.UserCodeException;
+import dev.jangada.engine.user.KeyText;
+import dev.jangada.engine.user.PairEmitter;
+import dev.jangada.engine.user.Pipeline;
+import dev.jangada.engine.user.TypedValues;
+import dev.jangada.engine.user.UnlocatedTaskContext;
+import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.physical.StepSink;
+import dev.jangada.planner.shuffle.Aggregator;
+import dev.jangada.planner.shuffle.Reduction;
+import dev.jangada.planner.shuffle.Shuffle;
+import dev.jangada.planner.shuffle.ShuffleSpec;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Runs reduce tasks. */
+public final class ReduceRunner {
+
+    private static final int CHECK_MASK = (1 << 10) - 1;
+
+    private final TaskEnvironment environment;
+    private final PhysicalStep plan;
+    private final ShuffleSpec spec;
+    private final CounterTally tally = new CounterTally();
+    private final PartOutput.Range range = new PartOutput.Range();
+    private long segmentBytes;
+    private Optional<ReduceResult.HotKey> hotKey = Optional.empty();
+
+    private ReduceRunner(PhysicalStep plan, TaskEnvironment environment) {
+        this.plan = plan;
+        this.spec = plan.shuffleSpec().orElseThrow();
+        this.environment = environment;
+    }
+
+    /**
+     * Runs one attempt in the calling thread.
+     *
+     * @throws UserCodeException when the job's functions fail
+     * @throws dev.jangada.engine.task.SegmentUnavailableException when a map's output cannot be had
+     * @throws dev.jangada.engine.task.CorruptSegmentException when it is damaged
+     * @throws TaskCancelledException when the environment says so, or the thread is interrupted
+     * @throws TaskException when something else makes it impossible to go on
+     */
+    public static ReduceResult run(
+            PhysicalStep plan, ReduceTask task, SegmentSource segments, TaskEnvironment environment)
+            throws TaskException {
+        ReduceRunner attempt = new ReduceRunner(plan, environment);
+        try {
+            return attempt.tally.counting(plan.graph(), () -> attempt.run(task, segments));
+        } catch (IOException e) {
+            throw IoFailures.of(e);
+        }
+    }
+
+    private ReduceResult run(ReduceTask task, SegmentSource source) throws IOException, TaskException {
+        Shuffle shuffle = plan.shuffle().orElseThrow();
+        Combiner combiner = Combiners.of(shuffle, tally, environment.cancellation());
+        try (ShuffledSegments segments = new ShuffledSegments(task, environment, combiner, tally)) {
+            segments.fetchAll(source);
+            segmentBytes = Math.max(1, segments.bytes());
+            RecordCursor sorted = PartitionCheck.of(segments.merged(), spec, task);
+            return plan.sink() instanceof StepSink.Parts parts ? writePart(parts, sorted, task) : writeResult(sorted);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new TaskCancelledException("the attempt was interrupted");
+        }
+    }
+
+    private ReduceResult writePart(StepSink.Parts parts, RecordCursor sorted, ReduceTask task)
+            throws IOException, TaskException {
+
+        try (PartOutput output = PartOutput.start(parts, environment.output(), task)) {
+            output.begin(plan.graph(), task.partition());
+            reduce(plan.reduction().orElseThrow(), sorted, output);
+            end();
+            return new ReduceResult(output.commit(tally), Optional.empty(), tally.snapshot(), hotKey);
+        }
+    }
+
+    /** What later steps read. */
+    private ReduceResult writeResult(RecordCursor sorted) throws IOException, TaskException {
+        try (StepResultWriter output = StepResultWriter.start(plan, environment, tally);
+                FailureLatch latch = new FailureLatch()) {
+            TaskContext context = new UnlocatedTaskContext(tally, latch);
+            Pipeline.Stage first = Pipeline.of(plan.reduceTransforms(), output.stage(context, latch), context, latch);
+            Reduction.ByFunction reduction = plan.reduction().orElseThrow().asFunction(spec);
+            Emitter<Object, Object> emitter = reduction.emitter(Pipeline.output(first, context, latch));
+            callFunction(reduction, sorted, emitter, latch);
+            latch.end();
+            RunFile run = output.finish();
+            end();
+            return new ReduceResult(Optional.empty(), Optional.of(run), tally.snapshot(), hotKey);
+        }
+    }
+
+    private void countInput(GroupCursor groups, long count) {
+        tally.add(Counter.REDUCE_INPUT_RECORDS, groups.records());
+        tally.add(Counter.REDUCE_INPUT_GROUPS, count);
+    }
+
+    private void end() throws TaskException {
+        environment.progress().progress(1);
+    }
+
+    private void reduce(Reduction reduction, RecordCursor sorted, PartOutput output) throws IOException, TaskException {
+        if (!plan.reduceTransforms().isEmpty()) {
+            callFunction(reduction.asFunction(spec), sorted, output);
+        } else if (reduction instanceof Reduction.Aggregate aggregate) {
+            aggregate(aggregate.aggregator(), sorted, output);
+        } else if (reduction instanceof Reduction.ByFunction byFunction) {
+            callFunction(byFunction, sorted, output);
+        } else {
+            copy(sorted, output);
+        }
+    }
+
+    private void aggregate(Aggregator aggregator, RecordCursor sorted, PartOutput output)
+            throws IOException, TaskException {
+        var columns = output.columns(spec.keyType(), encodedLongs());
+        GroupCursor groups = new GroupCursor(sorted);
+        byte[] encoded = new byte[Long.BYTES];
+        long count = 0;
+        while (groups.nextGroup()) {
+            groups.nextValue();
+            long value = LongValues.decode(groups.record());
+            checkPeriodically(groups);
+            while (groups.nextValue()) {
+                value = LongValues.merge(aggregator, value, groups, spec.keyType());
+                checkPeriodically(groups);
+            }
+            KeyBytes.putWord(encoded, 0, value ^ Long.MIN_VALUE);
+            output.writePair(columns, groups.key(), 0, groups.keyLength(), range.point(encoded, 0, Long.BYTES));
+            count++;
+        }
+        countInput(groups, count);
+    }
+
+    @SuppressWarnings("unchecked")
+    private static Type<Object> encodedLongs() {
+        return (Type<Object>) (Type<?>) Type.LONG;
+    }
+
+    private void callFunction(Reduction.ByFunction reduction, RecordCursor sorted, PartOutput output)
+            throws IOException, TaskException {
+        try (FailureLatch latch = new FailureLatch()) {
+            callFunction(reduction, sorted, emitter(reduction, output, latch), latch);
+            latch.end();
+        }
+    }
+
+    private void callFunction(
+            Reduction.ByFunction reduction, RecordCursor sorted, Emitter<Object, Object> emitter, FailureLatch latch)
+            throws IOException, TaskException {
+        GroupCursor groups = new GroupCursor(sorted, spec.secondarySort());
+        TypedValues values = new TypedValues(groups, spec.valueType(), latch, environment.cancellation());
+        Type.Decoder<Object> keys = TypedValues.copyingDecoder(spec.keyType());
+        Object before = groups; // which equals no key
+        long count = 0;
+        SkipMode skipMode = environment.skipMode();
+        boolean maySkip = skipMode.isOn();
+        HotKeyDetector hotKeys = new HotKeyDetector(spec, groups);
+        while (groups.nextGroup()) {
+            hotKeys.begin();
+            if (maySkip && skipMode.skipsGroup(groups.key(), groups.keyLength())) {
+                tally.add(Counter.RECORDS_SKIPPED, 1);
+                hotKeys.end();
+                count++;
+                continue;
+            }
+            try {
+                Object key = keys.decode(groups.key(), 0, groups.keyLength());
+                checkDiffers(key, before);
+                before = key;
+                reduction.function().reduce(key, values.ofGroup(), emitter);
+            } catch (Throwable e) {
+                latch.check();
+                String key = KeyText.of(spec.keyType(), groups.key(), 0, groups.keyLength());
+                long position = SkipMode.hash(groups.key(), groups.keyLength());
+                throw UserCodeException.atRecord(spec.reduceFailurePrefix(), position, spec.describeGroup(key), e);
+            }
+            latch.check();
+            hotKeys.end();
+            count++;
+            environment.cancellation().check(); // for each group, since its function may take long
+            if ((count & CHECK_MASK) == 0) {
+                check(groups);
+            }
+        }
+        hotKey = hotKeys.hottest();
+        countInput(groups, count);
+    }
+
+    /** What the function emits is written, or goes on to the functions after it. */
+    private Emitter<Object, Object> emitter(Reduction.ByFunction reduction, PartOutput output, FailureLatch latch) {
+        TaskContext context = new UnlocatedTaskContext(tally, latch);
+        if (!plan.reduceTransforms().isEmpty()) {
+            PartStage last = new PartStage((StepSink.Parts) plan.sink(), output, latch, environment.cancellation());
+            Pipeline.Stage first = Pipeline.of(plan.reduceTransforms(), last, context, latch);
+            return reduction.emitter(Pipeline.output(first, context, latch));
+        }
+        Type<Object> keyType = reduction.keyType().type();
+        Type<Object> valueType = reduction.valueType().type();
+        return PairEmitter.of(
+                new PairEmitter.PairEncoding(keyType, valueType, PairEmitter.ValueMode.ENCODED),
+                new PartConsumer(output.columns(keyType, valueType), output),
+                context,
+                environment.cancellation(),
+                latch);
+    }
+
+    /** Equal keys meet here only if their encodings differ, and then may be in several groups, and partitions, too. */
+    public static void checkDiffers(Object key, Object before) {
+        if (key.equals(before)) {
+            throw new JobDefinitionException(
+                    "it equals the key before it, and is another one by its encoding: a type must encode"
+                            + " equal values alike, and equals() must take keys for equal only if all that is encoded is");
+        }
+    }
+
+    private void copy(RecordCursor sorted, PartOutput output) throws IOException, TaskException {
+        var columns = output.columns(spec.keyType(), spec.valueType());
+        GroupCursor groups = new GroupCursor(sorted);
+        HotKeyDetector hotKeys = new HotKeyDetector(spec, groups);
+        long count = 0;
+        while (groups.nextGroup()) {
+            while (groups.nextValue()) {
+                range.point(sorted.bytes(), sorted.valueOffset(), sorted.valueLength());
+                output.writePair(columns, sorted.bytes(), sorted.keyOffset(), sorted.keyLength(), range);
+                checkPeriodically(groups);
+            }
+            hotKeys.end();
+            count++;
+        }
+        hotKey = hotKeys.hottest();
+        countInput(groups, count);
+    }
+
+    private void checkPeriodically(GroupCursor groups) throws TaskException {
+        if ((groups.records() & CHECK_MASK) == 0) {
+            check(groups);
+        }
+    }
+
+    private void check(GroupCursor groups) throws TaskException {
+        environment.cancellation().check();
+        double share = Math.min(1, (double) groups.bytesRead() / segmentBytes);
+        environment.progress().progress(0.5 + 0.5 * share);
+    }
+
+    /** Writes what the reduce function emits. */
+    private final class PartConsumer implements PairEmitter.PairConsumer {
+        private final PartOutput.Columns columns;
+        private final PartOutput output;
+        private final byte[] number = new byte[Long.BYTES];
+
+        PartConsumer(PartOutput.Columns columns, PartOutput output) {
+            this.columns = columns;
+            this.output = output;
+        }
+
+        @Override
+        public void add(byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength)
+                throws IOException, OutputException {
+            output.writePair(columns, key, keyOffset, keyLength, range.point(value, valueOffset, valueLength));
+        }
+
+        @Override
+        public void addLong(byte[] key, int keyOffset, int keyLength, long value) throws IOException, OutputException {
+            KeyBytes.putWord(number, 0, value ^ Long.MIN_VALUE);
+            add(key, keyOffset, keyLength, number, 0, Long.BYTES);
+        }
+    }
+}

@@ -1,0 +1,206 @@
+package dev.jangada.engine;
+
+import dev.jangada.engine.input.Split;
+import dev.jangada.engine.run.Extent;
+import dev.jangada.engine.run.RunFile;
+import dev.jangada.engine.source.BroadcastReader;
+import dev.jangada.engine.source.SplitRequest;
+import dev.jangada.engine.split.SplitPlan;
+import dev.jangada.engine.split.SplitPlanner;
+import dev.jangada.engine.task.Counter;
+import dev.jangada.engine.task.Counters;
+import dev.jangada.engine.task.ReduceTask;
+import dev.jangada.engine.task.Segment;
+import dev.jangada.engine.task.StepResultParts;
+import dev.jangada.engine.task.TaskEnvironment;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.physical.NextStep;
+import dev.jangada.planner.physical.PlanCursor;
+import dev.jangada.storage.PartSummary;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/** Runs all steps of a job in the calling thread, one task after the other, with no workers and no masters. */
+public final class SequentialJob {
+    private final TaskEnvironment environment;
+    private final SplitRequest request;
+    private final UnaryOperator<List<Segment>> delivery;
+    private final List<PartSummary> parts = new ArrayList<>();
+    private final Map<String, List<RunFile>> results = new HashMap<>();
+    private Counters counters = Counters.NONE;
+    private int steps;
+    private int tasks;
+
+    /**
+     * Prepares a run.
+     *
+     * @param environment what tasks have; they share its directory, which is created if need be
+     * @param request what to read; how many reduces each step has
+     * @param delivery how segments reach a reduce: in which order, as files or as streams
+     */
+    public SequentialJob(TaskEnvironment environment, SplitRequest request, UnaryOperator<List<Segment>> delivery) {
+        this.environment = environment.with(new Results());
+        this.request = request;
+        this.delivery = delivery;
+    }
+
+    /**
+     * Runs the job, and leaves its output unpublished.
+     *
+     * @param graphs defines the job again on each call. Each task and each planner gets its own graph, as on a cluster, so what a
+     *     function or a condition remembers has the same effect here as there
+     */
+    public SequentialJob run(Supplier<JobGraph> graphs) throws TaskException, IOException {
+        Files.createDirectories(environment.workDirectory());
+        PlanCursor position =
+                PlanCursor.START.started(request.reducers(), 0, graphs.get().fingerprint());
+        Counters counted = Counters.NONE;
+        for (Optional<NextStep> next = Optional.of(new NextStep(position, List.of())); next.isPresent(); ) {
+            String step = "step-" + ++steps;
+            BroadcastReader broadcasts = new BroadcastReader(environment);
+            JobGraph graph = graphs.get();
+            PlanCursor cursor =
+                    SplitPlanner.resolve(graph, next.get().cursor(), counted.user(), broadcasts, request, environment);
+            PhysicalStep plan = plan(graph, cursor, step, broadcasts);
+            counted = runStep(plan, () -> plan(graphs.get(), cursor, step, broadcasts), step);
+            counters = counters.plus(counted).plus(Counters.of(Counter.LOOPS_UNCONVERGED, graph.unconvergedLoops()));
+            next = plan.next();
+            Set<String> keeps = new HashSet<>(next.map(NextStep::retainedSteps).orElse(List.of()));
+            keeps.add(step);
+            for (String earlier : List.copyOf(results.keySet())) {
+                if (!keeps.contains(earlier)) {
+                    delete(of(earlier));
+                    results.remove(earlier);
+                }
+            }
+        }
+        return this;
+    }
+
+    private static PhysicalStep plan(JobGraph graph, PlanCursor cursor, String step, BroadcastReader broadcasts) {
+        graph.bind(cursor, broadcasts);
+        return graph.step(cursor, step);
+    }
+
+    private Counters runStep(PhysicalStep plan, Supplier<PhysicalStep> taskPlans, String step)
+            throws TaskException, IOException {
+        Counters counted = Counters.NONE;
+        int reduces = plan.reduces(request.reducers());
+        SplitRequest wanted = new SplitRequest(request.inputs(), reduces, request.splitBytes(), request.slots());
+        SplitPlan planned = SplitPlanner.plan(plan, wanted, environment);
+        List<RunFile> runs = new ArrayList<>();
+        for (int index = 0; index < planned.splits().size(); index++) {
+            Split split = Split.decode(planned.splits().get(index).encode());
+            MapTask task = new MapTask(index, 0, split, reduces, planned.ranges());
+            tasks++;
+            MapResult result = MapRunner.run(taskPlans.get(), task, environment);
+            counted = counted.plus(result.counters());
+            keep(result.run(), runs);
+            result.part().ifPresent(parts::add);
+        }
+        if (plan.isMapOnly()) {
+            results.put(step, runs);
+            return counted;
+        }
+        List<RunFile> mapOutputs = List.copyOf(runs);
+        plan.mergedSteps().forEach(earlier -> runs.addAll(of(earlier)));
+        List<RunFile> made = new ArrayList<>();
+        for (int partition = 0; partition < reduces; partition++) {
+            ReduceTask task = new ReduceTask(partition, 0, runs.size(), reduces);
+            Iterator<Segment> segments =
+                    delivery.apply(segments(runs, partition)).iterator();
+            tasks++;
+            ReduceResult result = ReduceRunner.run(taskPlans.get(), task, segments::next, environment);
+            counted = counted.plus(result.counters());
+            keep(result.run(), made);
+            result.part().ifPresent(parts::add);
+        }
+        delete(mapOutputs);
+        results.put(step, made);
+        return counted;
+    }
+
+    private List<RunFile> of(String step) {
+        return Objects.requireNonNull(results.get(step), () -> "the result of " + step + " was not kept");
+    }
+
+    /** Moves the output of a task out of the way of the next one. A directory for each task would cost more than a tiny task. */
+    private void keep(Optional<RunFile> output, List<RunFile> kept) throws IOException {
+        if (output.isPresent()) {
+            kept.add(RunFile.move(output.get(), environment.workDirectory().resolve("task-" + tasks + ".run")));
+        }
+    }
+
+    private static void delete(List<RunFile> runs) throws IOException {
+        for (RunFile run : runs) {
+            Files.delete(run.path());
+        }
+    }
+
+    private static List<Segment> segments(List<RunFile> runs, int partition) {
+        List<Segment> segments = new ArrayList<>();
+        for (int map = 0; map < runs.size(); map++) {
+            Extent extent = runs.get(map).extent(partition);
+            segments.add(new Segment.InFile(map, runs.get(map).path(), extent.offset(), extent.length()));
+        }
+        return segments;
+    }
+
+    /** The parts of the output. */
+    public List<PartSummary> parts() {
+        return parts;
+    }
+
+    /** What was counted in all steps. */
+    public Counters counters() {
+        return counters;
+    }
+
+    /** How many map and reduce tasks ran. */
+    public int tasks() {
+        return tasks;
+    }
+
+    /** How many steps the job took. */
+    public int steps() {
+        return steps;
+    }
+
+    /** What the steps have left. */
+    private final class Results implements StepResultParts {
+        @Override
+        public int count(String step) {
+            return of(step).size();
+        }
+
+        @Override
+        public Opened open(List<String> from, int part) {
+            List<RunFile> files = from.stream().map(step -> of(step).get(part)).toList();
+            Iterator<Segment> segments = segments(files, 0).iterator();
+            return new Opened() {
+                @Override
+                public Segment next() {
+                    return segments.next();
+                }
+
+                @Override
+                public void close() {
+                    // files stay until no step needs them
+                }
+            };
+        }
+    }
+}

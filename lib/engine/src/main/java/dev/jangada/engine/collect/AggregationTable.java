@@ -1,0 +1,475 @@
+package dev.jangada.engine.collect;
+
+import dev.jangada.api.internal.KeyBytes;
+import dev.jangada.engine.run.RunWriter;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.shuffle.Aggregator;
+import java.io.IOException;
+import java.util.Arrays;
+
+/**
+ * One long per key, in primitives: a hash table with open addressing, whose entries hold keys of at most 15 bytes themselves, so
+ * that a pair costs one cache miss; the bytes of longer keys are in an arena. New pairs wait in a batch, so that the cache misses
+ * of many overlap. Owned by one thread.
+ *
+ * <p>An entry is three longs: the first 8 bytes of the key; the next 7 and below them the length plus one, or for a longer key some bits
+ * of its hash, its place in the arena and {@link #LONG_KEY}; the value. An entry whose second long is zero is free.
+ */
+final class AggregationTable implements SortKeys {
+
+    private static final int ENTRY = 3;
+    private static final int INLINE = 2 * Long.BYTES - 1;
+    /** The lowest byte of the second long of a longer key. */
+    private static final int LONG_KEY = 0xff;
+    /** Where the hash of a longer key is in the second long, above its place. */
+    private static final int HASH_SHIFT = Byte.SIZE + Integer.SIZE - 1;
+
+    private static final int CACHE_LINE = 64;
+
+    private static final int BATCH = 1 << 8;
+    /** How many entries are brought into the cache together when they are written in key order. */
+    static final int AHEAD = 1 << 5;
+
+    private static final int SMALLEST = 4 * BATCH;
+    /** So many times {@link #BATCH}, and added to {@link #MAX_REACH}, is still a long. */
+    private static final long LARGE = 1L << 52;
+
+    private static final long MAX_REACH = 1L << 61;
+    private static final int SMALLEST_ARENA = 1 << 10;
+    /** Entries that are free at the least, as a shift: a quarter. */
+    private static final int FREE_SHIFT = 2;
+    /** Beside the entry: partition, and what sorting needs. */
+    private static final int BYTES_PER_KEY = Integer.BYTES + PartitionOrder.BYTES_PER_ID;
+
+    private static final long MIX_1 = 0x9E3779B97F4A7C15L; // 2^64 / golden ratio
+    private static final long MIX_2 = 0xC2B2AE3D27D4EB4FL; // the second prime of xxHash64
+
+    private final PartitionOrder order = new PartitionOrder();
+    private Aggregator aggregator = Aggregator.SUM;
+    /** Whether values are added up, as they mostly are. */
+    private boolean additive = true;
+
+    private long budget;
+
+    private long[] entries = new long[SMALLEST * ENTRY];
+    private int mask = SMALLEST - 1;
+    private int size;
+    /** How many keys there were when the table was last cleared. */
+    private int cleared;
+
+    private byte[] arena = new byte[SMALLEST_ARENA];
+    private int arenaLength;
+    private int[] partitionOf = new int[0];
+
+    private final long[] firsts = new long[BATCH];
+    private final long[] seconds = new long[BATCH];
+    private final long[] values = new long[BATCH];
+    private final int[] places = new int[BATCH];
+    private final int[] displaced = new int[BATCH];
+    private int waiting;
+    private final LongKeyBatch longKeys = new LongKeyBatch(BATCH);
+    /** Has every bit that a waiting value has, or a negative one lacks. */
+    private long bits;
+    /** What no sum is beyond, as far as they were added without a look at each; the greatest long once one may be. */
+    private long reach;
+    /** Written so that the loads before it are not optimised away. */
+    @SuppressWarnings("UnusedVariable")
+    private long touched;
+
+    /**
+     * Empties the table for another use. Keeps memory that its budget covers and that the use before had need of, since a
+     * large table takes time to go through.
+     */
+    void reset(Aggregator newAggregator, int partitions, long newBudget) {
+        aggregator = newAggregator;
+        additive = newAggregator == Aggregator.SUM || newAggregator == Aggregator.COUNT;
+        budget = Math.min(newBudget, 1 << 30);
+        order.reset(partitions);
+        if (bytes(capacity()) > budget || Math.max(size, cleared) < capacity() >> 4) {
+            entries = new long[SMALLEST * ENTRY];
+            mask = SMALLEST - 1;
+            arena = new byte[SMALLEST_ARENA];
+            partitionOf = new int[0];
+            order.shrink();
+        }
+        clear();
+    }
+
+    private int capacity() {
+        return mask + 1;
+    }
+
+    /** What a table of some capacity takes when it is full and written. */
+    private long bytes(long capacity) {
+        return arena.length + capacity * ENTRY * Long.BYTES + (capacity - (capacity >> FREE_SHIFT)) * BYTES_PER_KEY;
+    }
+
+    /** How many different keys there are; only after {@link #flush()}. */
+    int size() {
+        return size;
+    }
+
+    void clear() {
+        if (size > 0) {
+            Arrays.fill(entries, 0);
+            cleared = size;
+        }
+        size = 0;
+        arenaLength = 0;
+        waiting = 0;
+        longKeys.clear();
+        bits = 0;
+        reach = 0;
+    }
+
+    /** Adds a pair. Returns false when the table must be written out and cleared before the next one is added. */
+    boolean add(byte[] bytes, int offset, int length, long value) {
+        if (length > INLINE) {
+            return !longKeys.add(bytes, offset, length, value) || flush();
+        }
+        int place = waiting++;
+        long second;
+        if (offset + 2 * Long.BYTES <= bytes.length) {
+            int head = Math.min(length, Long.BYTES);
+            firsts[place] = KeyBytes.fullWord(bytes, offset) & KeyBytes.mask(head);
+            second = KeyBytes.fullWord(bytes, offset + Long.BYTES) & KeyBytes.mask(length - head);
+        } else {
+            firsts[place] = KeyBytes.word(bytes, offset, length);
+            second = KeyBytes.word(bytes, offset + Long.BYTES, length - Long.BYTES);
+        }
+        seconds[place] = second | (length + 1);
+        values[place] = value;
+        bits |= value ^ (value >> (Long.SIZE - 1));
+        return waiting < BATCH || flush();
+    }
+
+    /**
+     * Puts waiting pairs into the table. Returns false when it must be written out and cleared.
+     *
+     * @throws ArithmeticException when a sum leaves the range of a long
+     */
+    boolean flush() {
+        if (longKeys.count() > 0) {
+            addLongKeys();
+        }
+        findPlaces();
+        if (additive && staysInRange()) {
+            addWaiting();
+        } else {
+            for (int i = 0; i < waiting; i++) {
+                probe(places[i], firsts[i], seconds[i], values[i]);
+            }
+        }
+        waiting = 0;
+        bits = 0;
+        return hasRoom();
+    }
+
+    /**
+     * Hashes the waiting keys, and brings their entries into the cache, each of which may lie in two of its lines. That is a loop of its
+     * own: no load in it depends on another, and the shorter it is, the more misses overlap.
+     */
+    private void findPlaces() {
+        int count = waiting;
+        for (int i = 0; i < count; i++) {
+            places[i] = entryOf(hash(firsts[i], seconds[i]));
+        }
+        long[] table = entries;
+        long sum = 0;
+        for (int i = 0; i < count; i++) {
+            sum += table[places[i]] + table[places[i] + ENTRY - 1];
+        }
+        touched = sum;
+    }
+
+    /**
+     * Whether no sum can leave the range of a long by the values that wait, since all values together are too small for that.
+     * Asked of each sum, it made counting a tenth slower, and going through the values that wait a fiftieth.
+     */
+    private boolean staysInRange() {
+        reach = bits < LARGE && reach < MAX_REACH ? reach + (bits + 1) * BATCH : Long.MAX_VALUE;
+        return reach != Long.MAX_VALUE;
+    }
+
+    /**
+     * Most pairs belong to the entry in their place. Which ones do is a matter of chance, so they are added without a branch, which the
+     * processor could only guess: the others add nothing, and are noted for a second pass.
+     */
+    private void addWaiting() {
+        long[] table = entries;
+        int[] at = places;
+        long[] first = firsts;
+        long[] second = seconds;
+        long[] value = values;
+        int[] noted = displaced;
+        int count = waiting;
+        int left = 0;
+        for (int i = 0; i < count; i++) {
+            int entry = at[i];
+            long difference = (table[entry] ^ first[i]) | (table[entry + 1] ^ second[i]);
+            long onesIfOther = (difference | -difference) >> (Long.SIZE - 1);
+            table[entry + 2] += value[i] & ~onesIfOther;
+            noted[left] = i;
+            left -= (int) onesIfOther;
+        }
+        for (int k = 0; k < left; k++) {
+            int i = noted[k];
+            probe(at[i], first[i], second[i], value[i]);
+        }
+    }
+
+    private void probe(int start, long first, long second, long value) {
+        int entry = start;
+        while (entries[entry] != first || entries[entry + 1] != second) {
+            if (entries[entry + 1] == 0) {
+                insert(entry, first, second, value);
+                return;
+            }
+            entry = next(entry);
+        }
+        entries[entry + 2] = aggregator.merge(entries[entry + 2], value);
+    }
+
+    /** The same for longer keys, in two passes as well. */
+    private void addLongKeys() {
+        long sum = 0;
+        for (int i = 0; i < longKeys.count(); i++) {
+            sum += entries[entryOf(longKeys.hash(i))];
+        }
+        touched = sum;
+        for (int i = 0; i < longKeys.count(); i++) {
+            addLongKey(longKeys.bytes(), longKeys.offset(i), longKeys.length(i), longKeys.hash(i), longKeys.value(i));
+        }
+        longKeys.clear();
+    }
+
+    private void addLongKey(byte[] bytes, int offset, int length, long hash, long value) {
+        long first = KeyBytes.fullWord(bytes, offset);
+        long tag = hash << HASH_SHIFT;
+        int entry = entryOf(hash);
+        while (entries[entry] != first || !isLongKey(entry, tag, bytes, offset, length)) {
+            if (entries[entry + 1] == 0) {
+                insert(entry, first, tag | (long) append(bytes, offset, length) << Byte.SIZE | LONG_KEY, value);
+                return;
+            }
+            entry = next(entry);
+        }
+        entries[entry + 2] = aggregator.merge(entries[entry + 2], value);
+    }
+
+    private boolean isLongKey(int entry, long tag, byte[] bytes, int offset, int length) {
+        long second = entries[entry + 1];
+        int at = arenaOffset(second);
+        return isLong(second)
+                && (second ^ tag) >>> HASH_SHIFT == 0
+                && arenaKeyLength(second) == length
+                && Arrays.equals(arena, at, at + length, bytes, offset, offset + length);
+    }
+
+    private static long hash(long first, long second) {
+        long hash = ((first * MIX_1) ^ Long.rotateLeft(second * MIX_2, Integer.SIZE)) * MIX_1;
+        return hash ^ (hash >>> 32);
+    }
+
+    private int entryOf(long hash) {
+        return ((int) hash & mask) * ENTRY;
+    }
+
+    private int next(int entry) {
+        int next = entry + ENTRY;
+        return next == entries.length ? 0 : next;
+    }
+
+    private static boolean isLong(long second) {
+        return (second & 0xff) == LONG_KEY;
+    }
+
+    /** Where the bytes of a longer key begin; its length is before them. */
+    private static int arenaOffset(long second) {
+        return (int) (second >>> Byte.SIZE) & Integer.MAX_VALUE;
+    }
+
+    private int arenaKeyLength(long second) {
+        return (int) KeyBytes.fullWord(arena, arenaOffset(second) - Long.BYTES);
+    }
+
+    private int append(byte[] bytes, int offset, int length) {
+        long needed = (long) arenaLength + Long.BYTES + length;
+        if (needed > arena.length) {
+            if (needed > Integer.MAX_VALUE - 8) {
+                throw new IllegalArgumentException("a key of " + length + " bytes is too large: the limit is 1 GiB");
+            }
+            arena = Arrays.copyOf(arena, (int) Math.min(Integer.MAX_VALUE - 8, Math.max(needed, arena.length * 2L)));
+        }
+        int at = arenaLength + Long.BYTES;
+        KeyBytes.putWord(arena, arenaLength, length);
+        System.arraycopy(bytes, offset, arena, at, length);
+        arenaLength = at + length;
+        return at;
+    }
+
+    private void insert(int entry, long first, long second, long value) {
+        entries[entry] = first;
+        entries[entry + 1] = second;
+        entries[entry + 2] = value;
+        size++;
+    }
+
+    /** Whether a whole batch of each kind of keys fits, after growing if the budget allows. */
+    private boolean hasRoom() {
+        int capacity = capacity();
+        if (size + 2 * BATCH < capacity - (capacity >> FREE_SHIFT)) {
+            return bytes(capacity) <= budget || arenaLength <= budget / 2;
+        }
+        if (bytes(2L * capacity) > budget) {
+            return false;
+        }
+        grow();
+        return true;
+    }
+
+    private void grow() {
+        long[] old = entries;
+        entries = new long[old.length * 2];
+        mask = 2 * mask + 1;
+        for (int from = 0; from < old.length; from += ENTRY) {
+            long second = old[from + 1];
+            if (second != 0) {
+                long hash = isLong(second) ? second >>> HASH_SHIFT : hash(old[from], second);
+                int entry = entryOf(hash);
+                while (entries[entry + 1] != 0) {
+                    entry = next(entry);
+                }
+                System.arraycopy(old, from, entries, entry, ENTRY);
+            }
+        }
+    }
+
+    /** Sorts the table and writes it to a run file, all partitions of it; then it must be cleared. */
+    void writeTo(RunWriter out, KeyPartitioner partitioner) throws IOException, TaskException {
+        moveTogether();
+        if (partitionOf.length < size) {
+            partitionOf = new int[capacity()];
+        }
+        byte[] inline = new byte[2 * Long.BYTES];
+        for (int id = 0; id < size; id++) {
+            if ((id & (AHEAD - 1)) == 0) {
+                touched = touchLongKeys(id, Math.min(id + AHEAD, size));
+            }
+            partitionOf[id] = partitioner.partition(keyArray(id, inline), keyOffset(id), length(id));
+        }
+        order.sort(size, partitionOf, this);
+        byte[] value = new byte[Long.BYTES];
+        for (int partition = 0; partition < partitioner.partitions(); partition++) {
+            int end = order.start(partition + 1);
+            for (int i = order.start(partition); i < end; i++) {
+                if ((i & (AHEAD - 1)) == 0) {
+                    touched = touchLongKeys(order, i, Math.min(i + AHEAD, end));
+                }
+                int id = order.id(i);
+                KeyBytes.putWord(value, 0, value(id) ^ Long.MIN_VALUE);
+                out.append(keyArray(id, inline), keyOffset(id), length(id), value, 0, Long.BYTES);
+            }
+            out.endPartition();
+        }
+    }
+
+    /** Brings the longer ones of the next keys into the cache, as {@link PartitionOrder#touch} does with entries. */
+    private long touchLongKeys(int from, int to) {
+        long sum = 0;
+        for (int id = from; id < to; id++) {
+            sum += touchLongKey(entries[id * ENTRY + 1]);
+        }
+        return sum;
+    }
+
+    private long touchLongKeys(PartitionOrder sorted, int from, int to) {
+        long sum = sorted.touch(entries, ENTRY, from, to);
+        for (int i = from; i < to && arenaLength > 0; i++) {
+            sum += touchLongKey(entries[sorted.id(i) * ENTRY + 1]);
+        }
+        return sum;
+    }
+
+    private long touchLongKey(long second) {
+        if (!isLong(second)) {
+            return 0;
+        }
+        int at = arenaOffset(second);
+        return (long) arena[at - Long.BYTES] + arena[Math.min(at + CACHE_LINE - Long.BYTES, arenaLength - 1)];
+    }
+
+    /** Moves the entries that are taken to the front, where their places are the ids to sort; then pairs can't be added. */
+    void moveTogether() {
+        int to = 0;
+        for (int from = 0; from < entries.length; from += ENTRY) {
+            if (entries[from + 1] != 0) {
+                entries[to] = entries[from];
+                entries[to + 1] = entries[from + 1];
+                entries[to + 2] = entries[from + 2];
+                to += ENTRY;
+            }
+        }
+    }
+
+    /** The array that holds a key: the arena, or the given one after the key was written to its start. */
+    private byte[] keyArray(int id, byte[] inline) {
+        int entry = id * ENTRY;
+        if (isLong(entries[entry + 1])) {
+            return arena;
+        }
+        KeyBytes.putWord(inline, 0, entries[entry]);
+        KeyBytes.putWord(inline, Long.BYTES, entries[entry + 1]);
+        return inline;
+    }
+
+    private int keyOffset(int id) {
+        long second = entries[id * ENTRY + 1];
+        return isLong(second) ? arenaOffset(second) : 0;
+    }
+
+    /** How long a key is. */
+    int length(int id) {
+        long second = entries[id * ENTRY + 1];
+        return isLong(second) ? arenaKeyLength(second) : (int) (second & 0xff) - 1;
+    }
+
+    /** The value of a key. */
+    long value(int id) {
+        return entries[id * ENTRY + 2];
+    }
+
+    @Override
+    public void words(int[] ids, int from, int count, int depth, long[] target) {
+        for (int i = 0; i < count; i++) {
+            target[i] = word(ids[from + i], depth);
+        }
+    }
+
+    /** The {@link KeyBytes#sortWord} of a key from a depth on. */
+    long word(int id, int depth) {
+        long second = entries[id * ENTRY + 1];
+        if (!isLong(second)) {
+            return sortWord(entries[id * ENTRY], second, depth);
+        } else if (depth == 0) {
+            return (entries[id * ENTRY] & ~0xffL) | Long.BYTES;
+        }
+        return KeyBytes.sortWord(arena, arenaOffset(second) + depth, arenaKeyLength(second) - depth);
+    }
+
+    /** The {@link KeyBytes#sortWord} of a key that is held in two longs. */
+    static long sortWord(long first, long second, int depth) {
+        int length = (int) (second & 0xff) - 1;
+        if (length <= depth) {
+            return 0;
+        }
+        long eight = depth == 0 ? first : later(first, second & ~0xffL, depth);
+        return (eight & ~0xffL) | Math.min(length - depth, Long.BYTES);
+    }
+
+    /** Eight of the 16 bytes of two words, from 7 or from 14 on. */
+    private static long later(long first, long second, int depth) {
+        int bits = depth * Byte.SIZE;
+        return depth < Long.BYTES ? (first << bits) | (second >>> (Long.SIZE - bits)) : second << (bits - Long.SIZE);
+    }
+}

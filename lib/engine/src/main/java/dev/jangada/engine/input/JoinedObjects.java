@@ -1,0 +1,86 @@
+package dev.jangada.engine.input;
+
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.transform.JoinValue;
+import dev.jangada.planner.transform.KeyGroup;
+import dev.jangada.planner.transform.Pair;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** Merges the same partition of two named data sets, and gives a {@link KeyGroup} for each key that either has. */
+public final class JoinedObjects extends RecordReader {
+    private final ObjectReader passing;
+    private final ObjectReader held;
+    private boolean hasPassing;
+    private boolean hasHeld;
+
+    /** Less than 0 if only the passing one has the present key, more if only the held one does. */
+    private int order;
+
+    /** Of readers of {@link ObjectReader#pairs pairs}. */
+    public JoinedObjects(ObjectReader passing, ObjectReader held) {
+        this.passing = passing;
+        this.held = held;
+    }
+
+    @Override
+    public boolean next() throws IOException, TaskException {
+        if (order <= 0) {
+            hasPassing = passing.next();
+        }
+        if (order >= 0) {
+            hasHeld = held.next();
+        }
+        order = hasPassing && hasHeld
+                ? passing.current().key().compareTo(held.current().key())
+                : hasPassing ? -1 : 1;
+        return hasPassing || hasHeld;
+    }
+
+    private ObjectReader first() {
+        return order < 0 ? passing : held;
+    }
+
+    @Override
+    public Object record() {
+        Pair pair = (Pair) first().record();
+        JoinValue value = new JoinValue(order >= 0, pair.value(), 0);
+        List<Object> values = order == 0
+                ? List.of(value, new JoinValue(false, ((Pair) passing.record()).value(), 0))
+                : List.of(value);
+        return new KeyGroup(pair.key(), values::iterator);
+    }
+
+    @Override
+    public Optional<String> object() {
+        return first().object();
+    }
+
+    @Override
+    public boolean hasLocation() {
+        return false;
+    }
+
+    @Override
+    public long offset() {
+        return 0;
+    }
+
+    @Override
+    public long bytesRead() {
+        return passing.bytesRead() + held.bytesRead();
+    }
+
+    @Override
+    public long fetchedBytes() {
+        return passing.fetchedBytes() + held.fetchedBytes();
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (held) {
+            passing.close();
+        }
+    }
+}

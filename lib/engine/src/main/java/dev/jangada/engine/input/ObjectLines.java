@@ -1,0 +1,81 @@
+package dev.jangada.engine.input;
+
+import dev.jangada.api.text.Utf8;
+import dev.jangada.data.HashPartition;
+import dev.jangada.data.Schemas;
+import dev.jangada.data.Snapshot;
+import dev.jangada.engine.decode.Content;
+import dev.jangada.engine.decode.FileDecoder;
+import dev.jangada.engine.task.InputException;
+import dev.jangada.engine.task.TaskException;
+import java.io.IOException;
+
+/** Reads a partition of a named data set as text: the lines of its files, if that is what its objects are, or else key, tab and value. */
+public final class ObjectLines extends ObjectReader {
+    private static final Utf8 BYTE_ORDER_MARK = Utf8.of("\ufeff");
+
+    private final Schemas schemas;
+    private Utf8 text = new Utf8();
+    private int start;
+    private int end;
+    private long number;
+
+    /** Of a partition. */
+    public ObjectLines(Snapshot snapshot, HashPartition partition) {
+        super(snapshot, snapshot.scan(partition));
+        this.schemas = snapshot.schemas();
+    }
+
+    @Override
+    public boolean next() throws IOException, TaskException {
+        start = end + 1;
+        while (start >= text.length()) {
+            if (!super.next()) {
+                return false;
+            }
+            text = schemas.areFiles()
+                    ? content()
+                    : schemas.line(current()).orElseThrow(() -> noText("has a line break, or a tab within a column"));
+            start = 0;
+            number = 0;
+        }
+        int newline = text.indexOf((byte) '\n', start);
+        end = newline < 0 ? text.length() : newline;
+        number++;
+        return true;
+    }
+
+    private Utf8 content() throws InputException {
+        Utf8 content = current().value();
+        if (!FileDecoder.of(
+                        Content.LINES,
+                        "with the " + object().orElseThrow(),
+                        content.bytes(),
+                        content.offset(),
+                        content.offset() + content.length())
+                .isPlain()) {
+            throw noText("is packed, or is no text in UTF-8");
+        }
+        return content.startsWith(BYTE_ORDER_MARK) ? content.slice(BYTE_ORDER_MARK.length()) : content;
+    }
+
+    private InputException noText(String why) {
+        return new InputException("the job reads lines, but the object with the " + object().orElseThrow() + " " + why
+                + ": read it with load(...) or readDocuments()");
+    }
+
+    @Override
+    public Object record() {
+        return text.slice(start, end);
+    }
+
+    @Override
+    public long offset() {
+        return start;
+    }
+
+    @Override
+    public long lineNumber() {
+        return number;
+    }
+}

@@ -1,0 +1,180 @@
+package dev.jangada.engine.input;
+
+import dev.jangada.api.internal.SplitAffinity;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.data.DataSetAddress;
+import dev.jangada.data.HashPartition;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * Splits as bytes: version 3, then number, source, count, and per range path, display name (each as the length shared with the
+ * one before, and the rest), offset, length, first line, and the file's version in 8 bytes. Numbers are varints of 7 bits, low
+ * ones first. A split of named data sets has its {@link SplitAffinity} instead of the version, and per range address, version, partition,
+ * number of partitions and bytes.
+ */
+final class SplitCodec {
+
+    private static final byte VERSION = 3;
+    /** Of jobs that a worker of before has planned: without a source, and with file versions that say something else. */
+    private static final byte BEFORE = 2;
+    /** Of those that one before that has planned: without file versions, too. */
+    private static final byte FIRST = 1;
+
+    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+
+    private final byte[] bytes;
+    private int at;
+
+    private SplitCodec(byte[] bytes) {
+        this.bytes = bytes;
+    }
+
+    static byte[] encode(Split split) {
+        ByteSink out = new ByteSink(256);
+        if (split.data().isEmpty()) {
+            out.write(VERSION);
+        } else {
+            out.write(SplitAffinity.MARK);
+            out.writeLong(split.data().get(0).partition().start());
+        }
+        writeNumber(out, split.number());
+        writeNumber(out, split.source());
+        writeNumber(out, (long) split.ranges().size() + split.data().size());
+        for (DataRange range : split.data()) {
+            writeFront(out, new byte[0], range.address().toString());
+            writeNumber(out, range.version());
+            writeNumber(out, range.partition().index());
+            writeNumber(out, range.partition().count());
+            writeNumber(out, range.bytes());
+        }
+        byte[] path = new byte[0];
+        byte[] name = new byte[0];
+        for (FileRange range : split.ranges()) {
+            path = writeFront(out, path, range.path());
+            name = writeFront(out, name, range.displayName());
+            writeNumber(out, range.offset());
+            writeNumber(out, range.length());
+            writeNumber(out, range.firstLine());
+            out.writeLong(range.version());
+        }
+        return Arrays.copyOf(out.bytes(), out.length());
+    }
+
+    static Split decode(byte[] bytes) {
+        SplitCodec in = new SplitCodec(bytes);
+        try {
+            Split split = bytes[0] == SplitAffinity.MARK ? in.readData() : in.read();
+            if (in.at != bytes.length) {
+                throw new IllegalArgumentException("not a split: " + (bytes.length - in.at) + " bytes too many");
+            }
+            return split;
+        } catch (IndexOutOfBoundsException e) {
+            throw new IllegalArgumentException("not a split: the bytes end too early", e);
+        }
+    }
+
+    private Split read() {
+        byte version = bytes[at++];
+        if (version < FIRST || version > VERSION) {
+            throw new IllegalArgumentException("not a split of version " + VERSION + ": the version is " + version);
+        }
+        int number = (int) readNumber();
+        int source = version == VERSION ? (int) readNumber() : 0;
+        int count = (int) readNumber();
+        List<FileRange> ranges = new ArrayList<>();
+        byte[] path = new byte[0];
+        byte[] name = new byte[0];
+        for (int i = 0; i < count; i++) {
+            path = readFront(path);
+            name = readFront(name);
+            ranges.add(new FileRange(
+                    text(path), text(name), readNumber(), readNumber(), readNumber(), readFileVersion(version)));
+        }
+
+        return new Split(number, source, ranges);
+    }
+
+    private Split readData() {
+        at = SplitAffinity.BYTES;
+        int number = (int) readNumber();
+        int source = (int) readNumber();
+        List<DataRange> data = new ArrayList<>();
+        for (long left = readNumber(); left > 0; left--) {
+            DataSetAddress address = DataSetAddress.parse(text(readFront(new byte[0])))
+                    .orElseThrow(() -> new IllegalArgumentException("not a split: it names no data set"));
+            data.add(new DataRange(
+                    address, readNumber(), new HashPartition((int) readNumber(), (int) readNumber()), readNumber()));
+        }
+        return new Split(number, source, List.of(), data);
+    }
+
+    private long readFileVersion(byte version) {
+        if (version == FIRST) {
+            return FileRange.ANY_VERSION;
+        }
+        long found = readLong();
+        return version == BEFORE ? FileRange.ANY_VERSION : found;
+    }
+
+    private static String text(byte[] utf8) {
+        return new String(utf8, StandardCharsets.UTF_8);
+    }
+
+    private static byte[] writeFront(ByteSink out, byte[] before, String text) {
+        byte[] now = text.getBytes(StandardCharsets.UTF_8);
+        int mismatch = Arrays.mismatch(before, now);
+        int shared = mismatch < 0 ? now.length : mismatch;
+        writeNumber(out, shared);
+        writeNumber(out, now.length - shared);
+        out.write(now, shared, now.length - shared);
+        return now;
+    }
+
+    private byte[] readFront(byte[] before) {
+        long shared = readNumber();
+        long rest = readNumber();
+        if (shared < 0 || shared > before.length) {
+            throw new IllegalArgumentException("not a split: it shares more of a path than there is");
+        }
+        if (rest < 0 || rest > bytes.length - at) {
+            throw new IllegalArgumentException("not a split: the bytes end too early");
+        }
+        byte[] now = Arrays.copyOf(before, (int) (shared + rest));
+        System.arraycopy(bytes, at, now, (int) shared, (int) rest);
+        at += (int) rest;
+        return now;
+    }
+
+    private static void writeNumber(ByteSink out, long number) {
+        long rest = number;
+        while (rest >>> 7 != 0) {
+            out.write((byte) (rest | 0x80));
+            rest >>>= 7;
+        }
+        out.write((byte) rest);
+    }
+
+    private long readLong() {
+        long number = (long) LONG.get(bytes, at);
+        at += Long.BYTES;
+        return number;
+    }
+
+    private long readNumber() {
+        long number = 0;
+        for (int shift = 0; shift < 64; shift += 7) {
+            byte b = bytes[at++];
+            number |= (b & 0x7fL) << shift;
+            if (b >= 0) {
+                return number;
+            }
+        }
+        throw new IllegalArgumentException("not a split: a number is too long");
+    }
+}

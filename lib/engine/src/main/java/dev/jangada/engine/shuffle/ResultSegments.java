@@ -1,0 +1,60 @@
+package dev.jangada.engine.shuffle;
+
+import dev.jangada.engine.collect.Combiners;
+import dev.jangada.engine.run.RecordCursor;
+import dev.jangada.engine.task.CounterTally;
+import dev.jangada.engine.task.ReduceTask;
+import dev.jangada.engine.task.StepResultParts;
+import dev.jangada.engine.task.TaskCancelledException;
+import dev.jangada.engine.task.TaskEnvironment;
+import dev.jangada.engine.task.TaskException;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.List;
+
+/** A part of each of some results of earlier steps, taken in if it comes over the network. Owned by one thread. */
+public final class ResultSegments implements Closeable {
+    private final StepResultParts.Opened source;
+    private final ShuffledSegments segments;
+
+    private ResultSegments(StepResultParts.Opened source, ShuffledSegments segments) {
+        this.source = source;
+        this.segments = segments;
+    }
+
+    public static ResultSegments open(List<String> steps, int part, TaskEnvironment environment)
+            throws IOException, TaskException {
+        ResultSegments opened = new ResultSegments(
+                environment.steps().open(steps, part),
+                new ShuffledSegments(
+                        new ReduceTask(0, 0, steps.size(), 1),
+                        environment,
+                        Combiners.none(environment.cancellation()),
+                        new CounterTally()));
+        boolean isOpen = false;
+        try {
+            opened.segments.fetchAll(opened.source);
+            isOpen = true;
+            return opened;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new TaskCancelledException("the attempt was interrupted");
+        } finally {
+            if (!isOpen) {
+                opened.close();
+            }
+        }
+    }
+
+    /** The records of each step, as it has left them. */
+    public List<RecordCursor> cursors() throws IOException, TaskException {
+        return segments.cursors();
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (source) {
+            segments.close();
+        }
+    }
+}

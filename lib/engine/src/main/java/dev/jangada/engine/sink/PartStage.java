@@ -1,0 +1,88 @@
+package dev.jangada.engine.sink;
+
+import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.type.Type;
+import dev.jangada.engine.task.CancellationCheck;
+import dev.jangada.engine.task.FailureLatch;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.engine.user.Pipeline;
+import dev.jangada.planner.physical.StepSink;
+import dev.jangada.planner.transform.NamedOutputRecord;
+import dev.jangada.planner.transform.Pair;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the records or pairs that functions give to a part, as the last stage of a pipeline. Owned by one thread. */
+public final class PartStage implements Pipeline.Stage {
+
+    private static final int CHECK_MASK = (1 << 4) - 1;
+
+    private final PartOutput output;
+    private final FailureLatch latch;
+    private final CancellationCheck cancellation;
+    private final @Nullable TextColumn records;
+    private final PartOutput.@Nullable Columns pairs;
+    private final ByteSink key = new ByteSink(64);
+    private final ByteSink value = new ByteSink(256);
+    private final PartOutput.Range range = new PartOutput.Range();
+    private long count;
+    private long bytes;
+
+    public PartStage(StepSink.Parts parts, PartOutput output, FailureLatch latch, CancellationCheck cancellation) {
+        this.output = output;
+        this.latch = latch;
+        this.cancellation = cancellation;
+        ElementTypes written = parts.types().orElse(null);
+        Type<Object> keyType = written == null ? null : written.keyType().orElse(null);
+        this.pairs = written == null || keyType == null ? null : output.columns(keyType, written.valueType());
+        this.records = written == null || keyType != null ? null : output.column(written.valueType());
+    }
+
+    /** How many records or pairs came. */
+    public long count() {
+        return count;
+    }
+
+    /** How many bytes they took. */
+    public long bytes() {
+        return bytes;
+    }
+
+    @Override
+    public void accept(Object record) {
+        count++;
+        try {
+            if ((count & CHECK_MASK) == 0) {
+                cancellation.check();
+            }
+            write(record);
+        } catch (IOException e) {
+            throw latch.record(e);
+        } catch (TaskException e) {
+            throw latch.record(e);
+        }
+    }
+
+    private void write(Object last) throws IOException, TaskException {
+        Object record = last;
+        if (last instanceof NamedOutputRecord named) {
+            output.to(named.output());
+            record = named.element();
+        }
+        if (pairs != null) {
+            Pair pair = (Pair) record;
+            key.clear();
+            pairs.key().type().encode(pair.key(), key);
+            value.clear();
+            pairs.value().type().encode(pair.value(), value);
+            bytes += key.length() + value.length();
+            output.writePair(pairs, key.bytes(), 0, key.length(), range.point(value.bytes(), 0, value.length()));
+        } else if (records != null) {
+            value.clear();
+            records.type().encode(record, value);
+            bytes += value.length();
+            output.writeRecord(records, value.bytes(), 0, value.length());
+        }
+    }
+}

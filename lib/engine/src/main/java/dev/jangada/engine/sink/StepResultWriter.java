@@ -1,0 +1,173 @@
+package dev.jangada.engine.sink;
+
+import dev.jangada.api.function.PairFlatMapFunction;
+import dev.jangada.api.function.TaskContext;
+import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.type.Type;
+import dev.jangada.engine.collect.KeyRanges;
+import dev.jangada.engine.collect.PairCollector;
+import dev.jangada.engine.collect.PairCollectors;
+import dev.jangada.engine.run.RunFile;
+import dev.jangada.engine.run.RunWriter;
+import dev.jangada.engine.run.StoredLocation;
+import dev.jangada.engine.task.Counter;
+import dev.jangada.engine.task.CounterTally;
+import dev.jangada.engine.task.FailureLatch;
+import dev.jangada.engine.task.RecordLocation;
+import dev.jangada.engine.task.TaskEnvironment;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.engine.user.PairEmitter;
+import dev.jangada.engine.user.Pipeline;
+import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.physical.StepSink;
+import dev.jangada.planner.transform.Pair;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** Leaves what a task of a step makes to later steps, in a run file. Owned by one thread. */
+public abstract class StepResultWriter implements Closeable {
+    private static final String FILE = "step-output.run";
+
+    /** An output for a task of a step that does not write the output of its job. */
+    public static StepResultWriter start(PhysicalStep plan, TaskEnvironment environment, CounterTally tally)
+            throws IOException {
+        Path file = environment.workDirectory().resolve(FILE);
+        if (plan.sink() instanceof StepSink.ShuffleOutput sorted) {
+            int partitions = sorted.shuffle()
+                    .partitions(plan.next().orElseThrow().cursor().partitions());
+            PairCollector collector =
+                    PairCollectors.of(sorted.shuffle(), partitions, KeyRanges.NONE, environment, tally);
+            return new ShuffleWriter(sorted, collector, environment, file);
+        }
+        return new MaterializingWriter(
+                ((StepSink.Materialized) plan.sink()).types(), new RunWriter(file), environment, tally);
+    }
+
+    /** Takes records or pairs. */
+    public abstract Pipeline.Stage stage(TaskContext context, FailureLatch latch);
+
+    /** Takes records or pairs that are made from the current record of a reader. */
+    public Pipeline.Stage stage(RecordLocation place, TaskContext context, FailureLatch latch) {
+        return stage(context, latch);
+    }
+
+    /** Completes the file. */
+    public abstract RunFile finish() throws IOException, TaskException;
+
+    /** Partitions and sorts pairs for the grouping of a later step. */
+    private static final class ShuffleWriter extends StepResultWriter {
+        private final StepSink.ShuffleOutput sink;
+        private final PairCollector collector;
+        private final TaskEnvironment environment;
+        private final Path file;
+
+        ShuffleWriter(StepSink.ShuffleOutput sink, PairCollector collector, TaskEnvironment environment, Path file) {
+            this.sink = sink;
+            this.collector = collector;
+            this.environment = environment;
+            this.file = file;
+        }
+
+        @Override
+        public Pipeline.Stage stage(TaskContext context, FailureLatch latch) {
+            PairEmitter emitter = PairEmitter.of(
+                    PairCollectors.encoding(sink.shuffle()), collector, context, environment.cancellation(), latch);
+            PairFlatMapFunction<Object, Object, Object> function = sink.function();
+            return pair -> function.map(pair, emitter);
+        }
+
+        @Override
+        public RunFile finish() throws IOException, TaskException {
+            return collector.finish(file);
+        }
+
+        @Override
+        public void close() throws IOException {
+            collector.close();
+        }
+    }
+
+    /** Keeps records or pairs in the order in which they come. */
+    private static final class MaterializingWriter extends StepResultWriter {
+        private static final int CHECK_MASK = (1 << 8) - 1;
+
+        private final ElementTypes types;
+        private final RunWriter out;
+        private final TaskEnvironment environment;
+        private final CounterTally tally;
+        private final ByteSink key = new ByteSink(64);
+        private final ByteSink value = new ByteSink(256);
+        private final StoredLocation location = new StoredLocation();
+        /** Tells the location of each record, if locations are stored. Only map tasks write such results. */
+        private @Nullable RecordLocation located;
+
+        private long count;
+
+        MaterializingWriter(ElementTypes types, RunWriter out, TaskEnvironment environment, CounterTally tally) {
+            this.types = types;
+            this.out = out;
+            this.environment = environment;
+            this.tally = tally;
+        }
+
+        @Override
+        public Pipeline.Stage stage(RecordLocation place, TaskContext context, FailureLatch latch) {
+            located = types.hasLocations() ? place : null;
+            return stage(context, latch);
+        }
+
+        @Override
+        public Pipeline.Stage stage(TaskContext context, FailureLatch latch) {
+            Type<Object> valueType = types.valueType();
+            if (types.keyType().isEmpty()) {
+                return record -> {
+                    value.clear();
+                    valueType.encode(record, value);
+                    append(latch);
+                };
+            }
+            Type<Object> keyType = types.keyType().get();
+            return element -> {
+                Pair pair = (Pair) element;
+                key.clear();
+                keyType.encode(pair.key(), key);
+                value.clear();
+                valueType.encode(pair.value(), value);
+                append(latch);
+            };
+        }
+
+        private void append(FailureLatch latch) {
+            try {
+                if ((++count & CHECK_MASK) == 0) {
+                    environment.cancellation().check();
+                }
+                if (located != null) {
+                    location.write(located, out);
+                }
+                out.append(key.bytes(), 0, key.length(), value.bytes(), 0, value.length());
+            } catch (IOException e) {
+                throw latch.record(e);
+            } catch (TaskException e) {
+                throw latch.record(e);
+            }
+        }
+
+        @Override
+        public RunFile finish() throws IOException {
+            out.endPartition();
+            RunFile run = out.finish();
+            tally.add(Counter.SPILLED_RECORDS, count);
+            tally.add(Counter.SPILLED_BYTES, run.bytes());
+            return run;
+        }
+
+        @Override
+        public void close() throws IOException {
+            out.close();
+        }
+    }
+}

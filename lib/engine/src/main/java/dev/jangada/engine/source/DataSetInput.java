@@ -1,0 +1,100 @@
+package dev.jangada.engine.source;
+
+import dev.jangada.api.text.Utf8;
+import dev.jangada.data.DataSetAddress;
+import dev.jangada.data.HashPartition;
+import dev.jangada.data.Snapshot;
+import dev.jangada.data.Version;
+import dev.jangada.engine.input.DataRange;
+import dev.jangada.engine.input.Split;
+import dev.jangada.engine.split.MapSampler;
+import dev.jangada.engine.task.TaskEnvironment;
+import dev.jangada.storage.StorageException;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.stream.Stream;
+
+/**
+ * Cuts named data sets that are read together into their partitions.
+ *
+ * @param source the number of the branch
+ * @param dataSets one, or the two of a join
+ * @param keys the only ones that are read; absent for all
+ */
+record DataSetInput(int source, List<Found> dataSets, Optional<SortedSet<Utf8>> keys) implements SourceInput {
+    /** Holds the version of a data set that a job reads. */
+    record Found(DataSetAddress address, Snapshot snapshot) {
+        static Found of(InputPattern input, TaskEnvironment environment) throws StorageException {
+            return new Found(input.dataSet().orElseThrow(), input.snapshot(environment.storage()));
+        }
+
+        DataRange range(HashPartition partition) {
+            return new DataRange(
+                    address,
+                    snapshot.version().id(),
+                    partition,
+                    snapshot.version().bytes() / partition.count());
+        }
+    }
+
+    private Stream<Version> versions() {
+        return dataSets.stream().map(found -> found.snapshot().version());
+    }
+
+    private int partitions() {
+        return versions().mapToInt(Version::partitions).max().orElseThrow();
+    }
+
+    @Override
+    public long bytes() {
+        return versions().mapToLong(Version::bytes).sum();
+    }
+
+    @Override
+    public int files() {
+        return versions().mapToInt(Version::parts).sum();
+    }
+
+    @Override
+    public List<Split> cut(long splitBytes) throws StorageException {
+        if (keys.isPresent()) {
+            dataSets.get(0).snapshot().requireKeys(keys.get());
+        }
+        return wanted().map(this::split).toList();
+    }
+
+    private Stream<HashPartition> wanted() {
+        int count = partitions();
+        return keys.filter(some -> !some.isEmpty())
+                .map(some ->
+                        some.stream().map(key -> HashPartition.of(key, count)).distinct())
+                .orElseGet(() -> HashPartition.all(count).stream());
+    }
+
+    private Split split(HashPartition partition) {
+        return new Split(
+                partition.index(),
+                source,
+                List.of(),
+                dataSets.stream().map(found -> found.range(partition)).toList());
+    }
+
+    @Override
+    public boolean isSampleRepresentative() {
+        return keys.isEmpty();
+    }
+
+    /** A narrow range of hashes is an even sample, while the beginning of a part has the least keys only. */
+    @Override
+    public List<Split> probes() {
+        if (keys.isPresent()) {
+            return wanted().limit(InputFiles.PROBES).map(this::split).toList();
+        }
+        long count = Math.max(
+                versions().mapToLong(Version::records).sum() / MapSampler.PAIRS_PER_PROBE,
+                bytes() / MapSampler.BYTES_PER_PROBE);
+        return List.of(split(new HashPartition(
+                0, (int) Math.min(Integer.MAX_VALUE, Math.max(partitions(), count + 1)))));
+    }
+}

@@ -1,0 +1,148 @@
+package dev.jangada.engine.source;
+
+import dev.jangada.api.internal.KeyBytes;
+import dev.jangada.api.type.Type;
+import dev.jangada.engine.ReduceRunner;
+import dev.jangada.engine.input.RecordReader;
+import dev.jangada.engine.run.GroupCursor;
+import dev.jangada.engine.run.RecordCursor;
+import dev.jangada.engine.run.TwoWayMergeCursor;
+import dev.jangada.engine.shuffle.ResultSegments;
+import dev.jangada.engine.task.FailureLatch;
+import dev.jangada.engine.task.JobContractException;
+import dev.jangada.engine.task.TaskEnvironment;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.engine.user.KeyText;
+import dev.jangada.engine.user.TypedValues;
+import dev.jangada.planner.graph.SourceKind;
+import dev.jangada.planner.transform.JoinValue;
+import dev.jangada.planner.transform.KeyGroup;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** Merges a partition of two results by their keys, and gives the values of each key together. Owned by one thread. */
+final class MergeJoinReader extends RecordReader {
+    private final ResultSegments segments;
+    private final Type<Object> keyType;
+    private final Type.Decoder<Object> keys;
+    private final GroupCursor groups;
+    private final TypedValues values;
+    private final int part;
+    private final int parts;
+    private byte[] previousKey = new byte[0];
+    private int previousKeyLength = -1;
+    /** Equals no key before there is one. */
+    private Object lastKey = this;
+
+    private long count;
+    private long bytes;
+
+    private MergeJoinReader(
+            SourceKind.MergeJoin source,
+            int part,
+            ResultSegments segments,
+            TaskEnvironment environment,
+            FailureLatch latch)
+            throws IOException, TaskException {
+        this.segments = segments;
+        this.part = part;
+        this.parts = environment.steps().count(source.build().step());
+        this.keyType = source.probe().types().keyType().orElseThrow();
+        this.keys = TypedValues.copyingDecoder(keyType);
+        List<RecordCursor> both = segments.cursors();
+        TwoWayMergeCursor merged = new TwoWayMergeCursor(both.get(0), both.get(1));
+        this.groups = new GroupCursor(merged);
+        Type.Decoder<Object> build =
+                TypedValues.copyingDecoder(source.build().types().valueType());
+        Type.Decoder<Object> probe =
+                TypedValues.copyingDecoder(source.probe().types().valueType());
+        this.values = new TypedValues(
+                groups,
+                (encoded, offset, length) -> {
+                    boolean isBuildSide = merged.isFromFirst();
+                    Object value = (isBuildSide ? build : probe).decode(encoded, offset, length);
+                    return new JoinValue(isBuildSide, value, length);
+                },
+                latch,
+                environment.cancellation());
+    }
+
+    static MergeJoinReader open(SourceKind.MergeJoin source, int part, TaskEnvironment environment, FailureLatch latch)
+            throws IOException, TaskException {
+        ResultSegments segments = ResultSegments.open(source.steps(), part, environment);
+        boolean isOpen = false;
+        try {
+            MergeJoinReader input = new MergeJoinReader(source, part, segments, environment, latch);
+            isOpen = true;
+            return input;
+        } finally {
+            if (!isOpen) {
+                segments.close();
+            }
+        }
+    }
+
+    @Override
+    public boolean next() throws IOException, TaskException {
+        if (!groups.nextGroup()) {
+            return false;
+        }
+        checkPartitionAndOrder();
+        count++;
+        bytes += groups.keyLength();
+        return true;
+    }
+
+    /** Equal keys meet only if both results have them in the same partition and in order, as a type must encode a key always alike. */
+    private void checkPartitionAndOrder() throws TaskException {
+        byte[] key = groups.key();
+        int length = groups.keyLength();
+        boolean isInOrder =
+                previousKeyLength < 0 || Arrays.compareUnsigned(previousKey, 0, previousKeyLength, key, 0, length) < 0;
+        if (!isInOrder || KeyBytes.partition(KeyBytes.hash(key, 0, length), parts) != part) {
+            throw new JobContractException(
+                    "the key " + KeyText.of(keyType, key, 0, length)
+                            + " was encoded in another way before: a type must encode equal values alike, whenever it is asked");
+        }
+        if (previousKey.length < length) {
+            previousKey = new byte[Math.max(length, key.length)];
+        }
+        System.arraycopy(key, 0, previousKey, 0, length);
+        previousKeyLength = length;
+    }
+
+    @Override
+    public Object record() {
+        Object key = keys.decode(groups.key(), 0, groups.keyLength());
+        ReduceRunner.checkDiffers(key, lastKey);
+        lastKey = key;
+        return new KeyGroup(key, values.ofGroup());
+    }
+
+    @Override
+    public long bytesRead() {
+        return bytes;
+    }
+
+    @Override
+    public boolean hasLocation() {
+        return false;
+    }
+
+    @Override
+    public Optional<String> object() {
+        return Optional.of("key number " + offset() + " of partition " + part + " of a join");
+    }
+
+    @Override
+    public long offset() {
+        return count - 1;
+    }
+
+    @Override
+    public void close() throws IOException {
+        segments.close();
+    }
+}

@@ -1,0 +1,64 @@
+package dev.jangada.engine.source;
+
+import dev.jangada.engine.input.Split;
+import dev.jangada.engine.task.TaskEnvironment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntSupplier;
+
+/**
+ * Makes splits that are mere numbers, where no input is read.
+ *
+ * @param source the number of the branch
+ * @param count how many there are
+ */
+record NumberedSplits(int source, IntSupplier count) implements SourceInput {
+
+    /** One for each part that steps have left. */
+    static NumberedSplits ofParts(int source, List<String> steps, TaskEnvironment environment) {
+        return new NumberedSplits(source, () -> {
+            List<Integer> counts =
+                    steps.stream().map(environment.steps()::count).distinct().toList();
+            if (counts.size() > 1) {
+                throw new IllegalStateException("results that are read together have " + counts + " parts");
+            }
+            return counts.get(0);
+        });
+    }
+
+    @Override
+    public long bytes() {
+        return 0;
+    }
+
+    @Override
+    public int files() {
+        return 0;
+    }
+
+    @Override
+    public List<Split> cut(long splitBytes) {
+        return some(count.getAsInt());
+    }
+
+    @Override
+    public boolean isSampleRepresentative() {
+        return false;
+    }
+
+    @Override
+    public List<Split> probes() {
+        return some(InputFiles.PROBES);
+    }
+
+    /** At most so many of the numbers, spread evenly. */
+    private List<Split> some(int most) {
+        int all = count.getAsInt();
+        int wanted = Math.min(most, all);
+        List<Split> splits = new ArrayList<>(wanted);
+        for (int i = 0; i < wanted; i++) {
+            splits.add(new Split((int) ((long) i * all / wanted), source, List.of()));
+        }
+        return splits;
+    }
+}

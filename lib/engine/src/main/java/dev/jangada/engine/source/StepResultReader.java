@@ -1,0 +1,116 @@
+package dev.jangada.engine.source;
+
+import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.api.type.Type;
+import dev.jangada.engine.input.RecordReader;
+import dev.jangada.engine.run.RecordCursor;
+import dev.jangada.engine.run.StoredLocation;
+import dev.jangada.engine.shuffle.ResultSegments;
+import dev.jangada.engine.task.TaskEnvironment;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.engine.user.TypedValues;
+import dev.jangada.planner.graph.SourceKind;
+import dev.jangada.planner.transform.Pair;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the records or pairs in one part of what an earlier step has left. Owned by one thread. */
+final class StepResultReader extends RecordReader {
+    private final Type.@Nullable Decoder<Object> keys;
+    private final Type.Decoder<Object> values;
+    private final ResultSegments segments;
+    private final RecordCursor cursor;
+    private final boolean hasLocations;
+    private final StoredLocation location = new StoredLocation();
+    private long count;
+    private long bytes;
+
+    private StepResultReader(ElementTypes types, ResultSegments segments) throws IOException, TaskException {
+        this.keys = types.keyType().map(TypedValues::copyingDecoder).orElse(null);
+        this.values = TypedValues.copyingDecoder(types.valueType());
+        this.hasLocations = types.hasLocations();
+        this.segments = segments;
+        this.cursor = segments.cursors().get(0);
+    }
+
+    /** Opens a part, and takes it in if it comes over the network. */
+    static StepResultReader open(SourceKind.StepResult result, int part, TaskEnvironment environment)
+            throws IOException, TaskException {
+        ResultSegments segments = ResultSegments.open(result.steps(), part, environment);
+        boolean isOpen = false;
+        try {
+            StepResultReader input = new StepResultReader(result.types(), segments);
+            isOpen = true;
+            return input;
+        } finally {
+            if (!isOpen) {
+                segments.close();
+            }
+        }
+    }
+
+    @Override
+    public boolean next() throws IOException, TaskException {
+        boolean isThere = cursor.advance();
+        if (isThere && hasLocations) {
+            location.read(cursor);
+            isThere = cursor.advance();
+        }
+        if (isThere) {
+            count++;
+            bytes += (long) cursor.keyLength() + cursor.valueLength();
+        }
+        return isThere;
+    }
+
+    @Override
+    public Object record() {
+        Object value = values.decode(cursor.bytes(), cursor.valueOffset(), cursor.valueLength());
+        return keys == null
+                ? value
+                : new Pair(keys.decode(cursor.bytes(), cursor.keyOffset(), cursor.keyLength()), value);
+    }
+
+    /** The record as it is encoded. */
+    RecordCursor encoded() {
+        return cursor;
+    }
+
+    @Override
+    public long bytesRead() {
+        return bytes;
+    }
+
+    @Override
+    public boolean hasLocation() {
+        return location.hasLocation();
+    }
+
+    @Override
+    public @Nullable String fileOrNull() {
+        return location.fileOrNull();
+    }
+
+    @Override
+    public long offset() {
+        return hasLocation() ? location.offset() : count - 1;
+    }
+
+    @Override
+    public long lineNumber() {
+        return location.lineNumber();
+    }
+
+    @Override
+    public Optional<String> object() {
+        return hasLocation()
+                ? Optional.empty()
+                : Optional.of("record " + offset() + " of what an earlier step has left");
+    }
+
+    @Override
+    public void close() throws IOException {
+        segments.close();
+    }
+}

@@ -1,0 +1,52 @@
+package dev.jangada.engine.source;
+
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.data.Schemas;
+import dev.jangada.engine.input.DataRange;
+import dev.jangada.engine.input.JoinedObjects;
+import dev.jangada.engine.input.ObjectReader;
+import dev.jangada.engine.input.RecordReader;
+import dev.jangada.engine.input.Split;
+import dev.jangada.engine.task.FailureLatch;
+import dev.jangada.engine.task.TaskEnvironment;
+import dev.jangada.planner.graph.SourceKind;
+import dev.jangada.planner.physical.MapBranch;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Reads the named data sets that a definition loads.
+ *
+ * @param kinds one, or the passing and the held one of a join
+ */
+record StoredSource(List<SourceKind.Stored> kinds) implements RecordSource {
+    @Override
+    public List<SourceInput> find(int number, MapBranch branch, SplitRequest request, TaskEnvironment environment)
+            throws IOException {
+        List<DataSetInput.Found> dataSets = new ArrayList<>();
+        for (SourceKind.Stored kind : kinds) {
+            InputPattern input = request.inputs().stream()
+                    .filter(each -> each.name().equals(kind.input()))
+                    .findFirst()
+                    .orElseThrow(() -> new JobDefinitionException("the job loads '" + kind.name()
+                            + "' here, and did not where it was submitted: let define depend on its arguments alone"));
+            DataSetInput.Found found = DataSetInput.Found.of(input, environment);
+            found.snapshot().as(Schemas.of(kind.types()));
+            dataSets.add(found);
+        }
+        return List.of(new DataSetInput(number, dataSets, kinds.get(0).keys()));
+    }
+
+    @Override
+    public RecordReader open(Split split, TaskEnvironment environment, FailureLatch latch) throws IOException {
+        List<ObjectReader> readers = new ArrayList<>();
+        for (DataRange range : split.data()) {
+            readers.add(ObjectReader.pairs(
+                    range.open(environment.storage(), environment.cache()),
+                    range.partition(),
+                    kinds.get(readers.size())));
+        }
+        return readers.size() == 1 ? readers.get(0) : new JoinedObjects(readers.get(0), readers.get(1));
+    }
+}

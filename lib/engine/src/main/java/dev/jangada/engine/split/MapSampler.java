@@ -1,0 +1,110 @@
+package dev.jangada.engine.split;
+
+import dev.jangada.api.function.PairFlatMapFunction;
+import dev.jangada.api.function.TaskContext;
+import dev.jangada.engine.collect.PairCollectors;
+import dev.jangada.engine.input.RecordReader;
+import dev.jangada.engine.input.Split;
+import dev.jangada.engine.source.RecordSource;
+import dev.jangada.engine.task.CounterTally;
+import dev.jangada.engine.task.FailureLatch;
+import dev.jangada.engine.task.TaskEnvironment;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.engine.task.UserCodeException;
+import dev.jangada.engine.user.LocatedTaskContext;
+import dev.jangada.engine.user.PairEmitter;
+import dev.jangada.engine.user.PairEmitter.PairConsumer;
+import dev.jangada.engine.user.Pipeline;
+import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.physical.MapBranch;
+import java.io.IOException;
+
+/** Runs the map side of a step on a bounded sample of its input. */
+public final class MapSampler {
+
+    /** The most pairs taken from one probe. */
+    public static final int PAIRS_PER_PROBE = 2000;
+    /** Enough for all of a cut; a packed file, which cannot be cut, is sampled at its start. */
+    public static final long BYTES_PER_PROBE = 1 << 20;
+
+    private MapSampler() {}
+
+    /**
+     * Gives the pairs of a small split to {@code pairs}.
+     *
+     * @return how many bytes of the input were read for them
+     */
+    static long run(PhysicalStep plan, Split probe, PairConsumer pairs, TaskEnvironment environment)
+            throws IOException, TaskException {
+        environment.cancellation().check();
+        CounterTally discarded = new CounterTally();
+        return discarded.counting(plan.graph(), () -> run(plan, probe, pairs, environment, discarded));
+    }
+
+    private static long run(
+            PhysicalStep plan, Split probe, PairConsumer pairs, TaskEnvironment environment, CounterTally tally)
+            throws IOException, TaskException {
+        MapBranch branch = plan.branches().get(probe.source());
+        try (FailureLatch latch = new FailureLatch();
+                RecordReader reader = RecordSource.of(branch.source()).open(probe, environment, latch)) {
+            TaskContext context = new LocatedTaskContext(reader, tally, latch);
+            LimitingConsumer consumer = new LimitingConsumer(pairs);
+            PairEmitter emitter = PairEmitter.of(
+                    PairCollectors.encoding(plan.shuffle().orElseThrow()),
+                    consumer,
+                    context,
+                    environment.cancellation(),
+                    latch);
+            PairFlatMapFunction<Object, Object, Object> function =
+                    branch.function().orElseThrow();
+            Pipeline.Stage first =
+                    Pipeline.of(branch.transforms(), record -> function.map(record, emitter), context, latch);
+            while (consumer.taken < PAIRS_PER_PROBE && reader.bytesRead() < BYTES_PER_PROBE && reader.next()) {
+                accept(reader, first, latch);
+            }
+            latch.end();
+            return reader.bytesRead();
+        }
+    }
+
+    private static void accept(RecordReader reader, Pipeline.Stage first, FailureLatch latch)
+            throws IOException, TaskException {
+        try {
+            first.accept(reader.record());
+        } catch (Exception | StackOverflowError | LinkageError e) {
+            // A sample does without it; the map task that meets it fails as it should, or skips it.
+            latch.check();
+        } catch (Throwable e) {
+            latch.check();
+            throw UserCodeException.of("the map function failed at " + LocatedTaskContext.describe(reader), e);
+        }
+        latch.check();
+    }
+
+    /** Passes the first pairs of a probe on. */
+    private static final class LimitingConsumer implements PairConsumer {
+        private final PairConsumer pairs;
+        private int taken;
+
+        LimitingConsumer(PairConsumer pairs) {
+            this.pairs = pairs;
+        }
+
+        @Override
+        public void add(byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength)
+                throws IOException, TaskException {
+            if (taken < PAIRS_PER_PROBE) {
+                taken++;
+                pairs.add(key, keyOffset, keyLength, value, valueOffset, valueLength);
+            }
+        }
+
+        @Override
+        public void addLong(byte[] key, int keyOffset, int keyLength, long value) throws IOException, TaskException {
+            if (taken < PAIRS_PER_PROBE) {
+                taken++;
+                pairs.addLong(key, keyOffset, keyLength, value);
+            }
+        }
+    }
+}

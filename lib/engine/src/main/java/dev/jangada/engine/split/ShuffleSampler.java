@@ -1,0 +1,112 @@
+package dev.jangada.engine.split;
+
+import dev.jangada.engine.input.Split;
+import dev.jangada.engine.source.SourceInput;
+import dev.jangada.engine.task.TaskEnvironment;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.engine.user.KeyText;
+import dev.jangada.engine.user.PairEmitter;
+import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.shuffle.ShuffleSpec;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Counts sampled pairs by their keys. */
+final class ShuffleSampler implements PairEmitter.PairConsumer {
+    /** Longer ones are not remembered: they are rarely those that many pairs have. */
+    private static final int MAX_KEY_BYTES = 1024;
+    /** Functions that are slow are better called on a cluster. */
+    private static final long TIMEOUT_NANOS = 5_000_000_000L;
+
+    private final ShuffleSpec spec;
+    /** By what of an encoded key makes its group; the array of a buffer has all of the first one. */
+    private final Map<ByteBuffer, Count> groups = new HashMap<>();
+
+    private final Count all = new Count();
+    private final Count bytes = new Count();
+
+    private ShuffleSampler(ShuffleSpec spec) {
+        this.spec = spec;
+    }
+
+    /** Samples what maps send as it is. */
+    static Optional<ShuffleEstimate> sample(PhysicalStep plan, List<SourceInput> inputs, TaskEnvironment environment)
+            throws IOException, TaskException {
+        boolean isSentAsItIs =
+                plan.shuffle().filter(each -> !each.combinesOnMapSide()).isPresent();
+        if (!isSentAsItIs || !plan.mergedSteps().isEmpty() || !plan.deterministic()) {
+            return Optional.empty();
+        }
+        long start = System.nanoTime();
+        ShuffleSampler pairs = new ShuffleSampler(plan.shuffle().get().spec());
+        for (SourceInput input : inputs) {
+            if (!input.isSampleRepresentative()) {
+                return Optional.empty();
+            }
+            long read = 0;
+            for (Split probe : input.probes()) {
+                if (System.nanoTime() - start > TIMEOUT_NANOS) {
+                    return Optional.empty();
+                }
+                read += MapSampler.run(plan, probe, pairs, environment);
+            }
+            pairs.extrapolate((double) input.bytes() / Math.max(1, read));
+        }
+        return pairs.estimate();
+    }
+
+    /** What was sampled of the present input, and how much all inputs before have, about. */
+    private static final class Count {
+        private long sampled;
+        private double estimated;
+
+        private void extrapolate(double times) {
+            estimated += times * sampled;
+            sampled = 0;
+        }
+    }
+
+    /** Ends an input that is so many times as long as what was read of it. */
+    private void extrapolate(double times) {
+        all.extrapolate(times);
+        bytes.extrapolate(times);
+        groups.values().forEach(group -> group.extrapolate(times));
+    }
+
+    /** What follows for all inputs; empty if there were no pairs. */
+    private Optional<ShuffleEstimate> estimate() {
+        return groups.entrySet().stream()
+                .max(Comparator.comparingDouble(group -> group.getValue().estimated))
+                .map(common -> {
+                    byte[] key = common.getKey().array();
+                    return new ShuffleEstimate(
+                            (long) bytes.estimated,
+                            KeyText.of(spec.keyType(), key, 0, key.length),
+                            common.getValue().estimated / all.estimated);
+                });
+    }
+
+    @Override
+    public void add(byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength) {
+        all.sampled++;
+        bytes.sampled += keyLength + valueLength;
+        if (keyLength <= MAX_KEY_BYTES) {
+            int length = spec.secondarySort()
+                    .map(ordered -> ordered.groupLength(key, keyOffset, keyLength))
+                    .orElse(keyLength);
+            byte[] whole = Arrays.copyOfRange(key, keyOffset, keyOffset + keyLength);
+            groups.computeIfAbsent(ByteBuffer.wrap(whole, 0, length), absent -> new Count()).sampled++;
+        }
+    }
+
+    @Override
+    public void addLong(byte[] key, int keyOffset, int keyLength, long value) {
+        add(key, keyOffset, keyLength, key, 0, Long.BYTES);
+    }
+}

@@ -1,0 +1,97 @@
+package dev.jangada.engine.task;
+
+import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.graph.CounterNames;
+import dev.jangada.planner.graph.CountingScope;
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The counts of a running task. Owned by the task's thread. */
+public final class CounterTally {
+
+    private final Map<Counter, Long> counts = new EnumMap<>(Counter.class);
+    private final Map<String, long[]> user = new HashMap<>();
+
+    /** Adds to one of the engine's counts; for sums over many records, not for each of them. */
+    public void add(Counter counter, long n) {
+        counts.merge(counter, n, Long::sum);
+    }
+
+    /**
+     * Adds to one of the user's counts.
+     *
+     * @throws IllegalArgumentException beyond the limits, also those of a {@code long}
+     */
+    public void addUser(String name, long n) {
+        long[] count = user.get(name);
+        if (count == null) {
+            count = define(name);
+        }
+        long sum = count[0] + n;
+        if (((count[0] ^ sum) & (n ^ sum)) < 0) {
+            throw new IllegalArgumentException("counter '" + name + "' stands at " + count[0] + " and cannot take " + n
+                    + " more: it would leave the range of a long");
+        }
+        count[0] = sum;
+    }
+
+    private long[] define(String name) {
+        CounterNames.rejectionReason(name, user.size()).ifPresent(refusal -> {
+            throw new IllegalArgumentException(refusal);
+        });
+        long[] count = new long[1];
+        user.put(name, count);
+        return count;
+    }
+
+    /** The part of a task that calls the program's functions. */
+    @FunctionalInterface
+    public interface Work<R> {
+        /** Runs it in the calling thread. */
+        R run() throws IOException, TaskException;
+    }
+
+    /**
+     * Runs work while the counters of {@code job.counter(name)} add to this tally.
+     *
+     * @throws JobContractException if an addition was refused, even if the program caught the exception
+     */
+    public <R> R counting(JobGraph graph, Work<R> work) throws IOException, TaskException {
+        try (CountingScope scope = CountingScope.open(graph, this::addUser)) {
+            R result;
+            try {
+                result = work.run();
+            } catch (UserCodeException e) {
+                check(scope); // No record is at fault, so none must be skipped.
+                throw e;
+            }
+            check(scope);
+            return result;
+        }
+    }
+
+    private static void check(CountingScope scope) throws JobContractException {
+        Optional<String> failure = scope.failure();
+        if (failure.isPresent()) {
+            throw new JobContractException(failure.get());
+        }
+    }
+
+    /** The counts so far. */
+    public Counters snapshot() {
+        SortedMap<String, Long> builtIn = new TreeMap<>();
+        counts.forEach((counter, count) -> {
+            if (count != 0) {
+                builtIn.put(counter.label(), count);
+            }
+        });
+        SortedMap<String, Long> named = new TreeMap<>();
+        user.forEach((name, count) -> named.put(name, count[0]));
+        return new Counters(builtIn, named);
+    }
+}

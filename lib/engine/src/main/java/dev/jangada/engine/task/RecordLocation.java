@@ -1,0 +1,28 @@
+package dev.jangada.engine.task;
+
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Locates the current input record; implemented by readers. */
+public interface RecordLocation {
+
+    /** Whether the record has a location in an input. The result of a grouping or a join has none. */
+    default boolean hasLocation() {
+        return true;
+    }
+
+    /** The file as the user knows it, or null in a generated source. */
+    @Nullable
+    String fileOrNull();
+
+    /** The byte offset of the record; in a generated source, its number. */
+    long offset();
+
+    /** The number of the line, or 0 when it is not known. */
+    long lineNumber();
+
+    /** How messages name a record that is not from a file or a generated source, such as an object of a named data set. */
+    default Optional<String> object() {
+        return Optional.empty();
+    }
+}

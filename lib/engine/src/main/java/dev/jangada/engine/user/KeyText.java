@@ -1,0 +1,22 @@
+package dev.jangada.engine.user;
+
+import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.type.Type;
+
+/** Keys as messages show them. */
+public final class KeyText {
+
+    private KeyText() {}
+
+    /** An encoded key as text, in quotes, shortened when it is long. */
+    public static String of(Type<Object> type, byte[] bytes, int offset, int length) {
+        ByteSink sink = new ByteSink(64);
+        try {
+            type.render(bytes, offset, length, sink);
+        } catch (RuntimeException e) {
+            return "(which cannot be shown: " + e + ")";
+        }
+        return PrintableText.quoted(sink.bytes(), 0, sink.length());
+    }
+}

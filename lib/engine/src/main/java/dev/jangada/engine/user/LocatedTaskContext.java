@@ -1,0 +1,83 @@
+package dev.jangada.engine.user;
+
+import dev.jangada.api.function.TaskContext;
+import dev.jangada.engine.task.CounterTally;
+import dev.jangada.engine.task.FailureLatch;
+import dev.jangada.engine.task.JobContractException;
+import dev.jangada.engine.task.RecordLocation;
+
+/** The context of map functions: the place that a reader is at, and counters. */
+public final class LocatedTaskContext implements TaskContext {
+
+    private final RecordLocation location;
+    private final CounterTally tally;
+    private final FailureLatch latch;
+
+    /** Tells a place and counts into a tally. */
+    public LocatedTaskContext(RecordLocation location, CounterTally tally, FailureLatch latch) {
+        this.latch = latch;
+        this.location = location;
+        this.tally = tally;
+    }
+
+    @Override
+    public String file() {
+        checkLocation("file()");
+        String file = location.fileOrNull();
+        if (file == null) {
+            throw new IllegalStateException("file() is not known: the source of the job is generated");
+        }
+        return file;
+    }
+
+    @Override
+    public long offset() {
+        checkLocation("offset()");
+        return location.offset();
+    }
+
+    @Override
+    public long lineNumber() {
+        checkLocation("lineNumber()");
+        long line = location.lineNumber();
+        if (line == 0) {
+            throw new IllegalStateException("lineNumber() is not known: read with readNumberedText()");
+        }
+        return line;
+    }
+
+    @Override
+    public void count(String name, long n) {
+        count(name, n, tally, latch);
+    }
+
+    private void checkLocation(String method) {
+        latch.checkThread();
+        if (!location.hasLocation()) {
+            throw UnlocatedTaskContext.noLocation(method);
+        }
+    }
+
+    /** Counts for user code. Beyond the limits the job fails, whatever that code makes of the exception. */
+    static void count(String name, long n, CounterTally tally, FailureLatch latch) {
+        latch.checkThread();
+        try {
+            tally.addUser(name, n);
+        } catch (IllegalArgumentException e) {
+            throw latch.record(new JobContractException(String.valueOf(e.getMessage())));
+        }
+    }
+
+    /** The place as messages show it. */
+    public static String describe(RecordLocation location) {
+        if (location.object().isPresent()) {
+            return location.object().get();
+        }
+        String file = location.fileOrNull();
+        if (file == null) {
+            return "record " + location.offset() + " of the generated source";
+        }
+        String line = location.lineNumber() == 0 ? "" : ", line " + location.lineNumber();
+        return "file " + file + ", byte offset " + location.offset() + line;
+    }
+}

@@ -1,0 +1,244 @@
+package dev.jangada.engine.user;
+
+import dev.jangada.api.function.Emitter;
+import dev.jangada.api.function.TaskContext;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Type;
+import dev.jangada.engine.task.CancellationCheck;
+import dev.jangada.engine.task.FailureLatch;
+import dev.jangada.engine.task.TaskException;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** Encodes the pairs that user code emits and hands them on. Owned by the task's thread. */
+public sealed class PairEmitter implements Emitter<Object, Object> permits TextCountEmitter {
+
+    private static final int CHECK_EVERY = 1 << 4;
+
+    private final Type<Object> keyType;
+    private final Type<Object> valueType;
+    private final boolean textKey;
+    private final boolean viewKey;
+    private final boolean viewValue;
+    private final boolean longValue;
+    private final ValueMode mode;
+    private final PairConsumer consumer;
+    private final TaskContext context;
+    private final CancellationCheck cancellation;
+    private final FailureLatch latch;
+    private final ByteSink keySink = new ByteSink(64);
+    private final ByteSink valueSink = new ByteSink(64);
+    private long records;
+    private long bytes;
+
+    /** Names the treatment of values. */
+    public enum ValueMode {
+        /** They are encoded by their type. */
+        ENCODED,
+        /** They are long numbers, taken as such. */
+        NUMBER,
+        /** They do not matter: each counts one. */
+        COUNT
+    }
+
+    /** Takes encoded pairs. */
+    public interface PairConsumer {
+        /** Takes a pair. */
+        void add(byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength)
+                throws IOException, TaskException;
+
+        /** Takes a pair whose value is a {@link Type#LONG}. */
+        void addLong(byte[] key, int keyOffset, int keyLength, long value) throws IOException, TaskException;
+    }
+
+    /**
+     * Names the form of pairs.
+     *
+     * @param keyType the declared type of keys
+     * @param valueType the declared type of values
+     * @param mode what is done with values
+     */
+    public record PairEncoding(Type<Object> keyType, Type<Object> valueType, ValueMode mode) {}
+
+    /** Makes one that hands pairs of a form to a taker; failures of the taker are kept in a latch. */
+    public static PairEmitter of(
+            PairEncoding form,
+            PairConsumer consumer,
+            TaskContext context,
+            CancellationCheck cancellation,
+            FailureLatch latch) {
+        return (Object) form.keyType() == Type.TEXT && form.mode() != ValueMode.ENCODED
+                ? new TextCountEmitter(form, consumer, context, cancellation, latch)
+                : new PairEmitter(form, consumer, context, cancellation, latch);
+    }
+
+    PairEmitter(
+            PairEncoding form,
+            PairConsumer consumer,
+            TaskContext context,
+            CancellationCheck cancellation,
+            FailureLatch latch) {
+        this.keyType = form.keyType();
+        this.valueType = form.valueType();
+        this.mode = form.mode();
+        Object key = keyType;
+        Object value = valueType;
+        this.viewKey = key == Type.TEXT;
+        this.viewValue = value == Type.TEXT;
+        this.textKey = viewKey || key == Type.STRING;
+        this.longValue = value == Type.LONG;
+        this.consumer = consumer;
+        this.context = context;
+        this.cancellation = cancellation;
+        this.latch = latch;
+    }
+
+    /** How many pairs were emitted. */
+    public long records() {
+        return records;
+    }
+
+    /** How many bytes their encoded keys and values had. */
+    public long bytes() {
+        return bytes;
+    }
+
+    @Override
+    public TaskContext context() {
+        return context;
+    }
+
+    @Override
+    public void emit(Object key, Object value) {
+        latch.checkThread();
+        if (viewKey && key instanceof Utf8 view) {
+            emitValue(view.bytes(), view.offset(), view.length(), value);
+            return;
+        }
+        keySink.clear();
+        encode(keyType, key, "key", keySink);
+        emitValue(keySink.bytes(), 0, keySink.length(), value);
+    }
+
+    @Override
+    public void emit(Object key, int value) {
+        latch.checkThread();
+        if (viewKey && key instanceof Utf8 view) {
+            emitNumber(view.bytes(), view.offset(), view.length(), value);
+            return;
+        }
+        keySink.clear();
+        encode(keyType, key, "key", keySink);
+        emitNumber(keySink.bytes(), 0, keySink.length(), value);
+    }
+
+    @Override
+    public void emit(Utf8 key, long value) {
+        latch.checkThread();
+        requireTextKey();
+        emitNumber(key.bytes(), key.offset(), key.length(), value);
+    }
+
+    @Override
+    public void emit(String key, long value) {
+        latch.checkThread();
+        requireTextKey();
+        keySink.clear();
+        keySink.writeUtf8(key);
+        emitNumber(keySink.bytes(), 0, keySink.length(), value);
+    }
+
+    @Override
+    public void emit(long key, long value) {
+        latch.checkThread();
+        keySink.clear();
+        keyType.encodeLong(key, keySink);
+        emitNumber(keySink.bytes(), 0, keySink.length(), value);
+    }
+
+    private void requireTextKey() {
+        if (!textKey) {
+            throw new IllegalArgumentException(
+                    "emit with a text key needs a key of type TEXT or STRING, not " + keyType.name());
+        }
+    }
+
+    /** Only raw types and unchecked casts get a wrong object past the compiler. */
+    private static void encode(Type<Object> type, Object given, String what, ByteSink sink) {
+        try {
+            type.encode(given, sink);
+        } catch (ClassCastException | NullPointerException e) {
+            throw given == null || e instanceof ClassCastException ? mismatch(given, what, type.name(), e) : e;
+        }
+    }
+
+    private static long number(Object value) {
+        if (value instanceof Long number) {
+            return number;
+        }
+        throw mismatch(value, "value", Type.LONG.name(), null);
+    }
+
+    private static IllegalArgumentException mismatch(
+            @Nullable Object given, String what, String type, @Nullable RuntimeException cause) {
+        return new IllegalArgumentException(
+                "emit was given " + (given == null ? "null" : "an object of " + given.getClass()) + " as a " + what
+                        + ", which the job declares to be " + type,
+                cause);
+    }
+
+    private void emitValue(byte[] key, int offset, int length, Object value) {
+        if (mode != ValueMode.ENCODED) {
+            take(key, offset, length, mode == ValueMode.COUNT ? 1 : number(value));
+        } else if (viewValue && value instanceof Utf8 view) {
+            takeEncoded(key, offset, length, view.bytes(), view.offset(), view.length());
+        } else {
+            valueSink.clear();
+            encode(valueType, value, "value", valueSink);
+            takeEncoded(key, offset, length, valueSink.bytes(), 0, valueSink.length());
+        }
+    }
+
+    private void emitNumber(byte[] key, int offset, int length, long value) {
+        if (mode == ValueMode.COUNT) {
+            take(key, offset, length, 1);
+        } else if (longValue) {
+            take(key, offset, length, value);
+        } else {
+            valueSink.clear();
+            valueType.encodeLong(value, valueSink);
+            takeEncoded(key, offset, length, valueSink.bytes(), 0, valueSink.length());
+        }
+    }
+
+    /** Hands on an encoded key with a number that is taken as such. */
+    final void take(byte[] key, int offset, int length, long value) {
+        try {
+            consumer.addLong(key, offset, length, value);
+            count(length + Long.BYTES);
+        } catch (IOException e) {
+            throw latch.record(e);
+        } catch (TaskException e) {
+            throw latch.record(e);
+        }
+    }
+
+    private void takeEncoded(byte[] key, int offset, int length, byte[] value, int valueOffset, int valueLength) {
+        try {
+            consumer.add(key, offset, length, value, valueOffset, valueLength);
+            count((long) length + valueLength);
+        } catch (IOException e) {
+            throw latch.record(e);
+        } catch (TaskException e) {
+            throw latch.record(e);
+        }
+    }
+
+    private void count(long size) throws TaskException {
+        bytes += size;
+        if ((++records & (CHECK_EVERY - 1)) == 0) {
+            cancellation.check();
+        }
+    }
+}

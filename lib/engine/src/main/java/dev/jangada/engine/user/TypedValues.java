@@ -1,0 +1,131 @@
+package dev.jangada.engine.user;
+
+import dev.jangada.api.function.Values;
+import dev.jangada.api.type.RecordType;
+import dev.jangada.api.type.Type;
+import dev.jangada.engine.run.GroupCursor;
+import dev.jangada.engine.run.RecordCursor;
+import dev.jangada.engine.task.CancellationCheck;
+import dev.jangada.engine.task.FailureLatch;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.shuffle.SumType;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.NoSuchElementException;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The values of the groups of a cursor as user code sees them: each stays what it is when the next one is taken. */
+public final class TypedValues {
+
+    private static final int CHECK_EVERY = 1 << 4;
+    /** Their decoders make copies anyway. */
+    private static final Set<Type<?>> COPIED = Set.of(
+            Type.STRING,
+            Type.LONG,
+            Type.DOUBLE,
+            Type.BYTES,
+            Type.of(Integer.class),
+            Type.of(Boolean.class),
+            Type.of(Instant.class));
+
+    private final GroupCursor groups;
+    private final Type.Decoder<Object> decoder;
+    private final FailureLatch latch;
+    private final CancellationCheck cancellation;
+    private @Nullable Group current;
+    private long taken;
+
+    /** Makes the values of all groups of a cursor, one group after the other. */
+    public TypedValues(GroupCursor groups, Type<Object> type, FailureLatch latch, CancellationCheck cancellation) {
+        this(groups, copyingDecoder(type), latch, cancellation);
+    }
+
+    /** Makes them by a decoder whose values last. */
+    public TypedValues(
+            GroupCursor groups, Type.Decoder<Object> decoder, FailureLatch latch, CancellationCheck cancellation) {
+        this.groups = groups;
+        this.decoder = decoder;
+        this.latch = latch;
+        this.cancellation = cancellation;
+    }
+
+    /** A decoder whose values do not change when the bytes that it was given do. */
+    public static Type.Decoder<Object> copyingDecoder(Type<Object> type) {
+        Type.Decoder<Object> decoder = type.decoder();
+        return COPIED.contains(type) || (Object) type instanceof RecordType<?> || (Object) type instanceof SumType
+                ? decoder
+                : (bytes, offset, length) ->
+                        decoder.decode(Arrays.copyOfRange(bytes, offset, offset + length), 0, length);
+    }
+
+    /** The values of the group that the cursor is at; those of earlier ones can't be used any more. */
+    public Values<Object> ofGroup() {
+        current = new Group();
+        return current;
+    }
+
+    /** An object of its own for each group, so that one that user code has kept gives no values of another key. */
+    private final class Group implements Values<Object> {
+        private boolean iterated;
+
+        @Override
+        public Iterator<Object> iterator() {
+            checkUse();
+            if (iterated) {
+                throw new IllegalStateException("the values of a key can be iterated only once: keep what you need");
+            }
+            iterated = true;
+            return new Cursor(this);
+        }
+
+        private void checkUse() {
+            latch.checkThread();
+            if (current != this) {
+                throw new IllegalStateException(
+                        "the values of a key are there only while the function is called with them: keep what you need");
+            }
+        }
+    }
+
+    private final class Cursor implements Iterator<Object> {
+        private final Group group;
+
+        Cursor(Group group) {
+            this.group = group;
+        }
+
+        @Override
+        public boolean hasNext() {
+            group.checkUse();
+            try {
+                return groups.hasNextValue();
+            } catch (IOException e) {
+                throw latch.record(e);
+            } catch (TaskException e) {
+                throw latch.record(e);
+            }
+        }
+
+        @Override
+        public Object next() {
+            group.checkUse();
+            try {
+                if (!groups.nextValue()) {
+                    throw new NoSuchElementException("the key has no more values");
+                }
+                if ((++taken & (CHECK_EVERY - 1)) == 0) {
+                    cancellation.check();
+                }
+            } catch (IOException e) {
+                throw latch.record(e);
+            } catch (TaskException e) {
+                throw latch.record(e);
+            }
+            RecordCursor record = groups.record();
+            return decoder.decode(record.bytes(), record.valueOffset(), record.valueLength());
+        }
+    }
+}

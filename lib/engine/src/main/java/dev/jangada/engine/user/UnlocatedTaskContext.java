@@ -1,0 +1,47 @@
+package dev.jangada.engine.user;
+
+import dev.jangada.api.function.TaskContext;
+import dev.jangada.engine.task.CounterTally;
+import dev.jangada.engine.task.FailureLatch;
+import java.util.function.ObjLongConsumer;
+
+/** The context of combine and reduce functions: counters, but no place in the input. */
+public final class UnlocatedTaskContext implements TaskContext {
+
+    private final ObjLongConsumer<String> counters;
+
+    /** Counts into a tally. */
+    public UnlocatedTaskContext(CounterTally tally, FailureLatch latch) {
+        this.counters = (name, n) -> LocatedTaskContext.count(name, n, tally, latch);
+    }
+
+    /** Counts into another context. */
+    public UnlocatedTaskContext(TaskContext other) {
+        this.counters = other::count;
+    }
+
+    @Override
+    public String file() {
+        throw noLocation("file()");
+    }
+
+    @Override
+    public long offset() {
+        throw noLocation("offset()");
+    }
+
+    @Override
+    public long lineNumber() {
+        throw noLocation("lineNumber()");
+    }
+
+    @Override
+    public void count(String name, long n) {
+        counters.accept(name, n);
+    }
+
+    static IllegalStateException noLocation(String method) {
+        return new IllegalStateException(
+                method + " is not known after a grouping or a join: a key's values come from many places");
+    }
+}

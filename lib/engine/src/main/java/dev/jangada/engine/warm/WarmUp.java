@@ -1,0 +1,236 @@
+package dev.jangada.engine.warm;
+
+import dev.jangada.api.Arguments;
+import dev.jangada.api.DataSet;
+import dev.jangada.api.JobBuilder;
+import dev.jangada.api.JobDefinition;
+import dev.jangada.api.KeyedDataSet;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Type;
+import dev.jangada.engine.MapResult;
+import dev.jangada.engine.MapRunner;
+import dev.jangada.engine.MapTask;
+import dev.jangada.engine.ReduceRunner;
+import dev.jangada.engine.SequentialJob;
+import dev.jangada.engine.input.Split;
+import dev.jangada.engine.run.Extent;
+import dev.jangada.engine.run.RunFile;
+import dev.jangada.engine.source.InputPattern;
+import dev.jangada.engine.source.SplitRequest;
+import dev.jangada.engine.split.SplitPlan;
+import dev.jangada.engine.split.SplitPlanner;
+import dev.jangada.engine.task.CancellationCheck;
+import dev.jangada.engine.task.ProgressSink;
+import dev.jangada.engine.task.ReduceTask;
+import dev.jangada.engine.task.Segment;
+import dev.jangada.engine.task.TaskCancelledException;
+import dev.jangada.engine.task.TaskEnvironment;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.PhysicalStep;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Runs small jobs through the engine in a JVM that waits for its first real one, so that reading, splitting into words,
+ * aggregating, sorting, merging and writing are compiled by then, and so is what programs of several steps need. It takes some
+ * seconds of CPU.
+ */
+public final class WarmUp {
+    private static final int ROUNDS = 8;
+    private static final int TEXT_BYTES = 4 << 20;
+    private static final int RECORDS = 20_000;
+    private static final int RECORD_BYTES = 100;
+    private static final int KEY_BYTES = 10;
+    private static final int WORDS = 20_000;
+    private static final int LINKS = 30_000;
+    private static final int PAGES = 10_000;
+    private static final int PARTITIONS = 3;
+    private static final long MEMORY = 64L << 20;
+
+    private final Path directory;
+    private final CancellationCheck check;
+
+    private WarmUp(Path directory, BooleanSupplier goOn) {
+        this.directory = directory;
+        this.check = () -> {
+            if (!goOn.getAsBoolean()) {
+                throw new TaskCancelledException("there is real work");
+            }
+        };
+    }
+
+    /**
+     * Runs in the calling thread until all is compiled, as far as is known, or it is told to stop.
+     *
+     * @param directory where its run files lie while it runs
+     * @param goOn asked often
+     * @throws TaskException when the engine fails, which nothing depends on
+     */
+    public static void run(Path directory, BooleanSupplier goOn) throws IOException, TaskException {
+        WarmUp warmUp = new WarmUp(directory, goOn);
+        MemoryStorage text = new MemoryStorage(text());
+        MemoryStorage records = new MemoryStorage(records());
+        try {
+            MemoryStorage links = new MemoryStorage(links());
+            for (int round = 0; round < ROUNDS; round++) {
+                warmUp.job(WarmUp::countWords, text);
+                warmUp.job(WarmUp::sortRecords, records);
+                warmUp.job(WarmUp::countWords, text);
+                warmUp.job(WarmUp::countStrings, text);
+                warmUp.steps(WarmUp::rankPages, links);
+            }
+        } catch (TaskCancelledException e) {
+            // it is done when it is not wanted any more
+        }
+    }
+
+    private static void countWords(JobBuilder job) {
+        job.readText()
+                .map(Type.TEXT, Type.LONG, (line, out) -> {
+                    for (Utf8 word : line.words()) {
+                        out.emit(word, 1);
+                    }
+                })
+                .sum()
+                .writeText();
+    }
+
+    private static void countStrings(JobBuilder job) {
+        job.readText()
+                .map(Type.STRING, Type.LONG, (line, out) -> {
+                    for (String word : line.toString().split(" ")) {
+                        out.emit(word, 1);
+                    }
+                })
+                .sum()
+                .writeText();
+    }
+
+    private static void sortRecords(JobBuilder job) {
+        job.readFixed(RECORD_BYTES)
+                .map(Type.TEXT, Type.TEXT, (bytes, out) -> out.emit(bytes.slice(0, KEY_BYTES), bytes))
+                .totalOrder()
+                .sorted()
+                .writeRaw();
+    }
+
+    record Link(String from, String to, double weight) {}
+
+    /** Joins, sums and a loop. */
+    private static void rankPages(JobBuilder job) {
+        DataSet<Link> links = job.readTsv(Link.class);
+        KeyedDataSet<String, Link> byPage = links.keyBy(Link::from).first();
+        links.keyBy(Link::to)
+                .join(byPage, (link, other) -> new Link(other.to(), link.from(), link.weight()))
+                .values()
+                .keyBy(Link::from)
+                .mapValues(Link::weight)
+                .sum()
+                .iterate(2, (ranks, round) -> {
+                    KeyedDataSet<String, Double> given = byPage.join(
+                                    ranks, (link, rank) -> new Link(link.to(), link.from(), rank))
+                            .values()
+                            .keyBy(Link::from)
+                            .mapValues(Link::weight)
+                            .sum();
+                    return ranks.leftJoin(given, (old, sum) -> old / 2 + sum.orElse(0.0));
+                })
+                .writeText();
+    }
+
+    private static byte[] links() {
+        SplittableRandom random = new SplittableRandom(3);
+        StringBuilder links = new StringBuilder();
+        for (int i = 0; i < LINKS; i++) {
+            links.append("page").append(random.nextInt(PAGES)).append("\tpage").append(random.nextInt(PAGES));
+            links.append('\t').append(random.nextDouble()).append('\n');
+        }
+        return links.toString().getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Words of which few are frequent, as in natural text. */
+    private static byte[] text() {
+        SplittableRandom random = new SplittableRandom(1);
+        byte[][] words = new byte[WORDS][];
+        for (int i = 0; i < WORDS; i++) {
+            byte[] word = new byte[2 + random.nextInt(9)];
+            for (int k = 0; k < word.length; k++) {
+                word[k] = (byte) ('a' + random.nextInt(26));
+            }
+            words[i] = word;
+        }
+        byte[] text = new byte[TEXT_BYTES];
+        int at = 0;
+        for (int n = 1; ; n++) {
+            double place = random.nextDouble();
+            byte[] word = words[(int) (place * place * place * WORDS)];
+            if (at + word.length + 1 > text.length) {
+                return text;
+            }
+            System.arraycopy(word, 0, text, at, word.length);
+            at += word.length;
+            text[at++] = (byte) (n % 12 == 0 ? '\n' : ' ');
+        }
+    }
+
+    private static byte[] records() {
+        byte[] records = new byte[RECORDS * RECORD_BYTES];
+        new SplittableRandom(2).nextBytes(records);
+        return records;
+    }
+
+    private void steps(JobDefinition definition, MemoryStorage storage) throws IOException, TaskException {
+        SplitRequest request = new SplitRequest(List.of(new InputPattern("*", "*")), PARTITIONS, 1 << 20, 1);
+        TaskEnvironment environment =
+                new TaskEnvironment(directory, MEMORY, storage, storage, ProgressSink.NONE, check);
+        new SequentialJob(environment, request, UnaryOperator.identity())
+                .run(() -> JobGraph.of(definition, Arguments.none()));
+    }
+
+    private void job(JobDefinition definition, MemoryStorage storage) throws IOException, TaskException {
+        PhysicalStep plan = PhysicalStep.of(definition, Arguments.none());
+        SplitRequest request = new SplitRequest(List.of(new InputPattern("*", "*")), PARTITIONS, 1 << 20, 1);
+        TaskEnvironment environment =
+                new TaskEnvironment(directory, MEMORY, storage, storage, ProgressSink.NONE, check);
+        SplitPlan planned = SplitPlanner.plan(plan, request, environment);
+        List<RunFile> runs = new ArrayList<>();
+        try {
+            for (Split split : planned.splits()) {
+                MapTask task = new MapTask(split.number(), 0, split, PARTITIONS, planned.ranges());
+                MapResult mapped = MapRunner.run(plan, task, environment);
+                Path kept = directory.resolve("map-" + split.number() + ".run");
+                runs.add(RunFile.move(mapped.run().orElseThrow(), kept));
+            }
+            for (int partition = 0; partition < PARTITIONS; partition++) {
+                reduce(plan, partition, runs, environment);
+            }
+        } finally {
+            for (RunFile run : runs) {
+                Files.deleteIfExists(run.path());
+            }
+        }
+    }
+
+    private static void reduce(PhysicalStep plan, int partition, List<RunFile> runs, TaskEnvironment environment)
+            throws TaskException {
+        int[] next = {0};
+        ReduceTask task = new ReduceTask(partition, 0, runs.size(), PARTITIONS);
+        ReduceRunner.run(
+                plan,
+                task,
+                () -> {
+                    int map = next[0]++;
+                    Extent extent = runs.get(map).extent(partition);
+                    return new Segment.InFile(map, runs.get(map).path(), extent.offset(), extent.length());
+                },
+                environment);
+    }
+}

@@ -1,0 +1,135 @@
+package dev.jangada.engine;
+
+import dev.jangada.api.Arguments;
+import dev.jangada.api.JobDefinition;
+import dev.jangada.data.PartCache;
+import dev.jangada.engine.source.InputPattern;
+import dev.jangada.engine.source.SplitRequest;
+import dev.jangada.engine.task.CancellationCheck;
+import dev.jangada.engine.task.Counters;
+import dev.jangada.engine.task.ProgressSink;
+import dev.jangada.engine.task.Segment;
+import dev.jangada.engine.task.SkipMode;
+import dev.jangada.engine.task.StepResultParts;
+import dev.jangada.engine.task.TaskEnvironment;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.JobGraph;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+
+/** Runs a whole job in one thread, with the knobs that tests turn. */
+public final class LocalJob {
+
+    private final JobDefinition definition;
+    private final InMemoryStorage storage;
+    private final Path work;
+    private final List<InputPattern> inputs = new ArrayList<>();
+    private int reducers = 1;
+    private long splitBytes;
+    private long memory = 64 << 20;
+    private boolean streamed;
+    private long shuffleSeed;
+    private int steps;
+    private SkipMode skipMode = SkipMode.OFF;
+    private CancellationCheck cancellation = CancellationCheck.NEVER;
+
+    public LocalJob(JobDefinition definition, InMemoryStorage storage, Path work) {
+        this.definition = definition;
+        this.storage = storage;
+        this.work = work;
+    }
+
+    /** Gives a file by a name that the definition has for it; without this, all files are read. */
+    LocalJob input(String name, String file) {
+        inputs.add(new InputPattern(name, file, file));
+        return this;
+    }
+
+    public LocalJob reducers(int number) {
+        reducers = number;
+        return this;
+    }
+
+    public LocalJob splitBytes(long bytes) {
+        splitBytes = bytes;
+        return this;
+    }
+
+    public LocalJob memory(long bytes) {
+        memory = bytes;
+        return this;
+    }
+
+    /** Segments come as streams and in random order, instead of as files and in order. */
+    public LocalJob streamed(long seed) {
+        streamed = true;
+        shuffleSeed = seed;
+        return this;
+    }
+
+    /** Leaves these records out, in every task. */
+    LocalJob skip(long... positions) {
+        skipMode = new SkipMode(
+                Arrays.stream(positions).boxed().collect(Collectors.toUnmodifiableSet()), SkipMode.Listener.NONE);
+        return this;
+    }
+
+    LocalJob cancellation(CancellationCheck check) {
+        cancellation = check;
+        return this;
+    }
+
+    /** Runs the job and returns the sum of the counters; the output is in the storage. */
+    public Counters run() throws TaskException, IOException {
+        List<InputPattern> read = inputs.isEmpty() ? List.of(new InputPattern("*", "*")) : inputs;
+        SplitRequest request = new SplitRequest(read, reducers, splitBytes, 2);
+        TaskEnvironment environment = new TaskEnvironment(
+                work,
+                memory,
+                storage,
+                storage.area(),
+                ProgressSink.NONE,
+                cancellation,
+                skipMode,
+                StepResultParts.NONE,
+                PartCache.NONE);
+        SequentialJob job = new SequentialJob(environment, request, this::deliver);
+        job.run(() -> JobGraph.of(definition, Arguments.none()));
+        steps = job.steps();
+        return job.counters();
+    }
+
+    /** How many steps the job took. */
+    int steps() {
+        return steps;
+    }
+
+    private List<Segment> deliver(List<Segment> files) {
+        if (!streamed) {
+            return files;
+        }
+        List<Segment> streams = new ArrayList<>();
+        for (Segment each : files) {
+            Segment.InFile file = (Segment.InFile) each;
+            try {
+                byte[] all = Files.readAllBytes(file.file());
+                int start = (int) file.offset();
+                byte[] bytes = Arrays.copyOfRange(all, start, start + (int) file.length());
+                streams.add(new Segment.Streamed(file.mapIndex(), bytes.length, new ByteArrayInputStream(bytes)));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        Collections.shuffle(streams, new Random(shuffleSeed));
+        return streams;
+    }
+}

@@ -1,0 +1,98 @@
+package dev.jangada.engine;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.api.Arguments;
+import dev.jangada.api.JobDefinition;
+import dev.jangada.engine.task.Counters;
+import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.graph.OutputFormat;
+import dev.jangada.testing.LocalResult;
+import dev.jangada.testing.LocalRun;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Random programs of one step give the same bytes, in the same order, through the engine and in {@link LocalRun}. Programs of several
+ * steps are in {@code programs.DifferentialSimTest}.
+ */
+class LocalRunSimTest {
+    private static final int SEEDS = Boolean.getBoolean("test.nightly") ? 200 : 60;
+
+    @TempDir
+    private Path work;
+
+    static IntStream seeds() {
+        return IntStream.range(0, SEEDS);
+    }
+
+    private static String lines(Random random) {
+        StringBuilder lines = new StringBuilder();
+        for (int i = random.nextInt(40); i > 0; i--) {
+            lines.append((char) ('a' + random.nextInt(2))).append((char) ('a' + random.nextInt(3)));
+            lines.append('\t').append(10 + random.nextInt(90)).append('\n');
+        }
+        return lines.toString();
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void theEngineGivesTheSame(int seed) throws Exception {
+        JobDefinition program = new RandomProgram(seed);
+        PhysicalStep plan = PhysicalStep.of(program, Arguments.none());
+        Random random = new Random(-seed);
+        Map<String, String> inputs = new TreeMap<>();
+        LocalRun local = LocalRun.of(program);
+        for (String name : plan.inputNames().names()) {
+            String lines = lines(random);
+            inputs.put(name, lines);
+            local.file(name + "=f" + name, lines);
+        }
+        LocalResult expected = local.run();
+        String text = new String(expected.bytes(), ISO_8859_1);
+
+        InMemoryStorage one = storage(inputs);
+        Counters counters =
+                job(program, one, inputs, "one").splitBytes(random.nextInt(100)).run();
+        assertThat(one.output()).isEqualTo(text);
+        expected.counters()
+                .forEach((name, count) ->
+                        assertThat(counters.user(name)).as(name).isEqualTo(count));
+
+        InMemoryStorage three = storage(inputs);
+        job(program, three, inputs, "three")
+                .reducers(3)
+                .streamed(seed)
+                .splitBytes(20)
+                .run();
+        if (plan.output() != OutputFormat.RAW) {
+            assertThat(sorted(three.output())).isEqualTo(sorted(text));
+        }
+    }
+
+    private static InMemoryStorage storage(Map<String, String> inputs) {
+        InMemoryStorage storage = new InMemoryStorage();
+        inputs.forEach((name, lines) -> storage.with("f" + name, lines));
+        return storage;
+    }
+
+    private LocalJob job(JobDefinition program, InMemoryStorage storage, Map<String, String> inputs, String name) {
+        LocalJob job = new LocalJob(program, storage, work.resolve(name)).memory(0);
+        inputs.keySet().forEach(input -> job.input(input, "f" + input));
+        return job;
+    }
+
+    private static String sorted(String text) {
+        String[] lines = text.split("\n", -1);
+        Arrays.sort(lines);
+        return String.join("\n", lines);
+    }
+}

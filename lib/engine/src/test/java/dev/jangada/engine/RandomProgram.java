@@ -1,0 +1,178 @@
+package dev.jangada.engine;
+
+import static dev.jangada.api.type.Type.LONG;
+import static dev.jangada.api.type.Type.STRING;
+
+import dev.jangada.api.DataSet;
+import dev.jangada.api.Document;
+import dev.jangada.api.JobBuilder;
+import dev.jangada.api.JobDefinition;
+import dev.jangada.api.KeyedDataSet;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Type;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+/**
+ * Draws a definition from a seed: one or two sources with steps, a union, a grouping, a join or none, and a way to write. It reads
+ * the inputs {@code a} and perhaps {@code b}, whose lines have a word of two letters, a tab and a number of two digits.
+ */
+record RandomProgram(int seed) implements JobDefinition {
+    private static final int LINE = 5;
+    /** So many of the groupings give the same in whatever order the values of a key come. */
+    private static final int WITHOUT_ORDER = 13;
+
+    private static final int GROUPINGS = 19;
+
+    record Item(String word, long number) {}
+
+    record Both(long mine, long its) {}
+
+    @Override
+    public void define(JobBuilder job) {
+        Random random = new Random(seed);
+        DataSet<Item> items = steps(source(job, random, "a"), random);
+        boolean isUnion = random.nextInt(4) == 0;
+        if (isUnion) {
+            items = steps(items.union(steps(source(job, random, "b"), random)), random);
+        }
+        int shape = random.nextInt(6);
+        if (shape == 0) {
+            writeRecords(items, random);
+        } else if (shape == 1 && !isUnion) {
+            join(numbers(items, random), numbers(steps(source(job, random, "b"), random), random), random);
+        } else {
+            int grouping = random.nextInt(isUnion ? WITHOUT_ORDER : GROUPINGS);
+            write(group(numbers(items, random), grouping), random);
+        }
+    }
+
+    private static DataSet<Item> source(JobBuilder job, Random random, String name) {
+        return switch (random.nextInt(6)) {
+            case 0 -> job.readText(name).map(RandomProgram::item);
+            case 1 -> job.readFixed(LINE, name).map(record -> item(record.slice(0, LINE)));
+            case 2 -> job.readDocuments(name).flatMap(RandomProgram::items);
+            case 3 ->
+                job.readNumberedText(name).flatMap(Type.record(Item.class), (line, out) -> {
+                    out.context().count("lines", 1);
+                    long place =
+                            1000 * out.context().lineNumber() + out.context().offset();
+                    out.emit(new Item(out.context().file() + line.slice(0, 1), place));
+                });
+            default -> job.readTsv(Item.class, name);
+        };
+    }
+
+    private static Item item(Utf8 line) {
+        return new Item(line.slice(0, 2).toString(), line.slice(3).parseLong());
+    }
+
+    private static List<Item> items(Document document) {
+        List<Item> items = new ArrayList<>();
+        for (Utf8 line : document.content().split('\n')) {
+            if (!line.isEmpty()) {
+                items.add(item(line));
+            }
+        }
+        return items;
+    }
+
+    private static DataSet<Item> steps(DataSet<Item> items, Random random) {
+        long number = 2L + random.nextInt(5);
+        return switch (random.nextInt(7)) {
+            case 0 -> items.filter(item -> item.number() % number != 0);
+            case 1 -> items.map(item -> new Item(item.word(), item.number() - number));
+            case 2 -> items.flatMap(item -> List.of(item, new Item(item.word().substring(1), number)));
+            case 3 ->
+                items.flatMap(Type.record(Item.class), (item, out) -> {
+                    out.context().count("odd", item.number() & 1);
+                    out.emit(item);
+                });
+            default -> items;
+        };
+    }
+
+    private static KeyedDataSet<String, Long> numbers(DataSet<Item> items, Random random) {
+        return random.nextBoolean()
+                ? items.keyBy(Item::word).mapValues(Item::number)
+                : items.map(STRING, LONG, (item, out) -> out.emit(item.word(), item.number()));
+    }
+
+    private static KeyedDataSet<String, ?> group(KeyedDataSet<String, Long> numbers, int grouping) {
+        return switch (grouping) {
+            case 0 -> numbers.sum();
+            case 1 -> numbers.min();
+            case 2 -> numbers.max();
+            case 3 -> numbers.count();
+            case 4 -> numbers.average();
+            case 5 -> numbers.top(2);
+            case 6 -> numbers.top(2, number -> number % 10);
+            case 7 -> numbers.reduce(Long::sum);
+            case 8 ->
+                numbers.partitionBy((word, partitions) -> word.length() % partitions)
+                        .sum();
+            case 9 ->
+                numbers.combine((word, some, out) -> out.emit(sum(some)))
+                        .reduce(STRING, LONG, (word, some, out) -> out.emit(word + "!", sum(some)));
+            case 10 -> numbers.totalOrder().sorted();
+            case 11 -> numbers.sorted();
+            case 12 -> numbers.sortedBy(number -> number % 3);
+            case 13 -> numbers.first();
+            case 14 -> numbers.sortedBy(number -> number % 3).first();
+            case 15 -> numbers.sortedBy(number -> number % 3).mapGroups((word, some) -> joined(some));
+            case 16 -> numbers.mapGroups((word, some) -> joined(some));
+            case 17 -> numbers.flatMapGroups((word, some) -> List.of(word, joined(some)));
+            case 18 -> numbers.mapValues(String::valueOf).reduce((a, b) -> a + b);
+            default -> throw new IllegalArgumentException("there is no grouping " + grouping);
+        };
+    }
+
+    private static void join(KeyedDataSet<String, Long> mine, KeyedDataSet<String, Long> its, Random random) {
+        switch (random.nextInt(4)) {
+            case 0 -> write(mine.join(its, Both::new), random);
+            case 1 -> write(mine.leftJoin(its, (a, b) -> a - b.orElse(1000L)), random);
+            case 2 -> write(mine.flatJoin(its, (a, b) -> a < b ? List.of(a, b) : List.of()), random);
+            default -> write(mine.cogroup(its, (a, b) -> joined(a) + b), random);
+        }
+    }
+
+    private static long sum(Iterable<Long> numbers) {
+        long sum = 0;
+        for (long number : numbers) {
+            sum += number;
+        }
+        return sum;
+    }
+
+    private static String joined(Iterable<Long> numbers) {
+        StringBuilder text = new StringBuilder();
+        numbers.forEach(number -> text.append(number).append(','));
+        return text.toString();
+    }
+
+    private static void writeRecords(DataSet<Item> items, Random random) {
+        switch (random.nextInt(7)) {
+            case 0 -> items.distinct().writeText();
+            case 1 -> items.count().writeText();
+            case 2 -> items.sortedBy(Item::number).writeText();
+            case 3 -> items.top(3, Item::number).writeText();
+            case 4 -> items.map(Item::word).writeRaw();
+            case 5 -> items.keyBy(Item::number).writeText();
+            default -> items.writeText();
+        }
+    }
+
+    private static <V> void write(KeyedDataSet<String, V> pairs, Random random) {
+        switch (random.nextInt(9)) {
+            case 0 -> pairs.writeKeys();
+            case 1 -> pairs.writeValues();
+            case 2 -> pairs.writeRaw();
+            case 3 -> pairs.discard();
+            case 4 -> pairs.filter((word, value) -> word.contains("a")).writeText();
+            case 5 -> pairs.map((word, value) -> value + ":" + word).writeText();
+            case 6 -> pairs.keys().filter(word -> word.contains("b")).writeText();
+            default -> pairs.writeText();
+        }
+    }
+}

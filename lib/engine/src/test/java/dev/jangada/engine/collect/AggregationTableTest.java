@@ -1,0 +1,130 @@
+package dev.jangada.engine.collect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.api.internal.KeyBytes;
+import dev.jangada.planner.shuffle.Aggregator;
+import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class AggregationTableTest {
+
+    /** Keys that differ in length only, in a zero at the end, or beyond what an entry holds. */
+    private static byte[] key(Random random) {
+        byte[] key = new byte[random.nextInt(random.nextInt(8) == 0 ? 40 : 18)];
+        for (int i = 0; i < key.length; i++) {
+            key[i] = (byte) (random.nextInt(3) - 1);
+        }
+        return key;
+    }
+
+    private static byte[] key(AggregationTable table, int id) {
+        byte[] key = new byte[table.length(id) + Long.BYTES];
+        for (int at = 0; at < table.length(id); at += KeyBytes.SORT_BYTES) {
+            KeyBytes.putWord(key, at, table.word(id, at));
+        }
+        return Arrays.copyOf(key, table.length(id));
+    }
+
+    private static String text(byte[] key) {
+        return new String(key, StandardCharsets.ISO_8859_1);
+    }
+
+    @Test
+    void matchesAReferenceMap() {
+        long seed = 20261217;
+        System.out.println("AggregationTableTest seed " + seed);
+        Random random = new Random(seed);
+        AggregationTable table = new AggregationTable();
+        for (int round = 0; round < 40; round++) {
+            table.reset(Aggregator.SUM, 1, 64 << 20);
+            Map<String, Long> expected = new TreeMap<>();
+            for (int i = random.nextInt(30_000); i > 0; i--) {
+                byte[] key = key(random);
+                byte[] within = Arrays.copyOf(key, key.length + random.nextInt(20));
+                assertThat(table.add(within, 0, key.length, i)).isTrue();
+                expected.merge(text(key), (long) i, Long::sum);
+            }
+            table.flush();
+            table.moveTogether();
+            Map<String, Long> found = new TreeMap<>();
+            for (int id = 0; id < table.size(); id++) {
+                assertThat(found.put(text(key(table, id)), table.value(id))).isNull();
+            }
+            assertThat(found).isEqualTo(expected);
+        }
+    }
+
+    /** Values of all sizes and both signs; the sums are looked at only where they could become too large. */
+    @Test
+    void sumsAreExactOrRefused() {
+        Random random = new Random(61);
+        AggregationTable table = new AggregationTable();
+        int refused = 0;
+        for (int round = 0; round < 300; round++) {
+            table.reset(Aggregator.SUM, 1, 1 << 20);
+            int shift = random.nextInt(12);
+            Map<String, BigInteger> sums = new TreeMap<>();
+            boolean isBeyond = false;
+            boolean isRefused = false;
+            try {
+                for (int i = 0; i < 2_000 && !isBeyond; i++) {
+                    byte[] key = {(byte) random.nextInt(3)};
+                    long value = random.nextLong() >> (random.nextInt(50) == 0 ? shift : Math.max(shift, 10));
+                    BigInteger sum = sums.merge(text(key), BigInteger.valueOf(value), BigInteger::add);
+                    isBeyond = sum.bitLength() >= Long.SIZE;
+                    table.add(key, 0, key.length, value);
+                }
+                table.flush();
+            } catch (ArithmeticException e) {
+                isRefused = true;
+                refused++;
+            }
+            assertThat(isRefused).isEqualTo(isBeyond);
+            table.moveTogether();
+            for (int id = 0; !isRefused && id < table.size(); id++) {
+                assertThat(table.value(id))
+                        .isEqualTo(sums.getOrDefault(text(key(table, id)), BigInteger.ZERO)
+                                .longValueExact());
+            }
+        }
+        assertThat(refused).isBetween(20, 280);
+    }
+
+    @Test
+    void keysAreSortedByTheirBytes() {
+        Random random = new Random(5);
+        AggregationTable table = new AggregationTable();
+        table.reset(Aggregator.SUM, 1, 1 << 20);
+        for (int i = 0; i < 500; i++) {
+            byte[] key = key(random);
+            table.add(key, 0, key.length, 1);
+        }
+        table.flush();
+        table.moveTogether();
+        int[] ids = IntStream.range(0, table.size()).toArray();
+        new KeySorter().sort(ids, 0, ids.length, table);
+        assertThat(IntStream.of(ids).mapToObj(id -> key(table, id)).toList())
+                .isSortedAccordingTo(Arrays::compareUnsigned);
+    }
+
+    @Test
+    void requestsASpillWhenItsBudgetIsExhausted() {
+        AggregationTable table = new AggregationTable();
+        table.reset(Aggregator.SUM, 1, 1 << 20);
+        byte[] key = new byte[Long.BYTES];
+        long added = 0;
+        do {
+            KeyBytes.putWord(key, 0, added++);
+        } while (table.add(key, 0, key.length, 1));
+        assertThat(added).isBetween(4_000L, 40_000L);
+        table.clear();
+        assertThat(table.add(key, 0, key.length, 1)).isTrue();
+    }
+}

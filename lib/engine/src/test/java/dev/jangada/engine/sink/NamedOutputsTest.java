@@ -1,0 +1,128 @@
+package dev.jangada.engine.sink;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.jangada.api.JobDefinition;
+import dev.jangada.engine.InMemoryStorage;
+import dev.jangada.engine.LocalJob;
+import dev.jangada.engine.task.Counter;
+import dev.jangada.engine.task.Counters;
+import dev.jangada.engine.task.OutputException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Records go to the output that a function names for them, whatever the order and number of names. */
+class NamedOutputsTest {
+    private static final long SEED = 56;
+
+    record User(String name, String country) {}
+
+    @TempDir
+    private Path work;
+
+    private final InMemoryStorage storage = new InMemoryStorage();
+
+    private Counters run(JobDefinition job, long splitBytes) throws Exception {
+        return new LocalJob(job, storage, work)
+                .reducers(3)
+                .splitBytes(splitBytes)
+                .run();
+    }
+
+    private Map<String, String> texts() {
+        Map<String, String> texts = new TreeMap<>();
+        storage.parts().forEach((name, bytes) -> texts.put(name, new String(bytes, StandardCharsets.UTF_8)));
+        return texts;
+    }
+
+    @Test
+    void eachTaskWritesAFileForEachOfItsNames() throws Exception {
+        storage.with("a", "ana\tBR\nbob\tDE\neve\tBR\n").with("b", "tom\tPT\n").with("c", "");
+
+        Counters counters = run(job -> job.readTsv(User.class).writeTextBy(User::country), 21);
+
+        assertThat(texts())
+                .isEqualTo(Map.of(
+                        "BR/part-m-00000", "ana\tBR\neve\tBR\n",
+                        "DE/part-m-00000", "bob\tDE\n",
+                        "PT/part-m-00001", "tom\tPT\n"));
+        assertThat(counters.builtIn())
+                .containsEntry(Counter.OUTPUT_RECORDS.label(), 4L)
+                .containsEntry(Counter.OUTPUT_BYTES.label(), 28L);
+    }
+
+    @Test
+    void pairsAreNamedByKeyAndValueAfterAnyReduce() throws Exception {
+        storage.with("a", "ana\tBR\nbob\tDE\neve\tBR\n");
+
+        run(
+                job -> job.readTsv(User.class)
+                        .map(User::country)
+                        .count()
+                        .writeTextBy((country, users) -> users > 1 ? "many" : "one-" + country),
+                0);
+
+        assertThat(texts().values()).containsExactly("BR\t2\n", "DE\t1\n");
+        assertThat(texts().keySet())
+                .satisfiesExactly(
+                        name -> assertThat(name).startsWith("many/part-r-"),
+                        name -> assertThat(name).startsWith("one-DE/part-r-"));
+    }
+
+    /** More than is held before it is written, from names that come in any order, of very different sizes. */
+    @Test
+    void largeBuffersAreFlushedEarly() throws Exception {
+        Random random = new Random(SEED);
+        Map<String, StringBuilder> expected = new TreeMap<>();
+        StringBuilder input = new StringBuilder();
+        for (int i = 0; i < 30_000; i++) {
+            int name = (int) (random.nextDouble() * random.nextDouble() * 300);
+            String line = "x".repeat(random.nextInt(2_000)) + "\t" + name + "\n";
+            input.append(line);
+            expected.computeIfAbsent(name + "/part-m-00000", absent -> new StringBuilder())
+                    .append(line);
+        }
+        storage.with("a", input.toString());
+
+        run(job -> job.readTsv(User.class).writeTextBy(User::country), 1L << 40);
+
+        Map<String, String> texts = new TreeMap<>();
+        expected.forEach((name, text) -> texts.put(name, text.toString()));
+        assertThat(texts().equals(texts)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "..", "a/b", "_SUCCESS"})
+    void invalidOutputNameFailsTheJob(String name) {
+        storage.with("a", "ana\n");
+
+        assertThatThrownBy(() -> run(job -> job.readText().writeTextBy(line -> name), 0))
+                .isInstanceOf(OutputException.class)
+                .hasMessageContaining("names an output '" + name + "', which can't be, since it ");
+        assertThat(storage.parts()).isEmpty();
+    }
+
+    @Test
+    void aTaskHasTenThousandNamesAndNoMore() throws Exception {
+        StringBuilder lines = new StringBuilder();
+        for (int i = 0; i < NamedOutputs.MOST; i++) {
+            lines.append(i).append('\n');
+        }
+        storage.with("a", lines.toString());
+        JobDefinition job = plan -> plan.readText().writeTextBy(line -> line.toString());
+        run(job, 1L << 40);
+        assertThat(storage.parts()).hasSize(NamedOutputs.MOST);
+
+        storage.with("a", lines + "one more\n");
+        assertThatThrownBy(() -> run(job, 1L << 40))
+                .hasMessageContaining("more than 10000 outputs in one task, such as 'one more'");
+    }
+}

@@ -1,0 +1,72 @@
+package dev.jangada.planner;
+
+import dev.jangada.api.Arguments;
+import dev.jangada.api.JobDefinition;
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.planner.transform.Throwables;
+
+/** Runs the definitions of jobs, and says in one sentence why one can't be run. */
+final class DefinitionRunner {
+    private DefinitionRunner() {}
+
+    static JobGraph run(JobDefinition definition, Arguments arguments) {
+        GraphBuilder builder = new GraphBuilder(arguments);
+        try {
+            definition.define(builder);
+        } catch (JobDefinitionException e) {
+            throw e;
+        } catch (Throwable e) {
+            throw Throwables.inDefinition(
+                    "the define method of " + definition.getClass().getName() + " failed", e);
+        }
+        if (!arguments.unknown().isEmpty()) {
+            throw new JobDefinitionException(unknownArgument(arguments));
+        }
+        return builder.graph();
+    }
+
+    static JobGraph run(Class<?> definitionClass, Arguments arguments) {
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        thread.setContextClassLoader(definitionClass.getClassLoader());
+        try {
+            return runInstance(definitionClass, arguments);
+        } finally {
+            thread.setContextClassLoader(before);
+        }
+    }
+
+    private static JobGraph runInstance(Class<?> definitionClass, Arguments arguments) {
+        String name = definitionClass.getName();
+        if (!JobDefinition.class.isAssignableFrom(definitionClass)) {
+            throw new JobDefinitionException("class " + name + " is not a job: it does not implement JobDefinition");
+        }
+        return run(instantiate(definitionClass), arguments);
+    }
+
+    private static JobDefinition instantiate(Class<?> definitionClass) {
+        String name = definitionClass.getName();
+        try {
+            var constructor = definitionClass.getDeclaredConstructor();
+            constructor.setAccessible(true);
+            return (JobDefinition) constructor.newInstance();
+        } catch (NoSuchMethodException e) {
+            throw new JobDefinitionException(
+                    definitionClass.isHidden()
+                            ? "a lambda that captures variables cannot be a job: pass their values as arguments"
+                            : "class " + name
+                                    + " needs a constructor without parameters (and, if nested, must be static)",
+                    e);
+        } catch (ReflectiveOperationException | RuntimeException | Error e) {
+            Throwable cause = e.getCause() == null ? e : e.getCause();
+            throw Throwables.inDefinition("class " + name + " could not be instantiated", cause);
+        }
+    }
+
+    private static String unknownArgument(Arguments arguments) {
+        String unknown = "'" + String.join("', '", arguments.unknown()) + "'";
+        String takes =
+                arguments.known().isEmpty() ? "takes none" : "takes '" + String.join("', '", arguments.known()) + "'";
+        return "the job does not know the argument " + unknown + ": it " + takes;
+    }
+}

@@ -1,0 +1,335 @@
+package dev.jangada.planner;
+
+import dev.jangada.api.Arguments;
+import dev.jangada.api.Broadcast;
+import dev.jangada.api.Counter;
+import dev.jangada.api.DataSet;
+import dev.jangada.api.Document;
+import dev.jangada.api.JobBuilder;
+import dev.jangada.api.KeyedDataSet;
+import dev.jangada.api.WriteOnceStore;
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.function.MapFunction;
+import dev.jangada.api.internal.DataSetNames;
+import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.api.internal.Encoding;
+import dev.jangada.api.internal.OutputNames;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.RecordType;
+import dev.jangada.api.type.Type;
+import dev.jangada.planner.graph.BroadcastValue;
+import dev.jangada.planner.graph.CallSite;
+import dev.jangada.planner.graph.CounterNames;
+import dev.jangada.planner.graph.JobTraits;
+import dev.jangada.planner.graph.Node;
+import dev.jangada.planner.graph.NodeTable;
+import dev.jangada.planner.graph.OutputFormat;
+import dev.jangada.planner.graph.SaveTarget;
+import dev.jangada.planner.graph.SinkNode;
+import dev.jangada.planner.graph.SourceKind;
+import dev.jangada.planner.transform.LazyType;
+import dev.jangada.planner.transform.NamedOutputRecord;
+import dev.jangada.planner.transform.Transform;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * Collects what a definition says. The data sets that user code is given know what they are made of, and tell this object when
+ * they are used: a forgotten one is a mistake.
+ */
+public final class GraphBuilder implements JobBuilder {
+    /** What masters take for one job. */
+    private static final int MAX_TASKS = 1_000_000;
+
+    private static final Pattern INPUT_NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]*");
+
+    private final Arguments arguments;
+    /** Data sets that nothing follows yet. */
+    private final Set<Object> unused = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private final NodeTable nodes = new NodeTable();
+    private final List<BroadcastValue<?>> values = new ArrayList<>();
+    /** The loop whose body is being defined: the number of its {@link Node.IterationInput}. */
+    private int loop = BroadcastValue.NO_LOOP;
+    /** The loop in whose body each data set was made, for those that were made in one. */
+    private final IdentityHashMap<Object, Integer> loops = new IdentityHashMap<>();
+
+    private boolean reads;
+    private boolean deterministic = true;
+    private boolean inMemory;
+    private Optional<SaveTarget> saveTarget = Optional.empty();
+    private final List<SinkNode> sinks = new ArrayList<>();
+    private final Set<String> outputNames = new LinkedHashSet<>();
+
+    GraphBuilder(Arguments arguments) {
+        this.arguments = arguments;
+    }
+
+    JobGraph graph() {
+        if (!reads) {
+            throw new JobDefinitionException("the job reads nothing: begin with readText() or another read method");
+        }
+        if (sinks.isEmpty()) {
+            throw new JobDefinitionException(
+                    "the job has no end: finish it with writeText(), another write method or discard()");
+        }
+        if (!unused.isEmpty()) {
+            throw new JobDefinitionException(
+                    "the job makes a data set that it doesn't use: filter, map and all others leave"
+                            + " theirs as it is and return a new one; go on with that, or leave out what made it");
+        }
+        JobGraph graph = new JobGraph(
+                nodes, sinks, List.copyOf(outputNames), values, new JobTraits(deterministic, inMemory, saveTarget));
+        return saveTarget.isPresent() ? graph.intoDataSet() : graph;
+    }
+
+    @Override
+    public Arguments arguments() {
+        return arguments;
+    }
+
+    @Override
+    public DataSet<Utf8> readText(String... inputs) {
+        return read(new SourceKind.Lines(false), LazyType.of(Type.TEXT), inputs);
+    }
+
+    @Override
+    public DataSet<Utf8> readNumberedText(String... inputs) {
+        return read(new SourceKind.Lines(true), LazyType.of(Type.TEXT), inputs);
+    }
+
+    @Override
+    public <R extends Record> DataSet<R> readTsv(Class<R> record, String... inputs) {
+        RecordType<R> type = Type.record(record);
+        type.checkText(true);
+        return readText(inputs).flatMap(type, (line, out) -> out.emit(type.parse(line)));
+    }
+
+    @Override
+    public DataSet<Utf8> readFixed(int recordBytes, String... inputs) {
+        if (recordBytes < 1 || recordBytes > 1 << 28) {
+            throw new JobDefinitionException(
+                    "readFixed(" + recordBytes + "): the length of a record must be from 1 to " + (1 << 28) + " bytes");
+        }
+        return read(new SourceKind.Fixed(recordBytes), LazyType.of(Type.TEXT), inputs);
+    }
+
+    @Override
+    public DataSet<Document> readDocuments(String... inputs) {
+        return read(
+                new SourceKind.Documents(),
+                LazyType.none("documents cannot be written or grouped as they are: make text or records of them"
+                        + " first, with map or flatMap"),
+                inputs);
+    }
+
+    @Override
+    public <K, V> KeyedDataSet<K, V> load(String name, Class<K> keyClass, Class<V> valueClass) {
+        return stored(name, Type.of(keyClass), Type.of(valueClass), Optional.empty());
+    }
+
+    @Override
+    public <K, V> KeyedDataSet<K, V> load(
+            String name, Class<K> keyClass, Class<V> valueClass, Collection<? extends K> keys) {
+        Type<K> keyType = Type.of(keyClass);
+        SortedSet<Utf8> encoded = new TreeSet<>();
+        keys.forEach(key -> encoded.add(Encoding.encode(keyType, key)));
+        return stored(name, keyType, Type.of(valueClass), Optional.of(encoded));
+    }
+
+    private <K, V> KeyedDataSet<K, V> stored(
+            String name, Type<K> keyType, Type<V> valueType, Optional<SortedSet<Utf8>> keys) {
+        LazyType key = LazyType.of(keyType);
+        LazyType value = LazyType.of(valueType);
+        var source = new SourceKind.Stored(
+                DataSetNames.check(name), new ElementTypes(Optional.of(key.type()), value.type()), keys);
+        reads = true;
+        return register(new PairDataSet<>(this, new Node.Read(source, List.of(source.input())), key, value));
+    }
+
+    @Override
+    public DataSet<Long> generate(int tasks) {
+        if (tasks < 1 || tasks > MAX_TASKS) {
+            throw new JobDefinitionException("generate(" + tasks + "): a job has 1 to " + MAX_TASKS + " tasks");
+        }
+        return read(new SourceKind.Generated(tasks), LazyType.of(Type.LONG));
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // an array of R..., which only tells its class
+    public <R> DataSet<R> of(List<R> records, R... type) {
+        List<Object> all = erase(List.copyOf(records));
+        Transform each = new Transform.FlatMap((number, out) -> all.forEach(out::emit));
+        DataSet<Long> once = generate(1);
+        use(once);
+        Node node = new Node.Transformed(nodes.all().get(nodes.all().size() - 1), each);
+        return register(new RecordDataSet<>(this, node, LazyType.inferred(type)));
+    }
+
+    @Override
+    public Broadcast<WriteOnceStore> writeOnceStore() {
+        return addBroadcastValue(new BroadcastValue.JobStore(nodes.all().size()));
+    }
+
+    @Override
+    public Counter counter(String name) {
+        for (BroadcastValue<?> value : values) {
+            if (value instanceof BroadcastValue.JobCounter counter
+                    && counter.name().equals(name)) {
+                return counter; // Two would count twice.
+            }
+        }
+        long inUse = values.stream()
+                .filter(BroadcastValue.JobCounter.class::isInstance)
+                .count();
+        CounterNames.rejectionReason(name, (int) inUse).ifPresent(refusal -> {
+            throw new JobDefinitionException(refusal);
+        });
+        return addBroadcastValue(new BroadcastValue.JobCounter(name, nodes.all().size()));
+    }
+
+    @Override
+    public JobBuilder nonDeterministic() {
+        deterministic = false;
+        return this;
+    }
+
+    @Override
+    public JobBuilder inMemory() {
+        inMemory = true;
+        return this;
+    }
+
+    private <T> DataSet<T> read(SourceKind kind, LazyType type, String... inputs) {
+        for (String name : inputs) {
+            if (!INPUT_NAME.matcher(name).matches()) {
+                throw new JobDefinitionException("'" + name + "' can't be the name of an input, which is a word such as"
+                        + " 'users': the place is given when the job is run, as in users=PATH");
+            }
+        }
+        reads = true;
+        return register(new RecordDataSet<>(this, new Node.Read(kind, List.of(inputs)), type));
+    }
+
+    /** Begins the body of a loop. The next node has to be the input of its rounds. */
+    void beginLoop() {
+        if (isInLoop()) {
+            throw new JobDefinitionException(
+                    "a loop stands in the body of another one, which can't be: make one loop of both, or two jobs");
+        }
+        loop = nodes.all().size();
+    }
+
+    void endLoop() {
+        loop = BroadcastValue.NO_LOOP;
+    }
+
+    /** Returns the loop whose body is being defined, as {@link BroadcastValue#loop} names it. */
+    int loop() {
+        return loop;
+    }
+
+    private boolean isInLoop() {
+        return loop != BroadcastValue.NO_LOOP;
+    }
+
+    /** What the nodes of the job are. */
+    NodeTable nodes() {
+        return nodes;
+    }
+
+    /** Notes a value that functions can ask for. */
+    <V extends BroadcastValue<?>> V addBroadcastValue(V value) {
+        value.definedIn(loop);
+        values.add(value);
+        return value;
+    }
+
+    /** Notes a data set that has to be used. */
+    <S> S register(S dataSet) {
+        unused.add(dataSet);
+        if (isInLoop()) {
+            loops.put(dataSet, loop);
+        }
+        return dataSet;
+    }
+
+    /** Notes that a data set is used. */
+    void use(Object dataSet) {
+        int madeIn = loops.getOrDefault(dataSet, loop);
+        if (madeIn != loop) {
+            throw new JobDefinitionException(CallSite.current() + " uses a data set of the body of "
+                    + nodes.callSite(nodes.all().get(madeIn)) + " after that loop has ended: only what the body returns"
+                    + " leaves the loop, so return it, or write it in the body with writeText(name)");
+        }
+        unused.remove(dataSet);
+    }
+
+    /** Makes pairs that have been used for it a named data set. */
+    void save(Node pairs, ElementTypes types, SaveTarget target) {
+        if (isInLoop()) {
+            throw new JobDefinitionException(
+                    "a data set is saved when the job ends, not in each round: save what rounds(...) returns");
+        }
+        saveTarget = Optional.of(target);
+        addSink(SinkNode.of(pairs, Optional.of(types), OutputFormat.TABLE));
+    }
+
+    /** Writes a data set that has been used for it. */
+    void addSink(SinkNode end) {
+        if (saveTarget.isPresent() && !sinks.isEmpty()) {
+            throw new JobDefinitionException(
+                    "a job that saves a data set has no other output, since the two could not appear at once: make two jobs of it");
+        }
+        boolean isAlone = end.naming().isEmpty() || (isInLoop() && end.format() != OutputFormat.TEXT_BY_NAME);
+        if (!sinks.isEmpty() && (isAlone || sinks.get(0).naming().isEmpty())) {
+            throw new JobDefinitionException(
+                    "a job has one output, or several with names: call one write method or discard(), once, or"
+                            + " writeText(name) for each");
+        }
+        if (isInLoop() && isAlone) {
+            throw new JobDefinitionException(
+                    end.format() == OutputFormat.DISCARD
+                            ? "discard() cannot be called in the body of a loop: call it on the result of rounds(...)"
+                            : "each round would write the same output: give it a name with writeText(name)");
+        }
+        // What was made before the round is written by each round, too.
+        sinks.add(isInLoop() && nodes.number(end.input()) <= loop ? end.of(nodes.copy(end.input())) : end);
+    }
+
+    /** Writes a data set that has been used for it to the outputs that a function names. */
+    void addDynamicSink(Node data, MapFunction<Object, String> name, ElementTypes types) {
+        // Outputs are written by the last step of the job, but a function in a loop has to run in its round.
+        addSink(
+                isInLoop()
+                        ? SinkNode.of(nodes.tagged(data, NamedOutputRecord.tag(name)), NamedOutputRecord.byTag(), types)
+                        : SinkNode.of(data, NamedOutputRecord.by(name), types));
+    }
+
+    /** Notes the name of an output, which no other data set may have. */
+    Transform namedOutput(String name) {
+        OutputNames.errorMessage(name).ifPresent(refusal -> {
+            throw new JobDefinitionException(refusal);
+        });
+        if (!outputNames.add(name)) {
+            throw new JobDefinitionException("two data sets are written to the output '" + name
+                    + "': give them names of their own, or write a union");
+        }
+        return NamedOutputRecord.by(element -> name);
+    }
+
+    /** Types and functions are used only with the values that the typed interfaces let through. */
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+    public static <E> E erase(Object typed) {
+        return (E) typed;
+    }
+}

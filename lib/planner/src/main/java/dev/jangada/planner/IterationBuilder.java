@@ -1,0 +1,90 @@
+package dev.jangada.planner;
+
+import dev.jangada.api.Broadcast;
+import dev.jangada.api.Iteration;
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.function.BiMapFunction;
+import dev.jangada.api.function.FilterFunction;
+import dev.jangada.planner.graph.BroadcastValue;
+import dev.jangada.planner.graph.CallSite;
+import dev.jangada.planner.graph.Node;
+import dev.jangada.planner.transform.LazyType;
+import dev.jangada.planner.transform.Throwables;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Learns what a round of a loop is, by running its body once. */
+final class IterationBuilder implements Iteration {
+    private final GraphBuilder job;
+    private final Node.IterationInput input;
+    private final int maxIterations;
+    private final List<Node.StopCondition> conditions = new ArrayList<>();
+    private final BroadcastValue.IterationNumber number;
+
+    IterationBuilder(GraphBuilder job, Node start, int maxIterations) {
+        if (maxIterations < 1) {
+            throw new JobDefinitionException("rounds(" + maxIterations + ", ...): a loop has at least one round");
+        }
+        this.job = job;
+        this.maxIterations = maxIterations;
+        this.input = new Node.IterationInput(start);
+        job.beginLoop();
+        this.number = job.addBroadcastValue(
+                new BroadcastValue.IterationNumber(job.nodes().all().size()));
+    }
+
+    Node.IterationInput input() {
+        return input;
+    }
+
+    <D> D run(BiMapFunction<D, Iteration, D> body, D begin) {
+        try {
+            return body.map(begin, this);
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw Throwables.inDefinition("the body of rounds(...) failed", e);
+        }
+    }
+
+    /** Each round begins with what the one before has made, so both are encoded alike. */
+    void requireSame(LazyType begin, LazyType end) {
+        if (!begin.type().name().equals(end.type().name())) {
+            throw new JobDefinitionException(
+                    "a loop begins with " + begin.type().name() + " and a round of it makes "
+                            + end.type().name() + ": let both be the same");
+        }
+    }
+
+    Node end(Node last) {
+        if (job.nodes().number(last) <= job.nodes().number(input)) {
+            throw new JobDefinitionException(
+                    "a round makes nothing of what it begins with, so each would be the same: return"
+                            + " from the body of rounds(...) what it has made");
+        }
+        job.endLoop();
+        return new Node.Loop(input, last, maxIterations, conditions);
+    }
+
+    @Override
+    public Broadcast<Integer> number() {
+        return number;
+    }
+
+    @Override
+    public <T> void until(Broadcast<T> value, FilterFunction<? super T> enough) {
+        if (!(value instanceof BroadcastValue<?> known)) {
+            throw new JobDefinitionException(
+                    "until(...) takes a counter of the job, or what toList, toMap or fold return");
+        }
+        if (job.loop() != number.loop()) {
+            throw new JobDefinitionException(
+                    CallSite.current() + " is called after its loop has ended: call it in the body of rounds(...)");
+        }
+        if (!known.isVisibleIn(job.loop())) {
+            throw new JobDefinitionException(CallSite.current() + " is given a value from the body of an earlier loop,"
+                    + " which is not there any more: compute it from what that loop returns");
+        }
+        conditions.add(new Node.StopCondition(GraphBuilder.erase(value), GraphBuilder.erase(enough)));
+    }
+}

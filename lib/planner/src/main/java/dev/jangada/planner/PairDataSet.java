@@ -1,0 +1,508 @@
+package dev.jangada.planner;
+
+import static dev.jangada.planner.GraphBuilder.erase;
+
+import dev.jangada.api.Broadcast;
+import dev.jangada.api.DataSet;
+import dev.jangada.api.Iteration;
+import dev.jangada.api.KeyedDataSet;
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.function.BiMapFunction;
+import dev.jangada.api.function.CombineFunction;
+import dev.jangada.api.function.FlatMapFunction;
+import dev.jangada.api.function.MapFunction;
+import dev.jangada.api.function.MergeFunction;
+import dev.jangada.api.function.Partitioner;
+import dev.jangada.api.function.ReduceFunction;
+import dev.jangada.api.function.Values;
+import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.api.internal.Encoding;
+import dev.jangada.api.internal.codec.EncodedKeyMap;
+import dev.jangada.api.type.Type;
+import dev.jangada.planner.graph.BroadcastValue;
+import dev.jangada.planner.graph.GroupingOptions;
+import dev.jangada.planner.graph.Join;
+import dev.jangada.planner.graph.Node;
+import dev.jangada.planner.graph.OutputFormat;
+import dev.jangada.planner.graph.SaveTarget;
+import dev.jangada.planner.graph.SinkNode;
+import dev.jangada.planner.shuffle.Aggregator;
+import dev.jangada.planner.shuffle.LongMean;
+import dev.jangada.planner.shuffle.Partitioning;
+import dev.jangada.planner.shuffle.Reduction;
+import dev.jangada.planner.shuffle.SumType;
+import dev.jangada.planner.shuffle.TopValues;
+import dev.jangada.planner.transform.FunctionResults;
+import dev.jangada.planner.transform.LazyType;
+import dev.jangada.planner.transform.Pair;
+import dev.jangada.planner.transform.TaggedValue;
+import dev.jangada.planner.transform.Transform;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A data set of pairs in the graph of a definition, with what it says about their next grouping. */
+@SuppressWarnings("unchecked") // arrays of R..., which only tell their class
+final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
+    private final GraphBuilder job;
+    private final Node node;
+    private final LazyType keyType;
+    private final LazyType valueType;
+    private final GroupingOptions options;
+    /** All pairs grouped as was said, if somebody wants them so. */
+    private @Nullable Node sortedNode;
+    /** The loop in whose body {@link #sortedNode} was defined. It cannot be used outside that body. */
+    private int sortedNodeLoop = BroadcastValue.NO_LOOP;
+
+    PairDataSet(GraphBuilder job, Node node, LazyType keyType, LazyType valueType) {
+        this(job, node, keyType, valueType, GroupingOptions.DEFAULT);
+    }
+
+    private PairDataSet(GraphBuilder job, Node node, LazyType keyType, LazyType valueType, GroupingOptions options) {
+        this.job = job;
+        this.node = node;
+        this.keyType = keyType;
+        this.valueType = valueType;
+        this.options = options;
+        job.nodes().add(node, Optional.of(keyType), valueType);
+    }
+
+    private ElementTypes types() {
+        return new ElementTypes(Optional.of(keyType.type()), valueType.type());
+    }
+
+    /** Uses the pairs as they are; what was said about a grouping is then said of all of them. */
+    private Node use() {
+        job.use(this);
+        options.requireNoPendingCombiner();
+        return options.equals(GroupingOptions.DEFAULT) ? node : sortedNode();
+    }
+
+    private Node sortedNode() {
+        if (sortedNode == null || (sortedNodeLoop != BroadcastValue.NO_LOOP && sortedNodeLoop != job.loop())) {
+            sortedNodeLoop = job.loop();
+            Reduction asItIs = options.isOrdered()
+                    ? Reduction.ByFunction.keyPreserving(keyType, valueType, Reduction.ByFunction.IDENTITY)
+                    : new Reduction.Identity();
+            sortedNode = options.group(node, keyType.type(), valueType.type(), asItIs);
+            job.nodes().add(sortedNode, Optional.of(keyType), valueType);
+        }
+        return sortedNode;
+    }
+
+    private <R> KeyedDataSet<K, R> thenPairs(Transform step, LazyType result) {
+        return job.register(new PairDataSet<>(job, new Node.Transformed(use(), step), keyType, result));
+    }
+
+    private <R> DataSet<R> thenRecords(Transform step, LazyType result) {
+        return job.register(new RecordDataSet<>(job, new Node.Transformed(use(), step), result));
+    }
+
+    @Override
+    public KeyedDataSet<K, V> filter(BiMapFunction<? super K, ? super V, Boolean> condition) {
+        BiMapFunction<Object, Object, Boolean> function = erase(condition);
+        return thenPairs(
+                new Transform.Filter(element -> {
+                    Pair pair = (Pair) element;
+                    return FunctionResults.requireNonNull("filter", function.map(pair.key(), pair.value()));
+                }),
+                valueType);
+    }
+
+    @Override
+    public <W> KeyedDataSet<K, W> mapValues(MapFunction<? super V, ? extends W> function, W... type) {
+        return thenPairs(new Transform.Map(new Pair.ValueMapper(erase(function))), LazyType.inferred(type));
+    }
+
+    @Override
+    public <R> DataSet<R> map(BiMapFunction<? super K, ? super V, ? extends R> function, R... type) {
+        BiMapFunction<Object, Object, Object> both = erase(function);
+        return thenRecords(
+                new Transform.Map(element -> {
+                    Pair pair = (Pair) element;
+                    return both.map(pair.key(), pair.value());
+                }),
+                LazyType.inferred(type));
+    }
+
+    @Override
+    public <R> DataSet<R> flatMap(
+            BiMapFunction<? super K, ? super V, ? extends Iterable<? extends R>> function, R... type) {
+        BiMapFunction<Object, Object, Iterable<Object>> both = erase(function);
+        FlatMapFunction<Object, Object> each = (element, out) -> {
+            Pair pair = (Pair) element;
+            for (Object result : FunctionResults.requireNonNull("flatMap", both.map(pair.key(), pair.value()))) {
+                out.emit(FunctionResults.requireNonNull("flatMap", result));
+            }
+        };
+        return thenRecords(new Transform.FlatMap(each), LazyType.inferred(type));
+    }
+
+    @Override
+    public DataSet<K> keys() {
+        return thenRecords(Pair.KEYS, keyType);
+    }
+
+    @Override
+    public DataSet<V> values() {
+        return thenRecords(Pair.VALUES, valueType);
+    }
+
+    @Override
+    public KeyedDataSet<K, V> union(KeyedDataSet<K, V> other) {
+        PairDataSet<K, V> second = (PairDataSet<K, V>) other;
+        return job.register(new PairDataSet<>(job, new Node.Union(use(), second.use()), keyType, valueType));
+    }
+
+    private PairDataSet<K, V> with(GroupingOptions grouping) {
+        job.use(this);
+        return job.register(new PairDataSet<>(job, node, keyType, valueType, grouping));
+    }
+
+    @Override
+    public KeyedDataSet<K, V> partitionBy(Partitioner<? super K> partitioner) {
+        return with(options.partitionedBy(new Partitioning.ByFunction(erase(partitioner))));
+    }
+
+    /** Brings all pairs together in one partition, for those that have one key. */
+    PairDataSet<K, V> inSinglePartition() {
+        return with(options.partitionedBy(new Partitioning.SinglePartition()));
+    }
+
+    @Override
+    public KeyedDataSet<K, V> totalOrder() {
+        return with(options.partitionedBy(new Partitioning.ByRange()));
+    }
+
+    @Override
+    public <C> KeyedDataSet<K, V> sortedBy(MapFunction<? super V, ? extends C> order, C... type) {
+        GroupingOptions ordered = options.ordered();
+        return job.register(
+                new PairDataSet<>(job, tagged(erase(order), LazyType.inferred(type)), keyType, valueType, ordered));
+    }
+
+    /** Computes the order of each value in a node of its own, so that this happens once however the values are used. */
+    private Node tagged(MapFunction<Object, Object> order, LazyType orderType) {
+        job.use(this);
+        return job.nodes().tagged(node, TaggedValue.order(order, orderType.type()));
+    }
+
+    @Override
+    public KeyedDataSet<K, V> combine(CombineFunction<K, V> function) {
+        return with(options.combinedBy(erase(function)));
+    }
+
+    /** Groups the pairs; {@code values} is how they travel. */
+    private <K2, V2> PairDataSet<K2, V2> grouped(
+            GroupingOptions grouping, Type<Object> values, Reduction reduction, LazyType resultKey, LazyType result) {
+        job.use(this);
+        return job.register(
+                new PairDataSet<>(job, grouping.group(node, keyType.type(), values, reduction), resultKey, result));
+    }
+
+    private <R> KeyedDataSet<K, R> reduced(
+            GroupingOptions grouping, LazyType result, ReduceFunction<Object, Object, Object, Object> function) {
+        return grouped(
+                grouping,
+                valueType.type(),
+                Reduction.ByFunction.keyPreserving(keyType, result, function),
+                keyType,
+                result);
+    }
+
+    private KeyedDataSet<K, Long> aggregate(Aggregator aggregator) {
+        String name = aggregator.name().toLowerCase(Locale.ROOT);
+        options.requireNoCombiner(name);
+        options.requireNoOrder(name);
+        if (aggregator != Aggregator.COUNT) {
+            requireLongValues(name, "LONG");
+        }
+        LazyType numbers = LazyType.of(Type.LONG);
+        return grouped(options, numbers.type(), new Reduction.Aggregate(aggregator), keyType, numbers);
+    }
+
+    private void requireLongValues(String name, String taken) {
+        if ((Object) valueType.type() != Type.LONG) {
+            throw new JobDefinitionException(name + "() needs values of type " + taken + ", not "
+                    + valueType.type().name() + ": use reduce(...) for others");
+        }
+    }
+
+    @Override
+    public KeyedDataSet<K, V> sum() {
+        if ((Object) valueType.type() == Type.LONG) {
+            return erase(aggregate(Aggregator.SUM));
+        }
+        options.requireNoOrder("sum");
+        SumType sums = SumType.of(valueType.type());
+        return grouped(
+                options.withImpliedCombiner("sum", sums.combine()),
+                sums,
+                Reduction.ByFunction.keyPreserving(keyType, valueType, sums.reduce()),
+                keyType,
+                valueType);
+    }
+
+    @Override
+    public KeyedDataSet<K, Long> min() {
+        return aggregate(Aggregator.MIN);
+    }
+
+    @Override
+    public KeyedDataSet<K, Long> max() {
+        return aggregate(Aggregator.MAX);
+    }
+
+    @Override
+    public KeyedDataSet<K, Long> count() {
+        return aggregate(Aggregator.COUNT);
+    }
+
+    @Override
+    public KeyedDataSet<K, Double> average() {
+        options.requireNoOrder("average");
+        LazyType mean = LazyType.of(Type.DOUBLE);
+        if ((Object) valueType.type() == Type.DOUBLE) {
+            SumType sums = SumType.ofMeans();
+            return grouped(
+                    options.withImpliedCombiner("average", sums.combine()),
+                    sums,
+                    Reduction.ByFunction.keyPreserving(keyType, mean, SumType.means()),
+                    keyType,
+                    mean);
+        }
+        requireLongValues("average", "LONG or DOUBLE");
+        return grouped(
+                options.withImpliedCombiner("average", LongMean.COMBINE),
+                LongMean.TYPE,
+                Reduction.ByFunction.keyPreserving(keyType, mean, LongMean.REDUCE),
+                keyType,
+                mean);
+    }
+
+    @Override
+    public KeyedDataSet<K, V> top(int most) {
+        return top(most, node);
+    }
+
+    @Override
+    public <C> KeyedDataSet<K, V> top(int most, MapFunction<? super V, ? extends C> order, C... type) {
+        return topBy(most, erase(order), LazyType.inferred(type));
+    }
+
+    KeyedDataSet<K, V> topBy(int most, MapFunction<Object, Object> order, LazyType orderType) {
+        return top(most, tagged(order, orderType));
+    }
+
+    private KeyedDataSet<K, V> top(int most, Node candidates) {
+        options.requireNoOrder("top");
+        job.use(this);
+        Type<Object> values = job.nodes().types(candidates).valueType();
+        TopValues greatest = new TopValues(most, values);
+        Reduction reduction = Reduction.ByFunction.keyPreserving(keyType, valueType, greatest.reduce());
+        Node top = options.withImpliedCombiner("top", greatest.combine())
+                .group(candidates, keyType.type(), values, reduction);
+        return job.register(new PairDataSet<>(job, top, keyType, valueType));
+    }
+
+    @Override
+    public KeyedDataSet<K, V> first() {
+        return reduced(
+                options.withImpliedCombiner(
+                        "first",
+                        (key, values, out) -> out.emit(values.iterator().next())),
+                valueType,
+                (key, values, out) -> out.emit(key, values.iterator().next()));
+    }
+
+    @Override
+    public KeyedDataSet<K, V> reduce(MergeFunction<V> merge) {
+        MergeFunction<Object> function = erase(merge);
+        return reduced(
+                options.withImpliedCombiner("reduce", (key, values, out) -> out.emit(merged(values, function))),
+                valueType,
+                (key, values, out) -> out.emit(key, merged(values, function)));
+    }
+
+    private static Object merged(Values<Object> values, MergeFunction<Object> merge) throws Exception {
+        Iterator<Object> all = values.iterator();
+        Object result = all.next();
+        while (all.hasNext()) {
+            result = FunctionResults.requireNonNull("merge", merge.merge(result, all.next()));
+        }
+        return result;
+    }
+
+    @Override
+    public <K2, V2> KeyedDataSet<K2, V2> reduce(
+            Type<K2> resultKey, Type<V2> result, ReduceFunction<K, V, K2, V2> function) {
+        LazyType key = LazyType.of(resultKey);
+        LazyType value = LazyType.of(result);
+        return grouped(
+                options, valueType.type(), new Reduction.ByFunction(key, value, erase(function), false), key, value);
+    }
+
+    @Override
+    public <R> KeyedDataSet<K, R> mapGroups(BiMapFunction<? super K, Values<V>, ? extends R> function, R... type) {
+        BiMapFunction<Object, Values<Object>, Object> group = erase(function);
+        return reduced(
+                options,
+                LazyType.inferred(type),
+                (key, values, out) ->
+                        out.emit(key, FunctionResults.requireNonNull("mapGroups", group.map(key, values))));
+    }
+
+    @Override
+    public <R> KeyedDataSet<K, R> flatMapGroups(
+            BiMapFunction<? super K, Values<V>, ? extends Iterable<? extends R>> function, R... type) {
+        BiMapFunction<Object, Values<Object>, Iterable<Object>> group = erase(function);
+        return reduced(options, LazyType.inferred(type), (key, values, out) -> {
+            for (Object result : FunctionResults.requireNonNull("flatMapGroups", group.map(key, values))) {
+                out.emit(key, FunctionResults.requireNonNull("flatMapGroups", result));
+            }
+        });
+    }
+
+    @Override
+    public KeyedDataSet<K, V> sorted() {
+        job.use(this);
+        return job.register(new PairDataSet<>(job, sortedNode(), keyType, valueType));
+    }
+
+    private <W, R> KeyedDataSet<K, R> joined(KeyedDataSet<K, W> other, LazyType result, Join.GroupMatcher matcher) {
+        PairDataSet<K, W> build = (PairDataSet<K, W>) other;
+        options.requireDefault();
+        build.options.requireDefault();
+        job.use(this);
+        job.use(build);
+        Join join = new Join(keyType.type(), valueType.type(), build.keyType.type(), build.valueType.type());
+        Node joined = join.group(
+                node, build.node, Reduction.ByFunction.keyPreserving(keyType, result, new Join.JoinReducer(matcher)));
+        return job.register(new PairDataSet<>(job, joined, keyType, result));
+    }
+
+    @Override
+    public <W, R> KeyedDataSet<K, R> join(
+            KeyedDataSet<K, W> other, BiMapFunction<? super V, ? super W, ? extends R> function, R... type) {
+        BiMapFunction<Object, Object, Object> both = erase(function);
+        return joined(
+                other,
+                LazyType.inferred(type),
+                Join.inner((left, right) -> Collections.singletonList(both.map(left, right))));
+    }
+
+    @Override
+    public <W, R> KeyedDataSet<K, R> flatJoin(
+            KeyedDataSet<K, W> other,
+            BiMapFunction<? super V, ? super W, ? extends Iterable<? extends R>> function,
+            R... type) {
+        return joined(other, LazyType.inferred(type), Join.inner(erase(function)));
+    }
+
+    @Override
+    public <W, R> KeyedDataSet<K, R> leftJoin(
+            KeyedDataSet<K, W> other, BiMapFunction<? super V, Optional<W>, ? extends R> function, R... type) {
+        return joined(other, LazyType.inferred(type), Join.left(erase(function)));
+    }
+
+    @Override
+    public <W, R> KeyedDataSet<K, R> cogroup(
+            KeyedDataSet<K, W> other, BiMapFunction<Values<V>, List<W>, ? extends R> function, R... type) {
+        BiMapFunction<Values<Object>, List<Object>, Object> groups = erase(function);
+        return joined(other, LazyType.inferred(type), (left, right, out) -> out.accept(groups.map(left, right)));
+    }
+
+    @Override
+    public KeyedDataSet<K, V> iterate(int most, BiMapFunction<KeyedDataSet<K, V>, Iteration, KeyedDataSet<K, V>> body) {
+        IterationBuilder loop = new IterationBuilder(job, use(), most);
+        PairDataSet<K, V> last = (PairDataSet<K, V>)
+                loop.run(body, job.register(new PairDataSet<K, V>(job, loop.input(), keyType, valueType)));
+        loop.requireSame(keyType, last.keyType);
+        loop.requireSame(valueType, last.valueType);
+        return job.register(new PairDataSet<>(job, loop.end(last.use()), keyType, valueType));
+    }
+
+    @Override
+    public Broadcast<Map<K, V>> toMap() {
+        return job.addBroadcastValue(new BroadcastValue.Collected<>(use(), this::asMap, job.nodes()));
+    }
+
+    private Map<K, V> asMap(List<Object> pairs) {
+        Type<Object> keys = keyType.type();
+        List<Map.Entry<K, V>> entries = pairs.stream()
+                .map(pair -> Map.<K, V>entry(erase(((Pair) pair).key()), erase(((Pair) pair).value())))
+                .toList();
+        return new EncodedKeyMap<>(keys.name(), keys::encode, entries, key -> {
+            throw new JobDefinitionException(
+                    "toMap() has two values for the key " + Encoding.quote(keys, key) + ": reduce them to one before");
+        });
+    }
+
+    /** The value of the only key, for functions; {@code none} if there is no key. */
+    Broadcast<V> onlyValue(V none) {
+        return job.addBroadcastValue(new BroadcastValue.Collected<>(
+                use(), all -> all.isEmpty() ? none : erase(((Pair) all.get(0)).value()), job.nodes()));
+    }
+
+    @Override
+    public void writeText() {
+        checkText();
+        job.addSink(SinkNode.of(use(), Optional.of(types()), OutputFormat.TEXT));
+    }
+
+    @Override
+    public void writeText(String output) {
+        checkText();
+        job.addSink(SinkNode.of(use(), job.namedOutput(output), types()));
+    }
+
+    @Override
+    public void writeTextBy(BiMapFunction<? super K, ? super V, String> name) {
+        BiMapFunction<Object, Object, String> function = erase(name);
+        checkText();
+        MapFunction<Object, String> ofPair = element -> {
+            Pair pair = (Pair) element;
+            return function.map(pair.key(), pair.value());
+        };
+        job.addDynamicSink(use(), ofPair, types());
+    }
+
+    private void checkText() {
+        keyType.checkText(false);
+        valueType.checkText(true);
+    }
+
+    @Override
+    public void writeKeys() {
+        keys().writeText();
+    }
+
+    @Override
+    public void writeValues() {
+        values().writeText();
+    }
+
+    @Override
+    public void writeRaw() {
+        values().writeRaw();
+    }
+
+    @Override
+    public void discard() {
+        job.addSink(SinkNode.of(use(), Optional.empty(), OutputFormat.DISCARD));
+    }
+
+    @Override
+    public void save(String name) {
+        job.save(use(), types(), new SaveTarget(name, false));
+    }
+
+    @Override
+    public void append(String name) {
+        job.save(use(), types(), new SaveTarget(name, true));
+    }
+}

@@ -1,0 +1,45 @@
+package dev.jangada.planner;
+
+import dev.jangada.api.WriteOnceStore;
+import dev.jangada.planner.graph.BroadcastValue;
+import dev.jangada.planner.graph.Node;
+import dev.jangada.planner.graph.StepResults;
+import dev.jangada.planner.physical.PlanCursor;
+import java.util.List;
+
+/**
+ * Supplies shared values to the functions of a step.
+ *
+ * @param loop the loop that the step is in, as {@link BroadcastValue#loop} names it
+ */
+record StepBroadcastContext(JobGraph graph, PlanCursor cursor, int loop, StepResults results)
+        implements BroadcastValue.Context {
+    @Override
+    public boolean isVisible(BroadcastValue<?> value) {
+        return value.isVisibleIn(loop);
+    }
+
+    @Override
+    public int completedIterations() {
+        return cursor.iteration();
+    }
+
+    @Override
+    public long counterValue(String counter) {
+        return cursor.counters().getOrDefault(counter, 0L);
+    }
+
+    @Override
+    public List<Object> elements(Node node) {
+        String step = graph.producingStep(node, cursor);
+        if (step == null) {
+            throw BroadcastValue.notAvailable();
+        }
+        return results.read(step, graph.resultTypes(node, cursor));
+    }
+
+    @Override
+    public WriteOnceStore writeOnceStore() {
+        return results.writeOnceStore();
+    }
+}

@@ -1,0 +1,107 @@
+package dev.jangada.planner.graph;
+
+import dev.jangada.planner.shuffle.Partitioning;
+import dev.jangada.planner.transform.Pair;
+import dev.jangada.planner.transform.Transform;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds joins for which nothing has to move, since both data sets lie in partitions of the same keys already, each sorted by them: the
+ * partitions are merged where they are read.
+ */
+public final class CoPartitioning {
+    private final NodeTable nodes;
+    /** What each round begins with in loops that do not keep their partitions. */
+    private final Set<Node> unstableInputs = identitySet();
+
+    private Set<Node> partitioned = identitySet();
+
+    private CoPartitioning(NodeTable nodes) {
+        this.nodes = nodes;
+    }
+
+    private static Set<Node> identitySet() {
+        return Collections.newSetFromMap(new IdentityHashMap<>());
+    }
+
+    /** The joins of a job. */
+    public static Set<Node> joins(NodeTable nodes) {
+        CoPartitioning all = new CoPartitioning(nodes);
+        do {
+            all.find();
+        } while (all.markUnstableLoops());
+        Set<Node> joins = identitySet();
+        for (Node node : nodes.all()) {
+            if (node instanceof Node.Grouping grouping
+                    && (all.isMergeJoin(grouping) || storedJoin(grouping).isPresent())) {
+                joins.add(node);
+            }
+        }
+        return joins;
+    }
+
+    /** What a node reads, if it is a join of two whole named data sets. */
+    public static Optional<SourceKind.StoredJoin> storedJoin(Node node) {
+        if (node instanceof Node.Grouping join
+                && Join.isJoin(join)
+                && join.inputs().get(0) instanceof Node.Read first
+                && first.source() instanceof SourceKind.Stored probe
+                && join.inputs().get(1) instanceof Node.Read second
+                && second.source() instanceof SourceKind.Stored build
+                && probe.keys().isEmpty()
+                && build.keys().isEmpty()) {
+            return Optional.of(new SourceKind.StoredJoin(probe, build));
+        }
+        return Optional.empty();
+    }
+
+    /** Finds what lies in partitions of its keys if loops leave it so. What a node is made of comes before it. */
+    private void find() {
+        partitioned = identitySet();
+        for (Node node : nodes.all()) {
+            if (isPartitionedByKey(node)) {
+                partitioned.add(node);
+            }
+        }
+    }
+
+    /** Whether there are more loops after all that do not. */
+    private boolean markUnstableLoops() {
+        int before = unstableInputs.size();
+        for (Node node : nodes.all()) {
+            if (node instanceof Node.Loop loop && !partitioned.contains(loop.result())) {
+                unstableInputs.add(loop.input());
+            }
+        }
+        return unstableInputs.size() > before;
+    }
+
+    private boolean isPartitionedByKey(Node node) {
+        if (node instanceof Node.Transformed step) {
+            return partitioned.contains(step.input()) && preservesKeys(step.transform());
+        } else if (node instanceof Node.IterationInput input) {
+            return partitioned.contains(input.start()) && !unstableInputs.contains(input);
+        } else if (node instanceof Node.Loop loop) {
+            return partitioned.contains(loop.result());
+        }
+        return node instanceof Node.Grouping grouping && (isMergeJoin(grouping) || isHashPartitioned(grouping));
+    }
+
+    private boolean isMergeJoin(Node.Grouping grouping) {
+        return Join.isJoin(grouping) && grouping.sides().stream().allMatch(side -> partitioned.contains(side.pairs()));
+    }
+
+    static boolean isHashPartitioned(Node.Grouping grouping) {
+        return grouping.spec().partitioning() instanceof Partitioning.ByHash
+                && grouping.spec().secondarySort().isEmpty()
+                && grouping.reduction().preservesKeys();
+    }
+
+    static boolean preservesKeys(Transform step) {
+        return step instanceof Transform.Filter
+                || (step instanceof Transform.Map map && (Object) map.function() instanceof Pair.ValueMapper);
+    }
+}

@@ -1,0 +1,100 @@
+package dev.jangada.planner.graph;
+
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.function.CombineFunction;
+import dev.jangada.api.type.Type;
+import dev.jangada.planner.GraphBuilder;
+import dev.jangada.planner.physical.StepCompiler;
+import dev.jangada.planner.shuffle.OrderedKeyType;
+import dev.jangada.planner.shuffle.Partitioning;
+import dev.jangada.planner.shuffle.Reduction;
+import dev.jangada.planner.shuffle.ShuffleSpec;
+import dev.jangada.planner.transform.Pair;
+import dev.jangada.planner.transform.TaggedValue;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Collects what a definition says about the next grouping of pairs.
+ *
+ * @param partitioning how keys are spread
+ * @param isOrdered whether the values are {@link TaggedValue} with the order in which those of a key are sorted
+ * @param combiner what makes fewer of them before they travel
+ */
+public record GroupingOptions(
+        Partitioning partitioning, boolean isOrdered, Optional<CombineFunction<Object, Object>> combiner) {
+
+    /** Nothing was said. */
+    public static final GroupingOptions DEFAULT =
+            new GroupingOptions(new Partitioning.ByHash(), false, Optional.empty());
+
+    public GroupingOptions partitionedBy(Partitioning other) {
+        if (!(partitioning instanceof Partitioning.ByHash)) {
+            throw new JobDefinitionException("a job has one partitioning: call partitionBy or totalOrder, once");
+        }
+        return new GroupingOptions(other, isOrdered, combiner);
+    }
+
+    public GroupingOptions ordered() {
+        if (isOrdered) {
+            throw new JobDefinitionException(
+                    "values have one order: call sortedBy once; to sort by several things, make a record of them");
+        }
+        return new GroupingOptions(partitioning, true, combiner);
+    }
+
+    public GroupingOptions combinedBy(CombineFunction<Object, Object> function) {
+        if (combiner.isPresent()) {
+            throw new JobDefinitionException("a job has one combiner: call combine once");
+        }
+        return new GroupingOptions(partitioning, isOrdered, Optional.of(function));
+    }
+
+    /** With the combiner of a method that has one of its own. */
+    public GroupingOptions withImpliedCombiner(String method, CombineFunction<Object, Object> function) {
+        requireNoCombiner(method);
+        return combinedBy(new ShuffleSpec.ImpliedCombiner(function));
+    }
+
+    public void requireNoCombiner(String method) {
+        if (combiner.isPresent()) {
+            throw new JobDefinitionException(method + "() combines by itself: leave combine(...) out");
+        }
+    }
+
+    /** A combiner may run or not, so what it gives is no result. */
+    public void requireNoPendingCombiner() {
+        if (combiner.isPresent()) {
+            throw new JobDefinitionException("combine(...) only prepares a reduce: call reduce(...) after it");
+        }
+    }
+
+    public void requireNoOrder(String method) {
+        if (isOrdered) {
+            throw new JobDefinitionException(method + "() does not depend on an order: leave sortedBy(...) out");
+        }
+    }
+
+    public void requireDefault() {
+        if (!equals(DEFAULT)) {
+            throw new JobDefinitionException(
+                    "a join groups by itself: leave out partitionBy, totalOrder, sortedBy and combine before it");
+        }
+    }
+
+    /** Brings together the pairs of each key. */
+    public Node group(Node pairs, Type<Object> keys, Type<Object> values, Reduction reduction) {
+        if (!isOrdered) {
+            ShuffleSpec stage = new ShuffleSpec(keys, values, partitioning, combiner);
+            return new Node.Grouping(List.of(new Node.GroupingInput(pairs, StepCompiler.EMIT_PAIR)), stage, reduction);
+        }
+        ShuffleSpec stage = new ShuffleSpec(
+                new OrderedKeyType(keys, GraphBuilder.erase(Type.TEXT)), values, partitioning, combiner);
+        Node.GroupingInput side = new Node.GroupingInput(pairs, (element, out) -> {
+            Pair pair = (Pair) element;
+            TaggedValue tagged = (TaggedValue) pair.value();
+            out.emit(new Pair(pair.key(), tagged.tag()), tagged.value());
+        });
+        return new Node.Grouping(List.of(side), stage, reduction);
+    }
+}

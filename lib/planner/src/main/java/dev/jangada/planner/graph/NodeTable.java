@@ -1,0 +1,111 @@
+package dev.jangada.planner.graph;
+
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.function.MapFunction;
+import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.planner.transform.LazyType;
+import dev.jangada.planner.transform.TaggedValue;
+import dev.jangada.planner.transform.Transform;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+
+/** Numbers the nodes of a graph in the order in which they were defined, and knows the types of what they are. */
+public final class NodeTable {
+    /** The most operations between two groupings. Each calls the next, and about twice as many overflow the default stack. */
+    private static final int MAX_CHAIN = 600;
+
+    private final IdentityHashMap<Node, Entry> entries = new IdentityHashMap<>();
+    private final List<Node> inOrder = new ArrayList<>();
+
+    private record Entry(
+            int number,
+            int chainLength,
+            Optional<LazyType> keyType,
+            LazyType valueType,
+            CallSite callSite,
+            List<Node> consumers) {}
+
+    /** Adds a node, after those that it is made of; does nothing if it is known. */
+    public void add(Node node, Optional<LazyType> keyType, LazyType valueType) {
+        if (!entries.containsKey(node)) {
+            add(node, keyType, valueType, CallSite.current());
+        }
+    }
+
+    /** Adds a node for an earlier call of the program. */
+    void add(Node node, Optional<LazyType> keyType, LazyType valueType, CallSite call) {
+        if (!entries.containsKey(node)) {
+            int chain = node instanceof Node.Grouping
+                    ? 0
+                    : 1
+                            + node.inputs().stream()
+                                    .mapToInt(source -> entry(source).chainLength())
+                                    .max()
+                                    .orElse(0);
+            if (chain > MAX_CHAIN) {
+                throw new JobDefinitionException(call + " makes a chain of more than " + MAX_CHAIN
+                        + " operations without a grouping, each on the result of the one before: repeat the work inside one function, or"
+                        + " with rounds(...)");
+            }
+            entries.put(node, new Entry(inOrder.size(), chain, keyType, valueType, call, new ArrayList<>()));
+            inOrder.add(node);
+            node.inputs().forEach(source -> entry(source).consumers().add(node));
+        }
+    }
+
+    /** Adds a node with the same elements as another one. */
+    public Node copy(Node node) {
+        Entry entry = entry(node);
+        Node copy = new Node.Transformed(node, new Transform.Filter(element -> true));
+        add(copy, entry.keyType(), entry.valueType());
+        return copy;
+    }
+
+    /** Adds a node with the elements of another one, {@link TaggedValue} by a function. */
+    public Node tagged(Node node, MapFunction<Object, Utf8> function) {
+        Entry entry = entry(node);
+        Node tagged = new Node.Transformed(node, TaggedValue.step(function));
+        add(
+                tagged,
+                entry.keyType(),
+                LazyType.of(new TaggedValue.ValueType(entry.valueType().type())));
+        return tagged;
+    }
+
+    private Entry entry(Node node) {
+        Entry entry = entries.get(node);
+        if (entry == null) {
+            throw new IllegalArgumentException("a data set of another job is used: define all in one");
+        }
+        return entry;
+    }
+
+    /** All, in the order in which they were defined. */
+    public List<Node> all() {
+        return inOrder;
+    }
+
+    public int number(Node node) {
+        return entry(node).number();
+    }
+
+    /** Those that are made of a node. */
+    public List<Node> consumers(Node node) {
+        return entry(node).consumers();
+    }
+
+    /** By which call of the program a node was defined. */
+    public CallSite callSite(Node node) {
+        return entry(node).callSite();
+    }
+
+    /** How records or pairs are encoded between steps. */
+    public ElementTypes types(Node node) {
+        Entry entry = entry(node);
+        return new ElementTypes(
+                entry.keyType().map(LazyType::type), entry.valueType().type());
+    }
+}

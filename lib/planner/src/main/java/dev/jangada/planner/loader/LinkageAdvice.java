@@ -1,0 +1,35 @@
+package dev.jangada.planner.loader;
+
+import java.util.Optional;
+
+/** Advises people whose code failed because of a class that it could not load or link: how to ship a library. */
+public final class LinkageAdvice {
+    private static final int MAX_CAUSE_DEPTH = 20;
+
+    private LinkageAdvice() {}
+
+    /** What to do about a failure of user code; empty if it has nothing to do with classes. */
+    public static Optional<String> forFailure(Throwable failure) {
+        int depth = 0;
+        for (Throwable t = failure; t != null && depth < MAX_CAUSE_DEPTH; t = t.getCause(), depth++) {
+            String message = String.valueOf(t.getMessage());
+            // "Could not initialize class x.Y" and "x/Y (wrong name: ...)" are about classes that are there.
+            boolean isName = message.indexOf(' ') < 0;
+            if (isName && (t instanceof NoClassDefFoundError || t instanceof ClassNotFoundException)) {
+                return Optional.of(
+                        "the job's jars have no class " + message.replace('/', '.')
+                                + ": pack its library into the job's jar, or add the library's jar (--library FILE, Job.library)");
+            }
+            if (t instanceof IncompatibleClassChangeError) {
+                return Optional.of("the job's jars have another version of this class than the code was compiled with:"
+                        + " leave out the one that is too old");
+            }
+            if (t instanceof SecurityException && message.contains("sign")) {
+                return Optional.of(
+                        "a jar was packed with the signatures of a library in it: leave META-INF/*.SF, *.RSA and"
+                                + " *.DSA out of the jar");
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,46 @@
+package dev.jangada.planner.loader;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
+
+/**
+ * Lets a worker in the client's JVM find a job's class that is not on the class path: one of jshell, of an application server, or
+ * of a lambda. Classes are held weakly, so the client must keep them while their jobs run. Thread-safe.
+ */
+public final class LocalClassRegistry {
+    private static final Map<Class<?>, String> NAMES = new WeakHashMap<>();
+    private static long count;
+
+    private LocalClassRegistry() {}
+
+    /** Returns the name under which a worker in this JVM finds exactly this class. It is the same each time. */
+    public static String nameOf(Class<?> type) {
+        if (isOnClassPath(type)) {
+            return type.getName();
+        }
+        synchronized (NAMES) {
+            return NAMES.computeIfAbsent(type, absent -> type.getName() + "#" + ++count);
+        }
+    }
+
+    private static boolean isOnClassPath(Class<?> type) {
+        try {
+            return Class.forName(type.getName(), false, LocalClassRegistry.class.getClassLoader()) == type;
+        } catch (ClassNotFoundException | LinkageError e) {
+            return false;
+        }
+    }
+
+    /** Returns the class for a result of {@link #nameOf}; empty if the name is to be looked up on the class path. */
+    public static Optional<Class<?>> find(String name) {
+        synchronized (NAMES) {
+            for (Map.Entry<Class<?>, String> known : NAMES.entrySet()) {
+                if (known.getValue().equals(name)) {
+                    return Optional.of(known.getKey());
+                }
+            }
+            return Optional.empty();
+        }
+    }
+}

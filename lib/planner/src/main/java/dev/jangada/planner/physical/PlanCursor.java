@@ -1,0 +1,189 @@
+package dev.jangada.planner.physical;
+
+import dev.jangada.planner.JobGraph;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Says how far a job is in its graph. It travels from each step to the next one, through masters that don't look into it.
+ *
+ * @param partitions how many reduces each step has; 0 before that is decided
+ * @param inputFingerprint in which state the inputs were when the job began; 0 before that
+ * @param versions of the named data sets that the job reads, by their names
+ * @param fingerprint of the {@link JobGraph} by which the job began; 0 before that
+ * @param entry the entry of the {@link PhysicalPlan} that is computed next
+ * @param iteration how many rounds of the present loop are done
+ * @param results the ids of the steps that have left what is still needed, by the numbers of the nodes
+ * @param loopOutputs the ids of the steps that rounds have left for each output, by its number
+ * @param counters what was counted in the present round, for the conditions that end a loop
+ */
+public record PlanCursor(
+        int partitions,
+        long inputFingerprint,
+        SortedMap<String, Long> versions,
+        int fingerprint,
+        int entry,
+        int iteration,
+        SortedMap<Integer, String> results,
+        SortedMap<Integer, List<String>> loopOutputs,
+        SortedMap<String, Long> counters) {
+    /** The beginning of each job. */
+    public static final PlanCursor START = new PlanCursor(
+            0,
+            0,
+            Collections.emptySortedMap(),
+            0,
+            0,
+            0,
+            Collections.emptySortedMap(),
+            Collections.emptySortedMap(),
+            Collections.emptySortedMap());
+
+    private static final byte VERSION = 1;
+
+    /** Copies the maps. */
+    public PlanCursor {
+        versions = Collections.unmodifiableSortedMap(new TreeMap<>(versions));
+        results = Collections.unmodifiableSortedMap(new TreeMap<>(results));
+        loopOutputs = Collections.unmodifiableSortedMap(new TreeMap<>(loopOutputs));
+        counters = Collections.unmodifiableSortedMap(new TreeMap<>(counters));
+    }
+
+    /**
+     * The same when that is decided on which all steps depend.
+     *
+     * @param reduces how many each step has
+     * @param state in which the inputs are
+     * @param graph the shape of the graph
+     */
+    public PlanCursor started(int reduces, long state, int graph) {
+        return new PlanCursor(reduces, state, versions, graph, entry, iteration, results, loopOutputs, counters);
+    }
+
+    /** The same for a job that reads these versions of named data sets. */
+    public PlanCursor withVersions(SortedMap<String, Long> pinned) {
+        return new PlanCursor(
+                partitions, inputFingerprint, pinned, fingerprint, entry, iteration, results, loopOutputs, counters);
+    }
+
+    /** The same with other counts of the present round. */
+    public PlanCursor withCounters(SortedMap<String, Long> now) {
+        return new PlanCursor(
+                partitions, inputFingerprint, versions, fingerprint, entry, iteration, results, loopOutputs, now);
+    }
+
+    /** Another entry, with nothing counted yet. */
+    public PlanCursor movedTo(
+            int entry, int rounds, SortedMap<Integer, String> results, SortedMap<Integer, List<String>> outputs) {
+        return new PlanCursor(
+                partitions,
+                inputFingerprint,
+                versions,
+                fingerprint,
+                entry,
+                rounds,
+                results,
+                outputs,
+                Collections.emptySortedMap());
+    }
+
+    /** As bytes. */
+    public byte[] encode() {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (DataOutputStream out = new DataOutputStream(bytes)) {
+            out.writeByte(VERSION);
+            out.writeInt(partitions);
+            out.writeLong(inputFingerprint);
+            out.writeInt(fingerprint);
+            out.writeInt(entry);
+            out.writeInt(iteration);
+            out.writeInt(results.size());
+            for (var each : results.entrySet()) {
+                out.writeInt(each.getKey());
+                out.writeUTF(each.getValue());
+            }
+            out.writeInt(loopOutputs.size());
+            for (var each : loopOutputs.entrySet()) {
+                out.writeInt(each.getKey());
+                out.writeInt(each.getValue().size());
+                for (String step : each.getValue()) {
+                    out.writeUTF(step);
+                }
+            }
+            write(counters, out);
+            if (!versions.isEmpty()) {
+                write(versions, out); // Other jobs stay readable for workers that know no data sets.
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    /**
+     * The position that bytes hold; no bytes are the beginning.
+     *
+     * @throws IllegalArgumentException when they hold none of a known version
+     */
+    public static PlanCursor decode(byte[] bytes) {
+        if (bytes.length == 0) {
+            return START;
+        }
+        try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
+            byte version = in.readByte();
+            if (version != VERSION) {
+                throw new IllegalArgumentException("a position of unknown version " + version);
+            }
+            int partitions = in.readInt();
+            long inputs = in.readLong();
+            int shape = in.readInt();
+            int next = in.readInt();
+            int round = in.readInt();
+            SortedMap<Integer, String> made = new TreeMap<>();
+            for (int left = in.readInt(); left > 0; left--) {
+                made.put(in.readInt(), in.readUTF());
+            }
+            SortedMap<Integer, List<String>> written = new TreeMap<>();
+            for (int left = in.readInt(); left > 0; left--) {
+                List<String> steps = new ArrayList<>();
+                written.put(in.readInt(), steps);
+                for (int more = in.readInt(); more > 0; more--) {
+                    steps.add(in.readUTF());
+                }
+            }
+            SortedMap<String, Long> counts = read(in);
+            SortedMap<String, Long> versions = in.available() > 0 ? read(in) : new TreeMap<>();
+            if (in.read() >= 0) {
+                throw new IllegalArgumentException("a position has bytes behind its end");
+            }
+            return new PlanCursor(partitions, inputs, versions, shape, next, round, made, written, counts);
+        } catch (IOException e) {
+            throw new IllegalArgumentException("a position ends too early", e);
+        }
+    }
+
+    private static void write(SortedMap<String, Long> numbers, DataOutputStream out) throws IOException {
+        out.writeInt(numbers.size());
+        for (var each : numbers.entrySet()) {
+            out.writeUTF(each.getKey());
+            out.writeLong(each.getValue());
+        }
+    }
+
+    private static SortedMap<String, Long> read(DataInputStream in) throws IOException {
+        SortedMap<String, Long> numbers = new TreeMap<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            numbers.put(in.readUTF(), in.readLong());
+        }
+        return numbers;
+    }
+}

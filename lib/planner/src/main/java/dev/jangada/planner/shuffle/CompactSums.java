@@ -1,0 +1,113 @@
+package dev.jangada.planner.shuffle;
+
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.type.Type;
+
+/**
+ * Adds up encoded records of numbers in a few {@code long}s each: one for a whole number, and for a {@code double} two, which hold the
+ * rounded sum and what that lacks. Nothing is lost, since it says so when a sum has no such form. Used by one thread.
+ */
+public final class CompactSums {
+    private final boolean[] isDouble;
+    private final long[] next;
+
+    CompactSums(boolean[] isDouble) {
+        this.isDouble = isDouble;
+        int length = isDouble.length;
+        for (boolean each : isDouble) {
+            length += each ? 1 : 0;
+        }
+        this.next = new long[length];
+    }
+
+    /** How many numbers a record has. */
+    public int components() {
+        return isDouble.length;
+    }
+
+    /** How many {@code long}s a sum takes. */
+    public int length() {
+        return next.length;
+    }
+
+    /** Begins a sum with a record, given as words of 8 encoded bytes. */
+    public void begin(long[] sums, int at, long[] record, int from) {
+        int place = at;
+        for (int i = 0; i < isDouble.length; i++) {
+            if (isDouble[i]) {
+                sums[place++] = Double.doubleToRawLongBits(decodeDouble(record[from + i]));
+                sums[place++] = 0;
+            } else {
+                sums[place++] = decodeLong(record[from + i]);
+            }
+        }
+    }
+
+    /** Adds a record to a sum; returns false, and leaves the sum, if what comes out has no short form or is no number. */
+    public boolean add(long[] sums, int at, long[] record, int from) {
+        int place = 0;
+        for (int i = 0; i < isDouble.length; i++) {
+            if (isDouble[i]) {
+                double high = Double.longBitsToDouble(sums[at + place]);
+                double low = Double.longBitsToDouble(sums[at + place + 1]);
+                double number = decodeDouble(record[from + i]);
+                double sum = high + number;
+                double lost = roundingError(high, number, sum);
+                double rest = low + lost;
+                if (roundingError(low, lost, rest) != 0) { // which NaN is not, either
+                    return false;
+                }
+                next[place++] = Double.doubleToRawLongBits(sum);
+                next[place++] = Double.doubleToRawLongBits(rest);
+            } else {
+                long sum = sums[at + place];
+                long number = decodeLong(record[from + i]);
+                long both = sum + number;
+                if (((sum ^ both) & (number ^ both)) < 0) {
+                    return false;
+                }
+                next[place++] = both;
+            }
+        }
+        System.arraycopy(next, 0, sums, at, next.length);
+        return true;
+    }
+
+    /** What the sum of two numbers lacks when it is rounded (Knuth, vol. 2, 4.2.2, theorem B); NaN if it is not finite. */
+    private static double roundingError(double a, double b, double sum) {
+        double ofB = sum - a;
+        return (a - (sum - ofB)) + (b - ofB);
+    }
+
+    private static double decodeDouble(long encoded) {
+        return Double.longBitsToDouble(encoded ^ (~(encoded >> (Long.SIZE - 1)) | Long.MIN_VALUE));
+    }
+
+    private static long decodeLong(long encoded) {
+        return encoded ^ Long.MIN_VALUE;
+    }
+
+    /** Encodes a sum as {@link SumAccumulator} do. */
+    public void encode(long[] sums, int at, ByteSink out) {
+        int place = at;
+        for (boolean each : isDouble) {
+            if (each) {
+                Type.DOUBLE.encode(Double.longBitsToDouble(sums[place]), out);
+                place += 2;
+            } else {
+                Type.LONG.encodeLong(sums[place++], out);
+            }
+        }
+        place = at;
+        for (int i = 0; i < isDouble.length; i++) {
+            if (isDouble[i]) {
+                double low = Double.longBitsToDouble(sums[place + 1]);
+                if (low != 0) {
+                    out.write((byte) i);
+                    Type.DOUBLE.encode(low, out);
+                }
+            }
+            place += isDouble[i] ? 2 : 1;
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package dev.jangada.planner.shuffle;
+
+import dev.jangada.api.internal.codec.EscapedBytes;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.type.Type;
+import dev.jangada.planner.transform.Pair;
+
+/**
+ * Encodes keys with what the values of a key are sorted by behind them, so that the shuffle sorts both. It is given a {@link Pair}
+ * of these, and gives back the key alone: functions, partitioners and messages need no more.
+ */
+public final class OrderedKeyType implements Type<Object> {
+    private final Type<Object> keys;
+    private final Type<Object> order;
+
+    public OrderedKeyType(Type<Object> keys, Type<Object> order) {
+        this.keys = keys;
+        this.order = order;
+    }
+
+    @Override
+    public String name() {
+        return keys.name();
+    }
+
+    @Override
+    public void encode(Object value, ByteSink out) {
+        Pair pair = (Pair) value;
+        int start = out.length();
+        keys.encode(pair.key(), out);
+        EscapedBytes.escape(out, start);
+        order.encode(pair.value(), out);
+    }
+
+    /** How many bytes the key takes: encodings that begin with the same ones are in one group. */
+    public int groupLength(byte[] bytes, int offset, int length) {
+        int end = EscapedBytes.end(bytes, offset, offset + length);
+        if (end < 0) {
+            throw new IllegalArgumentException("the bytes of a key end too early");
+        }
+        return end - offset;
+    }
+
+    private byte[] key(byte[] bytes, int offset, int length) {
+        return EscapedBytes.unescape(bytes, offset, offset + groupLength(bytes, offset, length));
+    }
+
+    @Override
+    public Decoder<Object> decoder() {
+        Decoder<Object> decoder = keys.decoder();
+        return (bytes, offset, length) -> {
+            byte[] key = key(bytes, offset, length);
+            return decoder.decode(key, 0, key.length);
+        };
+    }
+
+    @Override
+    public void render(byte[] bytes, int offset, int length, ByteSink out) {
+        byte[] key = key(bytes, offset, length);
+        keys.render(key, 0, key.length, out);
+    }
+}

@@ -1,0 +1,182 @@
+package dev.jangada.planner.shuffle;
+
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.function.CombineFunction;
+import dev.jangada.api.function.ReduceFunction;
+import dev.jangada.api.function.Values;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.type.RecordType;
+import dev.jangada.api.type.Type;
+import dev.jangada.planner.GraphBuilder;
+import java.lang.reflect.RecordComponent;
+import java.util.Set;
+
+/**
+ * Encodes numbers, and records of numbers, on their way to their sum. One that nobody has added to is encoded as by its own type: 8
+ * bytes for each component. {@link SumAccumulator} says what a sum has besides. Their order says nothing, so these are no keys.
+ */
+public final class SumType implements Type<Object> {
+    private static final Set<Class<?>> INTEGRAL = Set.of(long.class, int.class);
+
+    private final Type<Object> type;
+    /** For each component whether it is a {@code double}. */
+    private final boolean[] isDouble;
+
+    private SumType(Type<Object> type, boolean... isDouble) {
+        this.type = type;
+        this.isDouble = isDouble;
+    }
+
+    /**
+     * The type for the sums of values of another one.
+     *
+     * @throws JobDefinitionException when these are neither numbers nor records of numbers
+     */
+    public static SumType of(Type<Object> type) {
+        Object known = type;
+        if (known == Type.DOUBLE || known == Type.LONG || known == Type.of(Integer.class)) {
+            return new SumType(type, known == Type.DOUBLE);
+        } else if (known instanceof RecordType<?> records) {
+            RecordComponent[] components = records.recordClass().getRecordComponents();
+            boolean[] fractions = new boolean[components.length];
+            for (int i = 0; i < components.length; i++) {
+                Class<?> component = components[i].getType();
+                fractions[i] = component == double.class;
+                if (!fractions[i] && !INTEGRAL.contains(component)) {
+                    throw new JobDefinitionException(
+                            "sum() adds numbers, and component " + components[i].getName() + " of " + type.name()
+                                    + " is none: use reduce(...), or take what is to be added with mapValues");
+                }
+            }
+            return new SumType(type, fractions);
+        }
+        throw new JobDefinitionException(
+                "sum() needs numbers, or records of numbers, not " + type.name() + ": use reduce(...) for others");
+    }
+
+    /** The type for means of {@link Type#DOUBLE}: their sum, and how many they are. */
+    public static SumType ofMeans() {
+        return new SumType(GraphBuilder.erase(new DoubleWithCount()), true, false);
+    }
+
+    /** Adds up what this type has encoded. */
+    public SumAccumulator accumulator() {
+        return new SumAccumulator(isDouble);
+    }
+
+    /** Adds them up in little memory. */
+    public CompactSums compactSums() {
+        return new CompactSums(isDouble);
+    }
+
+    /** What has been added up so far, encoded. */
+    private static final class PartialSum {
+        private final byte[] bytes;
+        private final int offset;
+        private final int length;
+
+        PartialSum(byte[] bytes, int offset, int length) {
+            this.bytes = bytes;
+            this.offset = offset;
+            this.length = length;
+        }
+    }
+
+    private static void add(Values<Object> parts, SumAccumulator sums) {
+        sums.clear();
+        for (Object part : parts) {
+            PartialSum sum = (PartialSum) part;
+            sums.add(sum.bytes, sum.offset, sum.length);
+        }
+    }
+
+    public CombineFunction<Object, Object> combine() {
+        SumAccumulator sums = accumulator();
+        ByteSink sink = new ByteSink(64);
+        return (key, parts, out) -> {
+            add(parts, sums);
+            sink.clear();
+            sums.take(sink);
+            out.emit(new PartialSum(sink.bytes(), 0, sink.length()));
+        };
+    }
+
+    public ReduceFunction<Object, Object, Object, Object> reduce() {
+        SumAccumulator sums = accumulator();
+        Decoder<Object> decoder = type.decoder();
+        ByteSink sink = new ByteSink(64);
+        return (key, parts, out) -> {
+            add(parts, sums);
+            sink.clear();
+            sums.round(sink);
+            out.emit(key, decoder.decode(sink.bytes(), 0, sink.length()));
+        };
+    }
+
+    public static ReduceFunction<Object, Object, Object, Object> means() {
+        SumAccumulator sums = ofMeans().accumulator();
+        return (key, parts, out) -> {
+            add(parts, sums);
+            out.emit(key, sums.mean());
+        };
+    }
+
+    @Override
+    public String name() {
+        return type.name();
+    }
+
+    @Override
+    public void encode(Object value, ByteSink out) {
+        if (value instanceof PartialSum part) {
+            out.write(part.bytes, part.offset, part.length);
+        } else {
+            type.encode(value, out);
+        }
+    }
+
+    @Override
+    public void encodeLong(long value, ByteSink out) {
+        type.encodeLong(value, out);
+    }
+
+    /** What this gives is valid only until the next value is read, by when it has been added. */
+    @Override
+    public Decoder<Object> decoder() {
+        return PartialSum::new;
+    }
+
+    @Override
+    public void render(byte[] bytes, int offset, int length, ByteSink out) {
+        type.render(bytes, offset, Math.min(length, isDouble.length * Long.BYTES), out);
+    }
+
+    /** A number as the mean of itself: after it is a 1. */
+    private static final class DoubleWithCount implements Type<Double> {
+        @Override
+        public String name() {
+            return DOUBLE.name();
+        }
+
+        @Override
+        public void encode(Double value, ByteSink out) {
+            DOUBLE.encode(value, out);
+            LONG.encodeLong(1, out);
+        }
+
+        @Override
+        public void encodeLong(long value, ByteSink out) {
+            encode((double) value, out);
+        }
+
+        @Override
+        public Decoder<Double> decoder() {
+            return (bytes, offset, length) -> DOUBLE.decoder().decode(bytes, offset, Double.BYTES);
+        }
+
+        @Override
+        public void render(byte[] bytes, int offset, int length, ByteSink out) {
+            DOUBLE.render(bytes, offset, Double.BYTES, out);
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package dev.jangada.planner.transform;
+
+import dev.jangada.api.function.MapFunction;
+
+/**
+ * Holds a key and a value on their way from function to function.
+ *
+ * @param key the key, or what else comes first
+ * @param value the value
+ */
+public record Pair(Object key, Object value) {
+
+    /** The step from pairs to their keys. */
+    public static final Transform KEYS = new Transform.Map(pair -> ((Pair) pair).key());
+    /** The step from pairs to their values. */
+    public static final Transform VALUES = new Transform.Map(pair -> ((Pair) pair).value());
+
+    /** Replaces the value of a pair. */
+    public record ValueMapper(MapFunction<Object, Object> function) implements MapFunction<Object, Object> {
+        @Override
+        public Object map(Object element) throws Exception {
+            Pair pair = (Pair) element;
+            return new Pair(pair.key(), function.map(pair.value()));
+        }
+    }
+
+    /** Refuses null, which no type encodes. */
+    public Pair {
+        if (key == null || value == null) {
+            throw new IllegalArgumentException("a function returned null for a " + (key == null ? "key" : "value")
+                    + ": leave the record out with filter or flatMap, or make an Optional in a record of it");
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package dev.jangada.planner.transform;
+
+import dev.jangada.api.function.MapFunction;
+import dev.jangada.api.internal.Encoding;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Type;
+import java.nio.ByteBuffer;
+
+/**
+ * A value together with the encoded result of a function of it, such as its sort order or the name of its output. The result travels
+ * with the value, so the function is called once, in the step in which it was defined.
+ *
+ * @param tag the encoded result of the function
+ * @param value the record, or the value of a pair
+ */
+public record TaggedValue(Utf8 tag, Object value) {
+
+    /** Returns the step that tags a record, or the value of a {@link Pair}. The function gets the record or the whole pair. */
+    public static Transform step(MapFunction<Object, Utf8> function) {
+        return new Transform.Map(element -> element instanceof Pair pair
+                ? new Pair(pair.key(), new TaggedValue(function.map(pair), pair.value()))
+                : new TaggedValue(function.map(element), element));
+    }
+
+    /** Returns the function that encodes the order of the value of a {@link Pair}. */
+    public static MapFunction<Object, Utf8> order(MapFunction<Object, Object> order, Type<Object> type) {
+        return pair -> {
+            Object result = order.map(((Pair) pair).value());
+            if (result == null) {
+                throw new IllegalArgumentException(
+                        "the order function returned null: leave the record out with filter, or give it an order");
+            }
+            return Encoding.encode(type, result);
+        };
+    }
+
+    /** Encodes the length of the tag in four bytes, the tag, and the value. Messages show the value alone. */
+    public record ValueType(Type<Object> values) implements Type<Object> {
+        @Override
+        public String name() {
+            return values.name();
+        }
+
+        @Override
+        public void encode(Object element, ByteSink out) {
+            TaggedValue tagged = (TaggedValue) element;
+            Utf8 tag = tagged.tag();
+            for (int shift = Integer.SIZE - Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
+                out.write((byte) (tag.length() >>> shift));
+            }
+            out.write(tag.bytes(), tag.offset(), tag.length());
+            values.encode(tagged.value(), out);
+        }
+
+        @Override
+        public Decoder<Object> decoder() {
+            Decoder<Object> decoder = values.decoder();
+            return (bytes, offset, length) -> {
+                int head = head(bytes, offset);
+                Utf8 tag = Utf8.wrap(bytes, offset + Integer.BYTES, head - Integer.BYTES);
+                return new TaggedValue(tag, decoder.decode(bytes, offset + head, length - head));
+            };
+        }
+
+        @Override
+        public void render(byte[] bytes, int offset, int length, ByteSink out) {
+            int head = head(bytes, offset);
+            values.render(bytes, offset + head, length - head, out);
+        }
+
+        /** Returns the number of bytes before the value. */
+        private static int head(byte[] bytes, int offset) {
+            return Integer.BYTES + ByteBuffer.wrap(bytes).getInt(offset);
+        }
+    }
+}

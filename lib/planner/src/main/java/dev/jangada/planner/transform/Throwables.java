@@ -1,0 +1,89 @@
+package dev.jangada.planner.transform;
+
+import dev.jangada.api.error.JobDefinitionException;
+import java.io.PrintWriter;
+import java.io.Writer;
+
+/** Describes what a program has thrown. An exception is the program's code too, so each of its methods may throw. Thread-safe. */
+public final class Throwables {
+    /** Bounds the walk along the causes, which may form a cycle. */
+    private static final int MAX_DEPTH = 50;
+
+    /** Leaves room for the root cause in a failure message, which is cut after 2,000 characters. */
+    private static final int MAX_WRAPPER_LENGTH = 600;
+
+    private Throwables() {}
+
+    /** Returns the exception and, if its text does not include it already, its root cause. */
+    public static String describe(Throwable thrown) {
+        Throwable outer = readable(thrown);
+        Throwable root = outer;
+        for (int depth = 0; depth < MAX_DEPTH && root.getCause() != null; depth++) {
+            root = root.getCause();
+        }
+        String text = String.valueOf(outer.toString());
+        String rootText = String.valueOf(root.toString());
+        String head = text.length() <= MAX_WRAPPER_LENGTH ? text : text.substring(0, MAX_WRAPPER_LENGTH) + "...";
+        return text.equals(rootText) || head.contains(rootText) ? text : head + "; caused by " + rootText;
+    }
+
+    /** Returns the exception if it and its causes can be printed, or else a substitute with its class name and stack trace. */
+    public static Throwable readable(Throwable thrown) {
+        if (thrown instanceof VirtualMachineError) {
+            return thrown; // Printing needs the memory or the stack that has just run out.
+        }
+        try {
+            thrown.printStackTrace(new PrintWriter(Writer.nullWriter()));
+            Throwable each = thrown;
+            for (int depth = 0; depth < MAX_DEPTH && each != null; depth++, each = each.getCause()) {
+                String unused = each.getMessage();
+            }
+            return thrown;
+        } catch (OutOfMemoryError e) {
+            return thrown;
+        } catch (Throwable e) {
+            return substitute(thrown, 0);
+        }
+    }
+
+    private static Throwable substitute(Throwable thrown, int depth) {
+        String text;
+        try {
+            text = thrown.toString();
+        } catch (Throwable e) {
+            text = thrown.getClass().getName() + " (reading its message throws "
+                    + e.getClass().getName() + ")";
+        }
+        Substitute substitute = new Substitute(String.valueOf(text));
+        try {
+            substitute.setStackTrace(thrown.getStackTrace());
+            Throwable cause = thrown.getCause();
+            if (cause != null && depth < MAX_DEPTH) {
+                substitute.initCause(substitute(cause, depth + 1));
+            }
+        } catch (Throwable e) {
+            // The substitute keeps what could be read.
+        }
+        return substitute;
+    }
+
+    /** Returns the exception for code that failed outside a task; {@code what} is the start of its message. */
+    public static JobDefinitionException inDefinition(String what, Throwable thrown) {
+        return new JobDefinitionException(what + ": " + describe(thrown), readable(thrown));
+    }
+
+    /** Prints as the exception that it stands for. */
+    private static final class Substitute extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        Substitute(String text) {
+            super(text);
+        }
+
+        @Override
+        @SuppressWarnings("OverrideThrowableToString") // The text has the original's class name.
+        public String toString() {
+            return String.valueOf(getMessage());
+        }
+    }
+}

@@ -1,0 +1,303 @@
+package dev.jangada.planner;
+
+import static dev.jangada.api.type.Type.LONG;
+import static dev.jangada.api.type.Type.TEXT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.jangada.api.Arguments;
+import dev.jangada.api.Broadcast;
+import dev.jangada.api.DataSet;
+import dev.jangada.api.JobBuilder;
+import dev.jangada.api.JobDefinition;
+import dev.jangada.api.KeyedDataSet;
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Type;
+import dev.jangada.planner.graph.OutputFormat;
+import dev.jangada.planner.graph.SourceKind;
+import dev.jangada.planner.physical.MapBranch;
+import dev.jangada.planner.shuffle.Aggregator;
+import dev.jangada.planner.shuffle.Partitioning;
+import dev.jangada.planner.shuffle.Reduction;
+import dev.jangada.planner.shuffle.ShuffleSpec;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class PhysicalStepTest {
+
+    /** The example of the documentation; public, as a user's class is. */
+    public static final class WordCount implements JobDefinition {
+        @Override
+        public void define(JobBuilder job) {
+            job.readText()
+                    .map(TEXT, LONG, (line, out) -> {
+                        for (Utf8 word : line.words()) {
+                            out.emit(word, 1);
+                        }
+                    })
+                    .sum()
+                    .writeText();
+        }
+    }
+
+    private static void assertRefused(JobDefinition definition, String message) {
+        assertThatExceptionOfType(JobDefinitionException.class)
+                .isThrownBy(() -> PhysicalStep.of(definition, Arguments.none()))
+                .withMessageContaining(message);
+    }
+
+    private static KeyedDataSet<Utf8, Utf8> texts(JobBuilder job) {
+        return job.readText().map(TEXT, TEXT, (line, out) -> out.emit(line, line));
+    }
+
+    @Test
+    void nonRepeatableDefinitionIsDetected() {
+        int before = JobGraph.of(new WordCount(), Arguments.none()).fingerprint();
+        JobGraph.of(new WordCount(), Arguments.none()).checkFingerprint(before);
+        boolean[] isEven = {false};
+        JobDefinition varying = job -> {
+            isEven[0] = !isEven[0];
+            (isEven[0] ? job.readText().filter(line -> true) : job.readText()).writeText();
+        };
+        int first = JobGraph.of(varying, Arguments.none()).fingerprint();
+        JobGraph second = JobGraph.of(varying, Arguments.none());
+        assertThatExceptionOfType(JobDefinitionException.class)
+                .isThrownBy(() -> second.checkFingerprint(first))
+                .withMessageContaining("must depend on its arguments alone");
+    }
+
+    @Test
+    void wordCountIsFullyDescribed() {
+        PhysicalStep plan = PhysicalStep.of(WordCount.class, Arguments.none());
+        MapBranch branch = plan.branches().get(0);
+        assertThat(branch.source()).isEqualTo(new SourceKind.Lines(false));
+        assertThat(branch.transforms()).as("what would slow it down").isEmpty();
+        assertThat(plan.reduceTransforms()).isEmpty();
+        assertThat(plan.isMapOnly()).isFalse();
+        assertThat(plan.reduction()).contains(new Reduction.Aggregate(Aggregator.SUM));
+        ShuffleSpec stage = plan.shuffleSpec().orElseThrow();
+        assertThat((Object) stage.keyType()).isSameAs(TEXT);
+        assertThat((Object) stage.valueType()).isSameAs(LONG);
+        assertThat(stage.partitioning()).isEqualTo(new Partitioning.ByHash());
+        assertThat(plan.output()).isEqualTo(OutputFormat.TEXT);
+        assertThat(plan.deterministic()).isTrue();
+    }
+
+    @Test
+    void aGeneratedMapOnlyJobIsDescribed() {
+        PhysicalStep plan = PhysicalStep.of(
+                job -> job.nonDeterministic().generate(3).filter(n -> n > 1).discard(), Arguments.none());
+        assertThat(plan.isMapOnly()).isTrue();
+        assertThat(plan.inputNames().readsUnnamed()).isFalse();
+        assertThat(plan.deterministic()).isFalse();
+        assertThat(plan.branches().get(0).transforms()).hasSize(1);
+        assertThat(plan.output()).isEqualTo(OutputFormat.DISCARD);
+    }
+
+    @Test
+    void incompleteDefinitionsAreRefused() {
+        assertRefused(job -> {}, "reads nothing");
+        assertRefused(JobBuilder::readText, "has no end");
+        assertRefused(job -> texts(job).sorted(), "has no end");
+        assertRefused(job -> job.readDocuments().writeText(), "documents cannot be written");
+        assertRefused(job -> job.generate(0).discard(), "1 to 1000000 tasks");
+        assertRefused(job -> job.readFixed(0).writeRaw(), "length of a record");
+    }
+
+    @Test
+    void contradictoryDefinitionsAreRefused() {
+        assertRefused(
+                job -> {
+                    job.readText("forgotten");
+                    job.readText().writeText();
+                },
+                "makes a data set that it doesn't use");
+        assertRefused(
+                job -> {
+                    DataSet<Utf8> lines = job.readText();
+                    lines.filter(line -> true);
+                    lines.writeText();
+                },
+                "makes a data set that it doesn't use");
+        assertRefused(
+                job -> {
+                    DataSet<Utf8> lines = job.readText();
+                    lines.writeText();
+                    lines.discard();
+                },
+                "one output");
+        assertRefused(job -> texts(job).sum().writeText(), "sum() needs numbers, or records of numbers, not TEXT");
+        assertRefused(job -> texts(job).totalOrder().partitionBy((key, n) -> 0), "one partitioning");
+        assertRefused(job -> texts(job).combine((k, v, o) -> {}).combine((k, v, o) -> {}), "one combiner");
+        assertRefused(job -> texts(job).combine((k, v, o) -> {}).count(), "leave combine(...) out");
+        assertRefused(job -> texts(job).combine((k, v, o) -> {}).writeText(), "call reduce(...) after it");
+    }
+
+    record Tagged(String user, List<String> tags) {}
+
+    record Counts(Map<String, Long> counts) {}
+
+    private static <K, V> KeyedDataSet<K, V> pairs(JobBuilder job, Class<K> key, Class<V> value) {
+        return job.readText().map(Type.of(key), Type.of(value), (line, out) -> {});
+    }
+
+    @Test
+    void recordsWithoutTextAreNotWritten() {
+        String map = "a Counts can't be a line of text: its component counts is a Map";
+        assertRefused(job -> job.readTsv(Counts.class).discard(), map);
+        assertRefused(
+                job -> job.readText()
+                        .flatMap(Type.of(Counts.class), (line, out) -> {})
+                        .writeText(),
+                map);
+        assertRefused(job -> pairs(job, Counts.class, Long.class).sum().writeText(), map);
+        assertRefused(job -> pairs(job, Long.class, Counts.class).sorted().writeValues(), map);
+        assertRefused(
+                job -> pairs(job, Long.class, Long.class)
+                        .reduce(Type.of(Counts.class), LONG, (key, values, out) -> {})
+                        .writeKeys(),
+                map);
+        assertRefused(
+                job -> pairs(job, Tagged.class, Long.class).sum().writeText(),
+                "its component tags is a List, which lines can have only at their end, and here a value follows the key");
+        Type<Tagged> tagged = Type.of(Tagged.class);
+        assertRefused(
+                job -> job.readText()
+                        .map(tagged, tagged, (line, out) -> {})
+                        .sorted()
+                        .writeText(),
+                "a value follows the key");
+        PhysicalStep.of(job -> job.readText().flatMap(tagged, (line, out) -> {}).writeText(), Arguments.none());
+        PhysicalStep.of(job -> pairs(job, Tagged.class, Long.class).sum().writeKeys(), Arguments.none());
+        PhysicalStep.of(job -> pairs(job, Long.class, Tagged.class).sorted().writeText(), Arguments.none());
+        PhysicalStep.of(job -> pairs(job, Counts.class, Counts.class).count().writeValues(), Arguments.none());
+        PhysicalStep.of(job -> pairs(job, Counts.class, Counts.class).sorted().discard(), Arguments.none());
+    }
+
+    @Test
+    void orderIndependentOperatorsRejectSortedBy() {
+        assertRefused(job -> texts(job).sortedBy(text -> text).count(), "count() does not depend on an order");
+        assertRefused(job -> texts(job).sortedBy(text -> text).top(3), "leave sortedBy(...) out");
+        assertRefused(job -> texts(job).sortedBy(text -> text).sortedBy(Utf8::length), "values have one order");
+        assertRefused(
+                job -> texts(job).sortedBy(text -> text).join(texts(job), (a, b) -> a), "a join groups by itself");
+    }
+
+    @Test
+    void invalidLoopsAreRejected() {
+        assertRefused(job -> job.readText().iterate(0, (lines, round) -> lines), "at least one round");
+        assertRefused(job -> job.readText().iterate(9, (lines, round) -> lines), "each would be the same");
+        assertRefused(
+                job -> job.readText()
+                        .iterate(9, (lines, round) -> lines.iterate(9, (all, inner) -> all.filter(line -> true))),
+                "a loop stands in the body of another one");
+        assertRefused(
+                job -> {
+                    Broadcast<Long> lines = job.readText().map(line -> 1L).fold(0L, Long::sum);
+                    job.readText().filter(line -> lines.get() > line.length()).writeText();
+                    lines.get();
+                },
+                "ask for it in a function");
+    }
+
+    /** A type that is needed in a later step only is missed before the first one begins. */
+    @Test
+    @SuppressWarnings("unchecked")
+    void laterStepsAreCheckedToo() {
+        assertRefused(
+                job -> job.readText()
+                        .count()
+                        .map((line, n) -> List.of(n))
+                        .distinct()
+                        .writeText(),
+                "there is no type for java.util.List");
+    }
+
+    /** The compiler warns at these lines, too. */
+    @Test
+    @SuppressWarnings("unchecked")
+    void onlyGroupedOrWrittenRecordsNeedAType() {
+        assertRefused(
+                job -> job.readText().map(line -> List.of(line.toString())).writeText(),
+                "there is no type for java.util.List: make it a record");
+        assertRefused(job -> job.readText().map(line -> List.of(line)).distinct(), "JobPlanTest.java:");
+        PhysicalStep plan = PhysicalStep.of(
+                job -> job.readText()
+                        .keyBy(line -> List.of(line.toString()))
+                        .map((list, line) -> list.size())
+                        .writeText(),
+                Arguments.none());
+        assertThat(plan.outputTypes().orElseThrow().valueType().name()).isEqualTo("INT");
+    }
+
+    @Test
+    void keysOfAJoinHaveOneType() {
+        Type<Utf8> other = new Type<>() {
+            @Override
+            public String name() {
+                return "FOLDED";
+            }
+
+            @Override
+            public void encode(Utf8 value, ByteSink out) {
+                TEXT.encode(value, out);
+            }
+
+            @Override
+            public Decoder<Utf8> decoder() {
+                return TEXT.decoder();
+            }
+
+            @Override
+            public void render(byte[] bytes, int offset, int length, ByteSink out) {
+                TEXT.render(bytes, offset, length, out);
+            }
+        };
+        assertRefused(
+                job -> texts(job)
+                        .join(job.readText().map(other, TEXT, (line, out) -> out.emit(line, line)), (a, b) -> a),
+                "these are TEXT and those of the other data set FOLDED");
+    }
+
+    @Test
+    void failuresOfDefineNameTheClass() {
+        assertRefused(
+                job -> {
+                    throw new IllegalStateException("boom");
+                },
+                "IllegalStateException: boom");
+    }
+
+    @Test
+    void unknownArgumentsAreRefusedWithTheKnownOnes() {
+        JobDefinition definition = job -> {
+            job.arguments().string("pattern", "x");
+            job.readText().writeText();
+        };
+        assertThatExceptionOfType(JobDefinitionException.class)
+                .isThrownBy(() -> PhysicalStep.of(definition, Arguments.of(Map.of("patern", "y"))))
+                .withMessage("the job does not know the argument 'patern': it takes 'pattern'");
+    }
+
+    @Test
+    void classesThatAreNotJobsAreRejected() {
+        assertThatExceptionOfType(JobDefinitionException.class)
+                .isThrownBy(() -> PhysicalStep.of(String.class, Arguments.none()))
+                .withMessageContaining("does not implement JobDefinition");
+        assertThatExceptionOfType(JobDefinitionException.class)
+                .isThrownBy(() -> PhysicalStep.of(GraphBuilder.class, Arguments.none()))
+                .withMessageContaining("does not implement JobDefinition");
+        assertThatExceptionOfType(JobDefinitionException.class)
+                .isThrownBy(() -> PhysicalStep.of(NoDefaultConstructor.class, Arguments.none()))
+                .withMessageContaining("constructor without parameters");
+    }
+
+    /** Cannot be made by the engine. */
+    record NoDefaultConstructor(int n) implements JobDefinition {
+        @Override
+        public void define(JobBuilder job) {}
+    }
+}

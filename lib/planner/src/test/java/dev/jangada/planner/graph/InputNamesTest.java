@@ -1,0 +1,68 @@
+package dev.jangada.planner.graph;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.jangada.api.Arguments;
+import dev.jangada.api.JobDefinition;
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.planner.PhysicalStep;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Inputs find the sources that read them, and what is left over is refused. */
+class InputNamesTest {
+
+    private static final JobDefinition PLAIN = job -> job.readText().writeText();
+    private static final JobDefinition NAMED = job -> job.readText("users")
+            .map(Utf8::copy)
+            .union(job.readText("visits", "old-visits"))
+            .writeText();
+    private static final JobDefinition BOTH =
+            job -> job.readText("users").union(job.readText()).writeText();
+
+    private static InputNames names(JobDefinition job) {
+        return PhysicalStep.of(job, Arguments.none()).inputNames();
+    }
+
+    private static void assertRefused(JobDefinition job, String why, String... inputs) {
+        assertThatExceptionOfType(JobDefinitionException.class)
+                .isThrownBy(() -> names(job).check("top", List.of(inputs)))
+                .withMessage(why);
+    }
+
+    @Test
+    void onlyDeclaredNamesAreParsedAsInputNames() {
+        assertThat(names(NAMED).parse("users=/data/a=b")).isEqualTo(new InputNames.Input("users", "/data/a=b"));
+        assertThat(names(NAMED).parse("./users=1")).isEqualTo(new InputNames.Input("", "./users=1"));
+        assertThat(names(PLAIN).parse("day=2026-12-22")).isEqualTo(new InputNames.Input("", "day=2026-12-22"));
+        names(PLAIN).check("top", List.of("day=2026-12-22", "users=u"));
+        names(NAMED).check("top", List.of("visits=v", "users=u", "old-visits=o", "visits=w"));
+        names(BOTH).check("top", List.of("users=u", "v"));
+    }
+
+    @Test
+    void missingAndUnexpectedInputsAreReported() {
+        assertRefused(PLAIN, "top reads input and was given none: name at least one INPUT");
+        assertRefused(BOTH, "top reads input and was given none: name at least one INPUT", "users=u");
+        assertRefused(BOTH, "top reads an input 'users' and was not given it: add users=PATH", "u");
+        assertRefused(
+                NAMED,
+                "top reads 'users', 'visits', 'old-visits', and usrs=u is none of them: put its name before it, as in"
+                        + " users=PATH",
+                "usrs=u");
+        assertRefused(
+                NAMED,
+                "the input 'users' of top is an empty text: name a place; perhaps a variable is not set",
+                "users=");
+        assertRefused(job -> job.generate(1).discard(), "top reads no input: leave out u", "u");
+        assertThatExceptionOfType(JobDefinitionException.class)
+                .isThrownBy(() -> names(PLAIN).checkRead("top", "users"))
+                .withMessage("top reads no input 'users': it reads none by a name");
+        assertThatExceptionOfType(JobDefinitionException.class)
+                .isThrownBy(() -> names(job -> job.readText("/data/users").writeText()))
+                .withMessageContaining("'/data/users' can't be the name of an input")
+                .withMessageContaining("as in users=PATH");
+    }
+}

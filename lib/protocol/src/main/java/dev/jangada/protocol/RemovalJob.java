@@ -1,0 +1,28 @@
+package dev.jangada.protocol;
+
+import dev.jangada.protocol.v1.JobRequest;
+
+/**
+ * The job that removes an output or a data set. It has no program and no map or reduce tasks: its plan task checks the owner, and its
+ * publish task deletes. Masters treat it like any other job, so they refuse it while another job writes to the same place.
+ */
+public final class RemovalJob {
+    /** The definition by which workers recognize such a job. */
+    public static final String DEFINITION = "builtin:remove";
+
+    private RemovalJob() {}
+
+    /**
+     * Returns the request that removes something.
+     *
+     * @param output as in the request of the job that wrote it: an absolute path, a URI, or the address of a data set
+     */
+    public static JobRequest of(String output) {
+        return JobRequest.newBuilder()
+                .setName("remove")
+                .setDefinition(DEFINITION)
+                .setSubmitter(System.getProperty("user.name", ""))
+                .setOutput(output)
+                .build();
+    }
+}

@@ -1,0 +1,79 @@
+package dev.jangada.security;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Lets a browser act for a person for twelve hours: {@code END.CERTIFICATES.SIGNATURE}, signed with the person's own key. Any master can
+ * check it and none keeps it, so it outlives failovers, and ends with a revocation of that person.
+ */
+public final class LoginToken {
+    private static final Duration VALIDITY = Duration.ofHours(12);
+    private static final Pattern FORM = Pattern.compile("(([0-9]{1,12})\\.([\\w-]+))\\.([\\w-]+)");
+    private static final String REMEDY = ": 'jangada console --link' prints a new link";
+
+    private LoginToken() {}
+
+    /** A token of the holder of {@code own}. It is a secret. */
+    public static String of(Credentials own) {
+        return of(own, Instant.now().plus(VALIDITY));
+    }
+
+    static String of(Credentials own, Instant end) {
+        KeyRing ring = own.ring();
+        Base64.Encoder text = Base64.getUrlEncoder().withoutPadding();
+        try {
+            ByteArrayOutputStream chain = new ByteArrayOutputStream();
+            for (X509Certificate certificate : ring.chain) {
+                chain.writeBytes(certificate.getEncoded());
+            }
+            String claim = end.getEpochSecond() + "." + text.encodeToString(chain.toByteArray());
+            return claim + "." + text.encodeToString(Certificates.sign(ring.key, signed(claim)));
+        } catch (GeneralSecurityException e) {
+            throw new CredentialsException("the key of " + ring.identity + " can't sign: use an EC or RSA key", e);
+        }
+    }
+
+    /**
+     * The person that {@code token} stands for, by the CAs of {@code own}.
+     *
+     * @throws CertificateException with a sentence, if it stands for nobody
+     */
+    public static Identity verify(String token, Credentials own) throws CertificateException {
+        Matcher parts = FORM.matcher(token);
+        if (!parts.matches()
+                || parts.group(3).length() % 4 == 1
+                || parts.group(4).length() % 4 == 1) {
+            throw new CertificateException("the login is not whole" + REMEDY);
+        }
+        Instant end = Instant.ofEpochSecond(Long.parseLong(parts.group(2)));
+        if (end.isBefore(Instant.now())
+                || end.isAfter(Instant.now().plus(VALIDITY).plus(Certificates.BACKDATED))) {
+            throw new CertificateException("the login is over" + REMEDY);
+        }
+        List<X509Certificate> chain = Certificates.parse(Base64.getUrlDecoder().decode(parts.group(3)));
+        Identity person = own.ring().verify(chain);
+        if (!person.isPerson()
+                || !Certificates.isSigned(
+                        chain.get(0),
+                        signed(parts.group(1)),
+                        Base64.getUrlDecoder().decode(parts.group(4)))) {
+            throw new CertificateException("the login is not signed by a person of this cluster" + REMEDY);
+        }
+        return person;
+    }
+
+    /** With a beginning that nothing else has which such a key signs. */
+    private static byte[] signed(String claim) {
+        return ("jangada console login " + claim).getBytes(StandardCharsets.US_ASCII);
+    }
+}

@@ -1,0 +1,108 @@
+package dev.jangada.storage.fingerprint;
+
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.fs.LocalPaths;
+import dev.jangada.storage.routing.Storages;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Identifies the directory that a path leads to on one host. If the path does not exist yet, this describes its nearest ancestor
+ * that does. Hosts that share the directory have equal views, unless it changes between their looks.
+ *
+ * @param missingLevels how many names at the end of the path do not exist
+ * @param inode of the directory that exists
+ * @param changedNanos its change time (ctime), which a copy cannot preserve
+ */
+public record DirectoryFingerprint(int missingLevels, long inode, long changedNanos) {
+    private static final int BYTES = Integer.BYTES + 2 * Long.BYTES;
+
+    /**
+     * Looks at a path for which {@link Storages#isLocal} holds. Writes nothing.
+     *
+     * @throws StorageException if it is not a valid path, or the file system fails
+     */
+    public static DirectoryFingerprint of(String path) throws StorageException {
+        Path wanted = LocalPaths.absolute(path, path);
+        try {
+            refresh(nearestExisting(wanted));
+            Path found = nearestExisting(wanted);
+            int missing = wanted.getNameCount() - found.getNameCount();
+            if (!found.getFileSystem().supportedFileAttributeViews().contains("unix")) {
+                return new DirectoryFingerprint(missing, 0, 0);
+            }
+            Map<String, Object> attributes = Files.readAttributes(found, "unix:ino,ctime");
+            return new DirectoryFingerprint(
+                    missing,
+                    attributes.get("ino") instanceof Long inode ? inode : 0,
+                    attributes.get("ctime") instanceof FileTime time ? time.to(TimeUnit.NANOSECONDS) : 0);
+        } catch (IOException e) {
+            throw LocalPaths.failure("Cannot look at " + path, e, "check that its file system is mounted");
+        }
+    }
+
+    /** Returns whether this process may create files in a local directory or, if that is missing, in its nearest ancestor. */
+    public static boolean isWritable(String path) throws StorageException {
+        Path found = nearestExisting(LocalPaths.absolute(path, path));
+        return Files.isDirectory(found) && Files.isWritable(found);
+    }
+
+    /** Returns the directory that holds a local path, or the root for the root. */
+    public static String parentOf(String path) throws StorageException {
+        Path absolute = LocalPaths.absolute(path, path);
+        Path parent = absolute.getParent();
+        return (parent == null ? absolute : parent).toString();
+    }
+
+    private static Path nearestExisting(Path path) {
+        Path found = path;
+        for (Path parent = path.getParent(); parent != null && !Files.exists(found); parent = parent.getParent()) {
+            found = parent;
+        }
+        return found;
+    }
+
+    /** Opening a directory makes an NFS client drop the attributes and names that it has cached for it. */
+    private static void refresh(Path directory) {
+        if (!Files.isDirectory(directory)) {
+            return;
+        }
+        try (var unused = Files.newDirectoryStream(directory)) {
+            // Nothing is read.
+        } catch (IOException e) {
+            // A directory that this user cannot list still has attributes.
+        }
+    }
+
+    /** Returns whether the whole path exists. */
+    public boolean exists() {
+        return missingLevels == 0;
+    }
+
+    /** Returns the form that {@link #decode} reads. */
+    public byte[] encode() {
+        return ByteBuffer.allocate(BYTES)
+                .putInt(missingLevels)
+                .putLong(inode)
+                .putLong(changedNanos)
+                .array();
+    }
+
+    /**
+     * Reads a view.
+     *
+     * @throws IllegalArgumentException if the bytes are too few
+     */
+    public static DirectoryFingerprint decode(byte[] bytes) {
+        if (bytes.length < BYTES) {
+            throw new IllegalArgumentException("the view of a directory has only " + bytes.length + " bytes");
+        }
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        return new DirectoryFingerprint(in.getInt(), in.getLong(), in.getLong());
+    }
+}

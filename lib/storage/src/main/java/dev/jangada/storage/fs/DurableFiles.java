@@ -1,0 +1,144 @@
+package dev.jangada.storage.fs;
+
+import dev.jangada.storage.StorageRetries;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystems;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** File operations that survive a power cut, or may be repeated. */
+public final class DurableFiles {
+
+    private DurableFiles() {}
+
+    /** Makes the names in a directory durable. File systems other than the machine's have done so when they answer. */
+    public static void syncDirectory(Path directory) throws IOException {
+        if (directory.getFileSystem() != FileSystems.getDefault()) {
+            return;
+        }
+        try (FileChannel channel = RegularFiles.open(directory, StandardOpenOption.READ)) {
+            channel.force(true);
+        }
+        StorageRetries.reportProgress();
+    }
+
+    /** Creates a directory, unless somebody else is faster. */
+    public static void createDirectory(Path directory) throws IOException {
+        StorageRetries.reportProgress();
+        try {
+            Files.createDirectory(directory);
+        } catch (FileAlreadyExistsException e) {
+            if (!Files.isDirectory(directory)) {
+                throw e;
+            }
+        }
+    }
+
+    /** Creates a directory and its missing parents, and makes their names durable. */
+    public static void createDirectories(Path directory) throws IOException {
+        Deque<Path> missing = new ArrayDeque<>();
+        for (Path path = directory; path != null && !Files.isDirectory(path); path = path.getParent()) {
+            missing.push(path);
+        }
+        if (missing.isEmpty()) { // creating the root of HDFS would fail
+            return;
+        }
+        Files.createDirectories(directory);
+        for (Path created : missing) {
+            Path parent = created.getParent();
+            if (parent != null) {
+                syncDirectory(parent);
+            }
+        }
+    }
+
+    /**
+     * Creates a file unless there is one; it appears whole. On the machine's file system that takes a hard link, since a rename replaces
+     * what is there. Others have no links, and a plain move that refuses in one step.
+     */
+    public static void createOnce(Path file, byte[] content) throws IOException {
+        Path draft = file.resolveSibling(".~new-" + UUID.randomUUID());
+        try {
+            try (FileChannel channel =
+                    FileChannel.open(draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                for (ByteBuffer bytes = ByteBuffer.wrap(content); bytes.hasRemaining(); ) {
+                    channel.write(bytes);
+                }
+                channel.force(true);
+            }
+            if (file.getFileSystem() == FileSystems.getDefault()) {
+                Files.createLink(file, draft);
+            } else {
+                Files.move(draft, file);
+            }
+        } catch (FileAlreadyExistsException e) {
+            // Somebody else was first.
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+        syncDirectory(Objects.requireNonNull(file.getParent()));
+    }
+
+    /** Renames in one step; the target may be a file or an empty directory. */
+    public static void rename(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        StorageRetries.reportProgress();
+    }
+
+    /** Renames in one step, unless there is nothing to rename. */
+    public static void renameIfPresent(Path from, Path to) throws IOException {
+        try {
+            rename(from, to);
+        } catch (NoSuchFileException e) {
+            if (LocalPaths.present(from)) {
+                throw e;
+            }
+        }
+    }
+
+    /** Deletes a tree without following links, and without minding that somebody else deletes it too. */
+    public static void deleteTree(Path root) throws IOException {
+        if (!LocalPaths.present(root)) {
+            return;
+        }
+        Files.walkFileTree(root, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                Files.deleteIfExists(file);
+                StorageRetries.reportProgress();
+                return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+                if (e instanceof NoSuchFileException) {
+                    return FileVisitResult.CONTINUE;
+                }
+                throw e;
+            }
+
+            @Override
+            public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException e) throws IOException {
+                if (e != null && !(e instanceof NoSuchFileException)) {
+                    throw e;
+                }
+                Files.deleteIfExists(directory);
+                return FileVisitResult.CONTINUE;
+            }
+        });
+    }
+}

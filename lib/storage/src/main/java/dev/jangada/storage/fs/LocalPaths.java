@@ -1,0 +1,243 @@
+package dev.jangada.storage.fs;
+
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.StorageRetries;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** From what users write to paths of the local file system, and from its errors to sentences. */
+public final class LocalPaths {
+
+    /** Paths in the order of their UTF-8 bytes, which depends on no locale. */
+    public static final Comparator<String> BY_BYTES = (left, right) ->
+            Arrays.compareUnsigned(left.getBytes(StandardCharsets.UTF_8), right.getBytes(StandardCharsets.UTF_8));
+
+    /** Resolves paths of this machine. */
+    public static final PathResolver RESOLVER = new PathResolver() {
+        @Override
+        public Path absolute(String path, String displayAs) throws StorageException {
+            return LocalPaths.absolute(path, displayAs);
+        }
+
+        @Override
+        public String withoutScheme(String path) throws StorageException {
+            return LocalPaths.withoutScheme(path);
+        }
+    };
+
+    private LocalPaths() {}
+
+    /**
+     * Removes {@code file:} with an empty or local authority. Nothing is percent-decoded: what follows is a path as
+     * the shell would take it.
+     */
+    static String withoutScheme(String path) throws StorageException {
+        if (!path.toLowerCase(Locale.ROOT).startsWith("file:")) {
+            return path;
+        }
+        String rest = path.substring("file:".length());
+        if (!rest.startsWith("//")) {
+            return rest;
+        }
+        int slash = rest.indexOf('/', 2);
+        String authority = slash < 0 ? rest.substring(2) : rest.substring(2, slash);
+        if (slash < 0 || !(authority.isEmpty() || authority.equals("localhost"))) {
+            throw StorageException.permanent(
+                    "Cannot use " + path + ": a file: path names no host; write file:///directory/name.");
+        }
+        return rest.substring(slash);
+    }
+
+    /** The absolute path that a user's path stands for. One with {@code ..} stays as it is: links give it meaning. */
+    public static Path absolute(String path, String displayAs) throws StorageException {
+        String plain = withoutScheme(path);
+        if (plain.isEmpty()) {
+            throw StorageException.permanent("A path is empty: give the name of a file or directory.");
+        }
+        try {
+            Path absolute = Path.of(plain).toAbsolutePath();
+            return absolute.toString().contains("..") ? absolute : absolute.normalize();
+        } catch (InvalidPathException e) {
+            throw StorageException.permanent(
+                    "Cannot use the path " + displayAs + ": " + e.getReason()
+                            + "; rename it, or run with LC_ALL=C.UTF-8 if the name is not ASCII.",
+                    e);
+        }
+    }
+
+    /**
+     * The real path of what exists, followed by what does not exist yet. A step upwards leads from where the links before it
+     * lead to, as for the system.
+     */
+    public static Path canonical(Path path) throws IOException {
+        Path at = path.getRoot();
+        for (Path step : path) {
+            Path parent = at.getParent();
+            if (step.toString().equals("..")) {
+                at = parent == null ? at : parent;
+            } else if (!step.toString().equals(".")) {
+                Path next = at.resolve(step);
+                at = Files.exists(next) ? next.toRealPath() : next;
+            }
+        }
+        return at;
+    }
+
+    /** The same place as a path that has no {@code ..} in it; links that it can keep it keeps. */
+    public static Path withoutUpwardSteps(Path path) throws IOException {
+        for (Path step : path) {
+            if (step.toString().equals("..")) {
+                return canonical(path);
+            }
+        }
+        return path.normalize();
+    }
+
+    public static boolean isEmptyDirectory(Path path) throws IOException {
+        return isDirectory(path) && children(path).isEmpty();
+    }
+
+    /**
+     * Whether anything, even a broken link, has this name.
+     *
+     * @throws IOException if the file system is another than the machine's and does not say
+     */
+    public static boolean present(Path path) throws IOException {
+        if (path.getFileSystem() == FileSystems.getDefault()) {
+            return Files.exists(path, LinkOption.NOFOLLOW_LINKS);
+        }
+        try {
+            Files.readAttributes(path, BasicFileAttributes.class);
+            return true;
+        } catch (NoSuchFileException | NotDirectoryException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Whether a directory is there. {@link Files#isDirectory} says no, too, when a disk or a network fails, and on that word something
+     * would be deleted or replaced.
+     */
+    public static boolean isDirectory(Path path) throws IOException {
+        try {
+            return Files.readAttributes(path, BasicFileAttributes.class).isDirectory();
+        } catch (NoSuchFileException e) {
+            return false;
+        }
+    }
+
+    /** Whether a path leads to a directory; a link that leads nowhere does not, but a server that is away is a failure. */
+    public static boolean leadsToDirectory(Path path) throws IOException {
+        return path.getFileSystem() == FileSystems.getDefault()
+                ? Files.isDirectory(path)
+                : present(path) && isDirectory(path);
+    }
+
+    /** A path as text that names it again; not every sequence of bytes that names a file can be written so. */
+    public static String text(Path path) throws StorageException {
+        String text = path.toString();
+        try {
+            if (path.getFileSystem().getPath(text).equals(path)) {
+                return text;
+            }
+        } catch (InvalidPathException e) {
+            throw unencodableName(text, e);
+        }
+        throw unencodableName(text, null);
+    }
+
+    /**
+     * What all paths to a file have in common: where it lies, without links. Hard links are files of their own, as they are
+     * to {@code cat} and {@code grep -r}.
+     */
+    public static String identity(Path path) throws IOException {
+        return path.toRealPath().toUri().toString();
+    }
+
+    private static StorageException unencodableName(String text, @Nullable Throwable cause) {
+        return StorageException.permanent(
+                "Cannot use " + text + ": its name is not text in the encoding of this process; run with"
+                        + " LC_ALL=C.UTF-8, and rename it if it is not UTF-8.",
+                cause);
+    }
+
+    /** What has a name in a directory, or would have it. */
+    public static Path child(Path directory, String name) throws StorageException {
+        try {
+            return directory.resolve(name);
+        } catch (InvalidPathException e) {
+            if (directory.getFileSystem() != FileSystems.getDefault()) {
+                throw StorageException.permanent(
+                        "Cannot use the name " + name + " in " + directory + ": " + e.getReason() + "; choose another.",
+                        e);
+            }
+            throw unencodableName(name, e);
+        }
+    }
+
+    /** The entries of a directory, in no order. */
+    public static List<Path> children(Path directory) throws IOException {
+        RegularFiles.check(directory);
+        StorageRetries.reportProgress();
+        List<Path> children = new ArrayList<>();
+        try (DirectoryStream<Path> stream = Files.newDirectoryStream(directory)) {
+            stream.forEach(children::add);
+        } catch (DirectoryIteratorException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+        return children;
+    }
+
+    /** Why an operation failed, as the end of a sentence. */
+    static String reason(IOException e) {
+        if (e instanceof NoSuchFileException) {
+            return "it does not exist";
+        }
+        if (e instanceof AccessDeniedException) {
+            return "permission denied";
+        }
+        if (e instanceof NotDirectoryException) {
+            return "it is not a directory";
+        }
+        if (e instanceof FileSystemException failure && failure.getReason() != null) {
+            return failure.getReason();
+        }
+        String message = e.getMessage();
+        return message == null ? e.getClass().getSimpleName() : message;
+    }
+
+    /**
+     * A failed operation as a sentence: what was tried, why it failed, what to do, which is always the same about a full
+     * disk. Lacking rights stays permanent.
+     */
+    public static StorageException failure(String tried, IOException e, String remedy) {
+        if (e instanceof StorageException already) {
+            return already;
+        }
+        String reason = reason(e);
+        String lower = reason.toLowerCase(Locale.ROOT);
+        boolean isFull = lower.contains("no space left") || lower.contains("quota exceeded");
+        String message = tried + ": " + reason + "; " + (isFull ? "free some space there" : remedy) + ".";
+        return e instanceof AccessDeniedException
+                ? StorageException.permanent(message, e)
+                : StorageException.temporary(message, e);
+    }
+}

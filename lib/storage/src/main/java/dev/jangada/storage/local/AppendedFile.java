@@ -1,0 +1,122 @@
+package dev.jangada.storage.local;
+
+import dev.jangada.storage.PartSummary;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.fs.WriteBehind;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/** Grows a file that is closed and opened again while others are written. Used by one thread at a time. */
+final class AppendedFile {
+
+    private static final int COPY_BYTES = 256 << 10;
+
+    private final Path path;
+    private final Path target;
+    private final CRC32C crc = new CRC32C();
+    private long records;
+    private long bytes;
+    private boolean isCreated;
+    private @Nullable Opened opened;
+
+    /** The file while it is open, since it had {@code start} bytes. */
+    private record Opened(FileChannel channel, WriteBehind writeBehind, long start) {}
+
+    /** A file that grows at a path, and is copied to its target at the end if that is another one. */
+    AppendedFile(Path path, Path target) {
+        this.target = target;
+        this.path = path;
+    }
+
+    boolean isOpen() {
+        return opened != null;
+    }
+
+    /** Appends what some records take; opens the file if need be, and creates it the first time. */
+    void append(long moreRecords, byte[] source, int length) throws IOException {
+        Opened open = open();
+        ByteBuffer buffer = ByteBuffer.wrap(source, 0, length);
+        while (buffer.hasRemaining()) {
+            open.channel().write(buffer);
+        }
+        crc.update(source, 0, length);
+        records += moreRecords;
+        bytes += length;
+        open.writeBehind().grown(bytes - open.start());
+    }
+
+    private Opened open() throws IOException {
+        Opened open = opened;
+        if (open == null) {
+            FileChannel channel = isCreated
+                    ? FileChannel.open(path, StandardOpenOption.APPEND)
+                    : FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.APPEND);
+            isCreated = true;
+            open = new Opened(channel, new WriteBehind(channel), bytes);
+            opened = open;
+        }
+        return open;
+    }
+
+    void close() throws IOException {
+        Opened open = opened;
+        opened = null;
+        if (open != null) {
+            try (FileChannel channel = open.channel()) {
+                open.writeBehind().await();
+            }
+        }
+    }
+
+    /** Makes the file durable and closes it. */
+    void sync() throws IOException {
+        if (target.equals(path)) {
+            syncInPlace();
+        } else {
+            copy();
+        }
+        long length = Files.size(target);
+        if (length != bytes) {
+            throw StorageException.temporary(
+                    "Cannot commit " + target + ": it has " + length + " bytes where " + bytes
+                            + " were written; let nothing else write there.",
+                    null);
+        }
+    }
+
+    private void syncInPlace() throws IOException {
+        Opened open = open();
+        try {
+            open.writeBehind().await();
+            open.channel().force(true);
+        } finally {
+            close();
+        }
+    }
+
+    private void copy() throws IOException {
+        close();
+        try (FileChannel channel = FileChannel.open(target, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+                InputStream in = Files.newInputStream(path)) {
+            for (byte[] piece = in.readNBytes(COPY_BYTES); piece.length > 0; piece = in.readNBytes(COPY_BYTES)) {
+                ByteBuffer buffer = ByteBuffer.wrap(piece);
+                while (buffer.hasRemaining()) {
+                    channel.write(buffer);
+                }
+            }
+            channel.force(true);
+        }
+    }
+
+    /** Describes it as a file of the output. */
+    PartSummary summary(String name, int attempt) {
+        return new PartSummary(name, attempt, records, bytes, (int) crc.getValue());
+    }
+}

@@ -1,0 +1,94 @@
+package dev.jangada.storage.local;
+
+import dev.jangada.storage.Manifest;
+import dev.jangada.storage.PartFiles;
+import dev.jangada.storage.PartNames;
+import dev.jangada.storage.PartSummary;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.fs.RegularFiles;
+import dev.jangada.storage.support.ManifestJson;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.zip.CRC32C;
+
+/**
+ * Names a file that is to be in the output, and knows where its attempt has left it.
+ *
+ * @param part the file as the manifest is to have it
+ * @param isListed whether it is one of several of its part
+ */
+record CommittedFile(PartSummary part, boolean isListed) {
+
+    /** The files of the parts that masters have committed: those in the directory itself first, then output by output. */
+    static List<CommittedFile> of(OutputLayout layout, Manifest committed) throws IOException {
+        List<CommittedFile> files = new ArrayList<>();
+        for (PartSummary part : committed.parts()) {
+            if (PartNames.isList(part.name())) {
+                addListed(files, layout, part);
+                checkCount(files, layout);
+            } else {
+                files.add(new CommittedFile(part, false));
+            }
+        }
+        files.sort(Comparator.comparing(CommittedFile::part, PartSummary.BY_OUTPUT));
+        return files;
+    }
+
+    private static void checkCount(List<CommittedFile> files, OutputLayout layout) throws StorageException {
+        if (files.size() > PartFiles.MOST) {
+            throw StorageException.permanent("Cannot publish the output " + layout.displayAs() + ": it has more than "
+                    + PartFiles.MOST
+                    + " files, one for each name in each part; give fewer names, or group by what gives them, so"
+                    + " that each is in one part.");
+        }
+    }
+
+    private static void addListed(List<CommittedFile> files, OutputLayout layout, PartSummary part) throws IOException {
+        for (PartSummary file : listed(layout, part).parts()) {
+            PartSummary mine =
+                    new PartSummary(file.name(), part.attempt(), file.records(), file.bytes(), file.crc32c());
+            files.add(new CommittedFile(mine, true));
+        }
+    }
+
+    /** Where it was written. */
+    Path staged(StagingLayout staging) throws StorageException {
+        if (!isListed) {
+            return staging.attempt(part.name(), part.attempt());
+        }
+        String output = PartNames.output(part.name());
+        String partName = part.name().substring(output.isEmpty() ? 0 : output.length() + 1);
+        return LocalPartFiles.privateFile(staging.files(PartNames.list(partName), part.attempt()), output);
+    }
+
+    private static Manifest listed(OutputLayout layout, PartSummary part) throws IOException {
+        Path file = layout.staging().attempt(part.name(), part.attempt());
+        byte[] bytes;
+        try {
+            bytes = RegularFiles.read(file);
+        } catch (NoSuchFileException e) {
+            throw Files.isDirectory(layout.staging().attempts()) ? lost(layout, part, e) : e;
+        }
+        CRC32C crc = new CRC32C();
+        crc.update(bytes);
+        if ((int) crc.getValue() != part.crc32c()) {
+            throw StorageException.permanent("Cannot publish the output " + layout.displayAs() + ": " + file
+                    + " of attempt " + part.attempt() + " is damaged; check the disk, and run the job again.");
+        }
+        return ManifestJson.decode(bytes, file.toString());
+    }
+
+    /** The failure of a publisher that misses a file which an attempt has reported. */
+    static StorageException lost(OutputLayout layout, PartSummary part, IOException e) {
+        return StorageException.permanent(
+                "Cannot publish the output " + layout.displayAs() + ": the file of " + part.name() + ", attempt "
+                        + part.attempt() + ", is lost from " + layout.staging().attempts()
+                        + "; find out what removed it, and run the job again.",
+                e);
+    }
+}

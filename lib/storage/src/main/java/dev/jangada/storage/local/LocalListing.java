@@ -1,0 +1,317 @@
+package dev.jangada.storage.local;
+
+import dev.jangada.storage.FileVersion;
+import dev.jangada.storage.InputFile;
+import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.PartSummary;
+import dev.jangada.storage.ReadableFile;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.fs.LocalPaths;
+import dev.jangada.storage.fs.PathResolver;
+import dev.jangada.storage.support.GlobPattern;
+import dev.jangada.storage.support.ManifestJson;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.AccessMode;
+import java.nio.file.FileSystemLoopException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** Finds the files of one input. Used once, by one thread. */
+final class LocalListing {
+
+    private final PathResolver paths;
+    private final String pattern;
+    private final String displayAs;
+
+    private final TreeMap<String, InputFile> found = new TreeMap<>(LocalPaths.BY_BYTES);
+
+    /** Whether the input names anything, if only an empty directory. */
+    private boolean matched;
+    /** Whether a name was left out because of its first character. */
+    private boolean leftOut;
+    /** Whether the result of a job was among what was left out: one without records has nothing else. */
+    private boolean isResult;
+
+    private Path base = Path.of("");
+    private String displayBase = "";
+
+    LocalListing(PathResolver paths, String pattern, String displayAs) {
+        this.paths = paths;
+        this.pattern = pattern;
+        this.displayAs = displayAs;
+    }
+
+    List<InputFile> run() throws StorageException {
+        Path literal = paths.absolute(pattern, displayAs);
+        try {
+            if (LocalPaths.present(literal)) {
+                base = literal;
+                displayBase = displayAs;
+                take(literal);
+            } else if (GlobPattern.isGlob(pattern)) {
+                expandGlob();
+            } else {
+                throw StorageException.permanent("The input " + displayAs + " does not exist; "
+                        + AbandonedStaging.movedAside(literal)
+                                .map(old -> "a job that was to replace it has left it in " + old
+                                        + ": wait for the end of that job, or move it back if the job is over.")
+                                .orElse("check its name, and that every worker sees it under this path."));
+            }
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+        if (found.isEmpty() && (!matched || (leftOut && !isResult))) {
+            throw StorageException.permanent("No file matches the input " + displayAs
+                    + "; names that start with a dot or an underscore are left out, name them to read them.");
+        }
+        Set<String> identities = new HashSet<>();
+        return found.values().stream()
+                .filter(file -> identities.add(file.identity()))
+                .toList();
+    }
+
+    private StorageException unreadable(IOException e) {
+        return LocalPaths.failure(
+                "Cannot read the input " + displayAs, e, "check that the worker's user may read it and try again");
+    }
+
+    private void expandGlob() throws IOException {
+        GlobPattern glob = glob(paths, pattern, displayAs);
+        base = paths.absolute(glob.base().isEmpty() ? "." : glob.base(), displayAs);
+        String rest = paths.withoutScheme(pattern).substring(glob.base().length());
+        displayBase = displayAs.endsWith(rest)
+                ? displayAs.substring(0, displayAs.length() - rest.length())
+                : GlobPattern.base(displayAs);
+        if (LocalPaths.leadsToDirectory(base)) {
+            expand(base, glob.segments(), 0);
+        }
+    }
+
+    /** A pattern with a wildcard, as the directories that exist make it. */
+    static GlobPattern glob(PathResolver paths, String pattern, String displayAs) throws StorageException {
+        return GlobPattern.parse(paths.withoutScheme(pattern), displayAs, directory -> {
+            try {
+                return LocalPaths.leadsToDirectory(paths.absolute(directory, displayAs));
+            } catch (IOException e) {
+                return false; // As a pattern it is refused by name.
+            }
+        });
+    }
+
+    /** Takes whatever the segments from {@code index} on match in or below a path. */
+    private void expand(Path path, List<GlobPattern.Segment> segments, int index) throws IOException {
+        if (index == segments.size()) {
+            take(path);
+            return;
+        }
+        GlobPattern.Segment segment = segments.get(index);
+        if (segment.deep()) {
+            if (index + 1 == segments.size()) {
+                takeDirectory(path);
+            } else {
+                for (Path directory : directoriesFrom(path)) {
+                    expand(directory, segments, index + 1);
+                }
+            }
+            return;
+        }
+        boolean last = index + 1 == segments.size();
+        for (Path child : LocalPaths.children(path)) {
+            segment.checkDiffersFrom(child.getFileName(), displayAs);
+            if (segment.matches(child.getFileName()) && (last || LocalPaths.leadsToDirectory(child))) {
+                expand(child, segments, index + 1);
+            } else if (last && child.endsWith(OutputArea.MANIFEST)) {
+                checkWhole(child, part -> segment.matches(path.relativize(part).getName(0)));
+            }
+        }
+    }
+
+    private void take(Path path) throws IOException {
+        BasicFileAttributes attributes;
+        try {
+            attributes = Files.readAttributes(path, BasicFileAttributes.class);
+        } catch (NoSuchFileException e) {
+            throw brokenLink(path, e);
+        }
+        matched = true;
+        if (attributes.isDirectory()) {
+            takeDirectory(path);
+        } else if (attributes.isRegularFile()) {
+            add(path, attributes);
+        } else {
+            throw StorageException.permanent("The input " + display(path)
+                    + " is neither a file nor a directory; copy what it gives into a file and name that.");
+        }
+    }
+
+    private void takeDirectory(Path directory) throws IOException {
+        walk(directory, new FileCollector(directory));
+    }
+
+    private List<Path> directoriesFrom(Path start) throws IOException {
+        List<Path> directories = new ArrayList<>();
+        walk(start, new Tree(start) {
+            @Override
+            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+                FileVisitResult result = super.preVisitDirectory(directory, attributes);
+                if (result == FileVisitResult.CONTINUE) {
+                    directories.add(directory);
+                }
+                return result;
+            }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+                return e instanceof NoSuchFileException ? FileVisitResult.CONTINUE : super.visitFileFailed(file, e);
+            }
+        });
+        return directories;
+    }
+
+    private static void walk(Path start, Tree tree) throws IOException {
+        Files.walkFileTree(start, EnumSet.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, tree);
+    }
+
+    private void add(Path file, BasicFileAttributes attributes) throws IOException {
+        try {
+            file.getFileSystem().provider().checkAccess(file, AccessMode.READ);
+        } catch (AccessDeniedException e) {
+            throw StorageException.permanent(
+                    "Cannot read the input file " + display(file)
+                            + ": permission denied; let the worker's user read it, or leave it out.",
+                    e);
+        }
+        if (attributes.size() == 0) {
+            checkEmpty(file);
+        }
+        String path = LocalPaths.text(file);
+        String identity = LocalPaths.identity(file);
+        long version = FileVersion.of(file, attributes);
+        found.put(path, new InputFile(path, display(file), attributes.size(), version, identity));
+    }
+
+    /** The output of a job that was copied or deleted in part would be read as a smaller input. */
+    private void checkWhole(Path manifest, Predicate<Path> isMeant) throws IOException {
+        List<PartSummary> parts;
+        try {
+            parts = ManifestJson.read(manifest).parts();
+        } catch (StorageException | AccessDeniedException e) {
+            return; // It is another program's.
+        }
+        for (PartSummary part : parts) {
+            Path file = manifest.resolveSibling(part.name());
+            if (!isMeant.test(file)) {
+                continue;
+            }
+            String remedy = ": restore it, or delete " + display(manifest) + " to read what is left.";
+            if (!LocalPaths.present(file)) {
+                throw StorageException.permanent(
+                        "The input " + displayAs + " lacks " + display(file) + ", which a job wrote there" + remedy);
+            }
+            long length = Files.size(file);
+            if (length != part.bytes()) {
+                throw StorageException.permanent("The input " + display(file) + " has " + length
+                        + " bytes, and a job wrote " + part.bytes() + " there" + remedy);
+            }
+        }
+    }
+
+    /** Files that the system makes up as they are read have no length, and other content each time and on each machine. */
+    private void checkEmpty(Path file) throws IOException {
+        try (ReadableFile opened = LocalReadableFile.open(file)) {
+            if (opened.read(0, new byte[1], 0, 1) > 0) {
+                throw StorageException.permanent(
+                        "The input " + display(file)
+                                + " is not empty, though its length is said to be 0; copy it with cat into a file and name that.");
+            }
+        }
+    }
+
+    private String display(Path file) {
+        String rest = base.relativize(file).toString();
+        if (rest.isEmpty() || displayBase.isEmpty() || displayBase.endsWith("/")) {
+            return displayBase + rest;
+        }
+        return displayBase + "/" + rest;
+    }
+
+    private StorageException brokenLink(Path path, IOException e) {
+        return StorageException.permanent(
+                "The input " + display(path) + " is a symbolic link to nothing; remove it or restore what it names.",
+                e);
+    }
+
+    /**
+     * Walks a tree through symbolic links, but not below hidden names, nor a second time into a directory that it is
+     * in (a loop, whose files it has found already).
+     */
+    private abstract class Tree extends SimpleFileVisitor<Path> {
+
+        private final Path start;
+
+        Tree(Path start) {
+            this.start = start;
+        }
+
+        boolean skipped(Path path) {
+            if (path.equals(start) || !GlobPattern.hidden(path.getFileName())) {
+                return false;
+            }
+            leftOut = true;
+            isResult |= path.endsWith(OutputArea.SUCCESS);
+            return true;
+        }
+
+        @Override
+        public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+            return skipped(directory) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+        }
+
+        @Override
+        public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+            if (e instanceof FileSystemLoopException || skipped(file)) {
+                return FileVisitResult.CONTINUE;
+            }
+            if (e instanceof NoSuchFileException) {
+                throw brokenLink(file, e);
+            }
+            throw LocalPaths.failure(
+                    "Cannot read " + display(file), e, "let the worker's user read it, or leave it out");
+        }
+    }
+
+    /** Takes every regular file of a tree. */
+    private final class FileCollector extends Tree {
+
+        FileCollector(Path start) {
+            super(start);
+        }
+
+        @Override
+        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+            if (attributes.isSymbolicLink()) {
+                if (!skipped(file)) {
+                    throw brokenLink(file, new NoSuchFileException(file.toString()));
+                }
+            } else if (attributes.isRegularFile() && !skipped(file)) {
+                add(file, attributes);
+            } else if (file.endsWith(OutputArea.MANIFEST)) {
+                checkWhole(file, part -> true);
+            }
+            return FileVisitResult.CONTINUE;
+        }
+    }
+}

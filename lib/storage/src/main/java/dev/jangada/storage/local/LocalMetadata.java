@@ -1,0 +1,64 @@
+package dev.jangada.storage.local;
+
+import dev.jangada.storage.MetadataStore;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.fs.DurableFiles;
+import dev.jangada.storage.fs.LocalPaths;
+import dev.jangada.storage.fs.PathResolver;
+import dev.jangada.storage.fs.RegularFiles;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Creates files once in a file system: each is written under another name, and gets its own in a way that replaces nothing. */
+record LocalMetadata(PathResolver paths) implements MetadataStore {
+    private static final String REMEDY = "check that its file system is there, and the rights of this user";
+
+    @Override
+    public Optional<byte[]> read(String path) throws StorageException {
+        try {
+            return Optional.of(RegularFiles.read(paths.absolute(path, path)));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw LocalPaths.failure("Cannot read " + path, e, REMEDY);
+        }
+    }
+
+    @Override
+    public void create(String path, byte[] content) throws StorageException {
+        Path file = paths.absolute(path, path);
+        try {
+            DurableFiles.createDirectories(Objects.requireNonNull(file.getParent()));
+            DurableFiles.createOnce(file, content);
+        } catch (IOException e) {
+            throw LocalPaths.failure("Cannot create " + path, e, REMEDY);
+        }
+    }
+
+    @Override
+    public List<String> names(String directory) throws StorageException {
+        try {
+            return LocalPaths.children(paths.absolute(directory, directory)).stream()
+                    .map(child -> child.getFileName().toString())
+                    .toList();
+        } catch (NoSuchFileException | NotDirectoryException e) {
+            return List.of();
+        } catch (IOException e) {
+            throw LocalPaths.failure("Cannot look into " + directory, e, REMEDY);
+        }
+    }
+
+    @Override
+    public void delete(String path) throws StorageException {
+        try {
+            DurableFiles.deleteTree(paths.absolute(path, path));
+        } catch (IOException e) {
+            throw LocalPaths.failure("Cannot delete " + path, e, REMEDY);
+        }
+    }
+}

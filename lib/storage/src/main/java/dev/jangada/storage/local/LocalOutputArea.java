@@ -1,0 +1,261 @@
+package dev.jangada.storage.local;
+
+import dev.jangada.storage.CheckpointFiles;
+import dev.jangada.storage.Manifest;
+import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.PartFiles;
+import dev.jangada.storage.PartNames;
+import dev.jangada.storage.PartWriter;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.fs.DurableFiles;
+import dev.jangada.storage.fs.LocalPaths;
+import dev.jangada.storage.support.ManifestJson;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A job's output on the local file system: a staging directory beside the output, and renames. Holds no state of its
+ * own beyond the names, so any number of processes may hold one.
+ */
+final class LocalOutputArea implements OutputArea {
+
+    private final OutputLayout layout;
+    private final PublishStep.Observer observer;
+
+    LocalOutputArea(OutputLayout layout, PublishStep.Observer observer) {
+        this.layout = layout;
+        this.observer = observer;
+    }
+
+    /** The job is over, or this machine does not see its files. */
+    static StorageException gone(OutputLayout layout, IOException e) {
+        return StorageException.permanent(
+                "The staging directory " + layout.staging().directory()
+                        + " is not there: the job is over, somebody has deleted it, or this worker does not"
+                        + " see the same file system as the worker that planned the job; give an output path that all"
+                        + " workers share.",
+                e);
+    }
+
+    @Override
+    public void prepare(boolean overwrite) throws StorageException {
+        try {
+            checkOutsideWorkers();
+            AbandonedStaging.clear(layout);
+        } catch (IOException e) {
+            throw LocalPaths.failure(
+                    "Cannot look into the directory of the output " + layout.displayAs(), e, "choose another");
+        }
+        checkVacant(overwrite);
+        try {
+            DurableFiles.createDirectories(layout.parent());
+            boolean isThere = LocalPaths.present(layout.staging().directory());
+            while (!isThere) {
+                isThere = createStaging(overwrite);
+            }
+        } catch (FileAlreadyExistsException e) {
+            throw StorageException.permanent(
+                    "Cannot create the output " + layout.displayAs() + ": " + e.getFile()
+                            + " is a file; choose an output below a directory.",
+                    e);
+        } catch (IOException e) {
+            throw LocalPaths.failure(
+                    "Cannot create the output " + layout.displayAs(),
+                    e,
+                    "choose a directory in which the worker's user may write");
+        }
+    }
+
+    @Override
+    public boolean isPrepared() throws StorageException {
+        try {
+            return LocalPaths.present(layout.staging().directory());
+        } catch (IOException e) {
+            throw LocalPaths.failure(
+                    "Cannot look into the directory of the output " + layout.displayAs(),
+                    e,
+                    "check that its file system is mounted, and the rights of the worker's user there");
+        }
+    }
+
+    private void checkOutsideWorkers() throws IOException {
+        Path above = layout.parent();
+        if (above.getFileSystem() != FileSystems.getDefault()) {
+            return;
+        }
+        while (above != null && !Files.exists(above)) {
+            above = above.getParent();
+        }
+        for (above = above == null ? null : above.toRealPath(); above != null; above = above.getParent()) {
+            if (Files.exists(above.resolve(WORKER_MARKER))) {
+                throw StorageException.permanent("The output " + layout.displayAs() + " lies in " + above
+                        + ", the directory of a worker, which deletes what it does not know; choose another.");
+            }
+        }
+    }
+
+    private void checkVacant(boolean overwrite) throws StorageException {
+        Path output = layout.output();
+        try {
+            if (!LocalPaths.present(output)) {
+                return;
+            }
+            String named = "The output " + layout.displayAs();
+            if (Files.isSymbolicLink(output)) {
+                throw StorageException.permanent(
+                        named + " is a symbolic link; name the directory itself, or choose another.");
+            }
+            if (!LocalPaths.leadsToDirectory(output)) {
+                throw StorageException.permanent(named + " is a file, not a directory; remove it or choose another.");
+            }
+            OverwriteCheck.checkOwner(layout);
+            Optional<String> problem = OverwriteCheck.problem(output);
+            if (problem.isPresent()) {
+                throw StorageException.permanent(named + " exists, and " + problem.get()
+                        + "; --overwrite replaces nothing but the output of a job: move it away, or choose another.");
+            }
+            if (!overwrite && !LocalPaths.children(output).isEmpty()) {
+                throw StorageException.permanent(named + " exists; give --overwrite to replace it, or choose another.");
+            }
+            if (isMountPoint(output)) {
+                throw StorageException.permanent(
+                        named + " is a mount point, which cannot be replaced; choose a directory below it.");
+            }
+        } catch (IOException e) {
+            throw LocalPaths.failure("Cannot look into the output " + layout.displayAs(), e, "choose another");
+        }
+    }
+
+    /** Whether another file system begins there. */
+    private boolean isMountPoint(Path output) throws IOException {
+        try {
+            return !Files.getAttribute(output, "unix:dev").equals(Files.getAttribute(layout.parent(), "unix:dev"));
+        } catch (UnsupportedOperationException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Builds the staging directory under another name, so that it appears with all that belongs in it or not at all.
+     *
+     * @return false if another job, clearing up here, took the unfinished one for abandoned
+     */
+    private boolean createStaging(boolean overwrite) throws IOException {
+        StagingLayout draft = new StagingLayout(layout.freshDraft());
+        Files.createDirectory(draft.directory());
+        try {
+            StagingOwner.of(layout).write(draft.owner());
+            ProcessLocks.lock(draft, layout.job());
+            Files.createDirectory(draft.attempts());
+            Files.createDirectory(draft.complete());
+            if (overwrite) {
+                Files.createDirectory(draft.replaceable());
+            }
+            DurableFiles.syncDirectory(
+                    draft.directory()); // fails when the attempt is interrupted because its job is cancelled
+            DurableFiles.rename(draft.directory(), layout.staging().directory());
+        } catch (IOException e) {
+            boolean isTaken = !LocalPaths.present(draft.directory());
+            DurableFiles.deleteTree(draft.directory());
+            if (isTaken) {
+                return false;
+            }
+            if (!Files.isDirectory(layout.staging().attempts())) {
+                throw e;
+            }
+        }
+        DurableFiles.syncDirectory(layout.parent());
+        return true;
+    }
+
+    @Override
+    public PartWriter createPart(String partName, int attempt) throws StorageException {
+        return begin(partName, attempt, () -> LocalPartWriter.create(layout, partName, attempt));
+    }
+
+    @Override
+    public PartFiles createFiles(String partName, int attempt) throws StorageException {
+        return begin(partName, attempt, () -> LocalPartFiles.create(layout, partName, attempt));
+    }
+
+    /** Creates something private to an attempt. */
+    @FunctionalInterface
+    private interface Beginning<W> {
+        W begin() throws IOException;
+    }
+
+    private <W> W begin(String partName, int attempt, Beginning<W> beginning) throws StorageException {
+        PartNames.check(partName);
+        try {
+            return beginning.begin();
+        } catch (NoSuchFileException e) {
+            throw gone(layout, e);
+        } catch (FileAlreadyExistsException e) {
+            throw StorageException.temporary(
+                    "Attempt " + attempt + " of " + partName + " was started before; start another attempt.", e);
+        } catch (IOException e) {
+            throw LocalPaths.failure(
+                    "Cannot create " + layout.staging().attempt(partName, attempt),
+                    e,
+                    "check the space and the rights of the worker's user there");
+        }
+    }
+
+    @Override
+    public Optional<byte[]> readWriteOnce(String name) throws StorageException {
+        return new LocalWriteOnceStore(layout).read(name);
+    }
+
+    @Override
+    public byte[] createWriteOnce(String name, byte[] content) throws StorageException {
+        return new LocalWriteOnceStore(layout).create(name, content);
+    }
+
+    @Override
+    public void publish(Manifest manifest) throws StorageException {
+        new LocalPublication(layout, manifest, observer).run();
+    }
+
+    @Override
+    public boolean remove() throws StorageException {
+        return new LocalPublication(layout, new Manifest(layout.job(), "", List.of()), observer).remove();
+    }
+
+    @Override
+    public CheckpointFiles checkpoints() {
+        return new LocalCheckpointFiles(layout);
+    }
+
+    @Override
+    public boolean abort() throws StorageException {
+        try {
+            discard();
+            return isPublished();
+        } catch (IOException e) {
+            throw LocalPaths.failure(
+                    "Cannot remove " + layout.staging().directory(), e, "remove it by hand once the job has ended");
+        }
+    }
+
+    /** Whether the output is this job's. If so it is made durable, because its publisher may not have got that far. */
+    private boolean isPublished() throws IOException {
+        boolean isOurs = ManifestJson.ownerOf(layout.output()).equals(Optional.of(layout.job()));
+        if (isOurs) {
+            DurableFiles.syncDirectory(layout.parent());
+        }
+        return isOurs;
+    }
+
+    /** Discards the staging directory, and what earlier publishers, aborts and plan attempts of this job left when they died. */
+    private void discard() throws IOException {
+        AbandonedStaging.discard(layout.staging().directory());
+        AbandonedStaging.discardLeftOvers(layout);
+        ProcessLocks.release(layout.job());
+    }
+}

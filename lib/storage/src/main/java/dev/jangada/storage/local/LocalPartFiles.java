@@ -1,0 +1,180 @@
+package dev.jangada.storage.local;
+
+import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.storage.Manifest;
+import dev.jangada.storage.PartFiles;
+import dev.jangada.storage.PartNames;
+import dev.jangada.storage.PartSummary;
+import dev.jangada.storage.PartWriter;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.fs.DurableFiles;
+import dev.jangada.storage.fs.LocalPaths;
+import dev.jangada.storage.support.ManifestJson;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes an attempt's private files, one for each output that the job names, into a directory of their own, and then the list of
+ * them. The list is a manifest, so it says whose it is and is read strictly. Owned by the attempt's thread.
+ *
+ * <p>At a server such as HDFS, closing a file and opening it again takes tens of milliseconds. So there the first files stay open, and the
+ * others grow in the directory for temporary files and are copied at the end.
+ */
+final class LocalPartFiles implements PartFiles {
+
+    /** How many files are open at a time; of more, the one that was opened first is closed. */
+    static final int MAX_OPEN = 64;
+
+    /** Holds the file of the output itself; nothing that the job names begins like this. */
+    private static final String UNNAMED = "_";
+
+    private final OutputLayout layout;
+    private final String partName;
+    private final int attempt;
+    private final Path directory;
+    private final Map<String, AppendedFile> files = new HashMap<>();
+    private final Deque<AppendedFile> open = new ArrayDeque<>();
+    /** Those at a server that stay open. */
+    private final Set<AppendedFile> direct = new HashSet<>();
+
+    private @Nullable Path spool;
+    private boolean committed;
+
+    private LocalPartFiles(OutputLayout layout, String partName, int attempt) {
+        this.layout = layout;
+        this.partName = partName;
+        this.attempt = attempt;
+        this.directory = layout.staging().files(PartNames.list(partName), attempt);
+    }
+
+    /** Creates the directory; it must not exist, so that two runs of one attempt never share it. */
+    static LocalPartFiles create(OutputLayout layout, String partName, int attempt) throws IOException {
+        LocalPartFiles files = new LocalPartFiles(layout, partName, attempt);
+        Files.createDirectory(files.directory);
+        return files;
+    }
+
+    /** Where the file of an output lies in the directory of a part. It has the output's name, so what can't be one fails early. */
+    static Path privateFile(Path directory, String output) throws StorageException {
+        return LocalPaths.child(directory, output.isEmpty() ? UNNAMED : output);
+    }
+
+    /** The refusal of two names that are one to the file system, as {@code BR} and {@code br} are to some. */
+    static StorageException alike(OutputLayout layout, String name) {
+        return StorageException.permanent(
+                "The output " + layout.displayAs() + " can't have " + PrintableText.quoted(name)
+                        + " beside a name that is the same to its file system, such as one with other capital letters: let the job"
+                        + " give both the same name, or choose an output on another file system.");
+    }
+
+    @Override
+    public void append(String output, long records, byte[] bytes, int length) throws StorageException {
+        AppendedFile file = files.get(output);
+        try {
+            if (file == null) {
+                PartNames.checkFile(PartNames.file(output, partName));
+                file = newFile(privateFile(directory, output));
+                files.put(output, file);
+            }
+            if (!file.isOpen() && !direct.contains(file)) {
+                if (open.size() == MAX_OPEN) {
+                    open.remove().close();
+                }
+                open.add(file);
+            }
+            file.append(records, bytes, length);
+        } catch (FileAlreadyExistsException e) {
+            throw alike(layout, output);
+        } catch (IOException e) {
+            throw failed(e);
+        }
+    }
+
+    private AppendedFile newFile(Path place) throws IOException {
+        if (place.getFileSystem() == FileSystems.getDefault()) {
+            return new AppendedFile(place, place);
+        }
+        if (direct.size() < MAX_OPEN) {
+            AppendedFile file = new AppendedFile(place, place);
+            direct.add(file);
+            return file;
+        }
+        if (spool == null) {
+            spool = Files.createTempDirectory("jangada-" + layout.job().tag() + "-");
+        }
+        return new AppendedFile(spool.resolve(String.valueOf(files.size())), place);
+    }
+
+    @Override
+    public PartSummary commit() throws StorageException {
+        List<PartSummary> written = new ArrayList<>();
+        try {
+            sync();
+            files.entrySet().stream()
+                    .sorted(Map.Entry.comparingByKey(LocalPaths.BY_BYTES))
+                    .map(file -> file.getValue().summary(PartNames.file(file.getKey(), partName), attempt))
+                    .forEach(written::add);
+        } catch (IOException e) {
+            throw failed(e);
+        }
+        Manifest list = new Manifest(layout.job(), partName, written);
+        byte[] bytes = ManifestJson.encode(list);
+        try (PartWriter writer = LocalPartWriter.create(layout, PartNames.list(partName), attempt)) {
+            writer.write(bytes, 0, bytes.length);
+            PartSummary whole = writer.commit(list.records());
+            committed = true;
+            return new PartSummary(whole.name(), attempt, list.records(), list.bytes(), whole.crc32c());
+        } catch (IOException e) {
+            throw failed(e);
+        }
+    }
+
+    /** In several threads, since a disk writes many small files at once as fast as one. */
+    private void sync() throws IOException {
+        ParallelFiles.each(directory, files.values(), AppendedFile::sync);
+        open.clear();
+        DurableFiles.syncDirectory(directory);
+    }
+
+    @Override
+    public void close() throws StorageException {
+        try {
+            if (spool != null) {
+                DurableFiles.deleteTree(spool);
+            }
+            if (!committed) {
+                for (AppendedFile file : open) {
+                    file.close();
+                }
+                for (AppendedFile file : direct) {
+                    file.close();
+                }
+                DurableFiles.deleteTree(directory);
+            }
+        } catch (IOException e) {
+            throw failed(e);
+        }
+    }
+
+    private StorageException failed(IOException e) {
+        return e instanceof NoSuchFileException && Files.notExists(directory)
+                ? LocalOutputArea.gone(layout, e)
+                : LocalPaths.failure(
+                        "Cannot write into " + directory + (spool == null ? "" : " by way of " + spool),
+                        e,
+                        "check the space and the health of the disk");
+    }
+}

@@ -1,0 +1,347 @@
+package dev.jangada.storage.local;
+
+import dev.jangada.storage.Manifest;
+import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.PartNames;
+import dev.jangada.storage.PartSummary;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.StorageRetries;
+import dev.jangada.storage.fs.DurableFiles;
+import dev.jangada.storage.fs.LocalPaths;
+import dev.jangada.storage.fs.RegularFiles;
+import dev.jangada.storage.support.ManifestJson;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+
+/**
+ * One try at publishing one job's output. Owned by one thread, while other publishers of the same job may be at work
+ * in other processes, some of them long given up by the masters.
+ *
+ * <p>Safe without a lock because every step is one rename that either takes effect once or fails: a winner leaves the
+ * attempts once, {@code final} becomes the output once, and an old output can be moved aside only while {@code
+ * replaced} exists, which ends before {@code final} is renamed. So a publisher that stopped for an hour between
+ * looking and acting finds no name left that it could do harm with.
+ */
+final class LocalPublication {
+
+    private final OutputLayout layout;
+    private final StagingLayout staging;
+    private final Manifest committed;
+    private final PublishStep.Observer observer;
+
+    LocalPublication(OutputLayout layout, Manifest committed, PublishStep.Observer observer) {
+        this.layout = layout;
+        this.staging = layout.staging();
+        this.committed = committed;
+        this.observer = observer;
+    }
+
+    void run() throws StorageException {
+        try {
+            if (!published()) {
+                assemble();
+                swap();
+            }
+        } catch (IOException e) {
+            if (!overtaken()) {
+                throw translated(e);
+            }
+        }
+        try {
+            DurableFiles.syncDirectory(layout.parent());
+        } catch (IOException e) {
+            throw translated(e);
+        }
+        observer.after(PublishStep.DURABLE);
+        clean();
+    }
+
+    /** Implements {@link OutputArea#remove}. An abort puts the old output back only while {@code final} exists, so deleting that commits. */
+    boolean remove() throws StorageException {
+        try {
+            if (!LocalPaths.present(staging.directory())) {
+                return false;
+            }
+            if (LocalPaths.isDirectory(staging.complete())) {
+                takeOld();
+                if (!LocalPaths.isDirectory(StagingLayout.old(staging.sealed()))) {
+                    checkVacant(layout.output());
+                }
+                DurableFiles.deleteTree(staging.complete());
+                DurableFiles.syncDirectory(staging.directory());
+                observer.after(PublishStep.DURABLE);
+            }
+        } catch (IOException e) {
+            throw LocalPaths.failure(
+                    "Cannot remove the output " + layout.displayAs(),
+                    e,
+                    "check the disk and the rights in its directory");
+        }
+        clean();
+        return true;
+    }
+
+    /** Whether the output is this job's. */
+    private boolean published() throws IOException {
+        return isOurs(layout.output());
+    }
+
+    private boolean isOurs(Path directory) throws IOException {
+        return ManifestJson.ownerOf(directory).filter(committed.owner()::equals).isPresent();
+    }
+
+    /** Whether a step failed because another publisher of this job was faster. */
+    private boolean overtaken() throws StorageException {
+        try {
+            return published();
+        } catch (IOException e) {
+            throw translated(e);
+        }
+    }
+
+    private StorageException translated(IOException e) {
+        if (Files.notExists(staging.directory())) { // which is false if a server does not say
+            return LocalOutputArea.gone(layout, e);
+        }
+        return LocalPaths.failure(
+                "Cannot publish the output " + layout.displayAs(), e, "check the disk and the rights in its directory");
+    }
+
+    /** Builds the complete output in {@code final}. */
+    private void assemble() throws IOException {
+        List<CommittedFile> files = CommittedFile.of(layout, committed);
+        Manifest manifest = new Manifest(
+                committed.owner(),
+                committed.definition(),
+                files.stream().map(CommittedFile::part).toList());
+        Set<String> outputs = PartNames.outputs(manifest.parts());
+        makeDirectories(outputs);
+        for (CommittedFile file : files) {
+            gather(file);
+        }
+        inspect(manifest);
+        for (String output : outputs) {
+            DurableFiles.syncDirectory(LocalPaths.child(staging.complete(), output));
+        }
+        DurableFiles.syncDirectory(staging.complete());
+        observer.after(PublishStep.PARTS_GATHERED);
+
+        Path draft = staging.directory().resolve("manifest-" + UUID.randomUUID());
+        try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            ByteBuffer bytes = ByteBuffer.wrap(ManifestJson.encode(manifest));
+            while (bytes.hasRemaining()) {
+                channel.write(bytes);
+            }
+            channel.force(true);
+        }
+        observer.after(PublishStep.MANIFEST_WRITTEN);
+        DurableFiles.rename(draft, staging.complete().resolve(OutputArea.MANIFEST));
+        DurableFiles.syncDirectory(staging.complete());
+        observer.after(PublishStep.MANIFEST_NAMED);
+
+        Path success = staging.complete().resolve(OutputArea.SUCCESS);
+        try (FileChannel channel = RegularFiles.open(
+                success, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+            channel.force(true);
+        }
+        checkNothingElse(manifest);
+        DurableFiles.syncDirectory(staging.complete());
+        observer.after(PublishStep.COMPLETED);
+    }
+
+    /** Whoever reads the output takes every file in it for a part. */
+    private void checkNothingElse(Manifest manifest) throws IOException {
+        Set<String> expected = new HashSet<>(Set.of(OutputArea.MANIFEST, OutputArea.SUCCESS));
+        manifest.parts().forEach(part -> expected.add(part.name()));
+        Optional<String> unlisted = OutputTree.firstProblem(
+                staging.complete(),
+                manifest.parts(),
+                (name, entry) -> expected.contains(name) ? Optional.empty() : Optional.of(entry.toString()));
+        if (unlisted.isPresent()) {
+            throw StorageException.permanent("Cannot publish the output " + layout.displayAs() + ": " + unlisted.get()
+                    + " is there, which the job has not written; find out what did, and run the job again.");
+        }
+    }
+
+    /** Makes the directories of outputs within the output, unless they are there already. */
+    private void makeDirectories(Set<String> outputs) throws IOException {
+        for (String output : outputs) {
+            Path directory = LocalPaths.child(staging.complete(), output);
+            if (!Files.exists(directory)) {
+                DurableFiles.createDirectory(directory);
+                observer.after(PublishStep.DIRECTORY_MADE);
+            }
+        }
+        Set<String> missing = new TreeSet<>(outputs);
+        for (Path made : LocalPaths.children(staging.complete())) {
+            missing.remove(made.getFileName().toString());
+        }
+        if (!missing.isEmpty()) {
+            throw LocalPartFiles.alike(layout, missing.iterator().next());
+        }
+    }
+
+    /** Moves a winner to its final name, unless it is there already. */
+    private void gather(CommittedFile file) throws IOException {
+        StorageRetries.reportProgress();
+        Path target = LocalPaths.child(staging.complete(), file.part().name());
+        if (!Files.exists(target)) {
+            DurableFiles.renameIfPresent(file.staged(staging), target);
+            observer.after(PublishStep.PART_MOVED);
+        }
+    }
+
+    /** Reads all parts, several at a time: nothing damaged is published. */
+    private void inspect(Manifest manifest) throws IOException {
+        ParallelFiles.each(staging.directory(), manifest.parts(), this::inspect);
+    }
+
+    private void inspect(PartSummary part) throws IOException {
+        Optional<String> damage;
+        try {
+            damage = PartChecksum.damage(LocalPaths.child(staging.complete(), part.name()), part);
+        } catch (NoSuchFileException e) {
+            if (!Files.isDirectory(staging.complete())) {
+                throw e;
+            }
+            throw CommittedFile.lost(layout, part, e);
+        }
+        if (damage.isPresent()) {
+            throw StorageException.permanent("Cannot publish the output " + layout.displayAs() + ": " + damage.get()
+                    + " by attempt " + part.attempt() + "; check the disk, and run the job again.");
+        }
+    }
+
+    /** Makes {@code final} the output, in place of what may be replaced. */
+    private void swap() throws IOException {
+        keepPermissions();
+        takeOld();
+        checkVacant(layout.output());
+        DurableFiles.rename(staging.complete(), layout.output());
+        observer.after(PublishStep.RENAMED);
+    }
+
+    /** Moves the old output into the staging directory, and makes sure that this job may delete it. */
+    private void takeOld() throws IOException {
+        moveOldAside();
+        DurableFiles.renameIfPresent(staging.replaceable(), staging.sealed());
+        DurableFiles.syncDirectory(staging.directory());
+        observer.after(PublishStep.SEALED);
+        checkOld();
+    }
+
+    /** Who could not enter the directory that is replaced must not enter the new one. */
+    private void keepPermissions() throws IOException {
+        Path output = layout.output();
+        if (!output.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            return;
+        }
+        try {
+            Set<PosixFilePermission> old = PosixFilePermissions.fromString("rwx------"); // or it could not be renamed
+            old.addAll(Files.getPosixFilePermissions(output));
+            if (Files.isDirectory(output) && !old.equals(Files.getPosixFilePermissions(staging.complete()))) {
+                Files.setPosixFilePermissions(staging.complete(), old);
+            }
+        } catch (NoSuchFileException e) {
+            // Nothing is replaced, or another publisher of this job was faster.
+        }
+    }
+
+    /** Moves the old output into the staging directory, if the job may replace it and nobody has done so. */
+    private void moveOldAside() throws IOException {
+        Path output = layout.output();
+        if (!occupied(output) || published() || !LocalPaths.isDirectory(staging.replaceable())) {
+            return;
+        }
+        OverwriteCheck.checkOwner(
+                layout); // checkOld decides; this keeps another user's output from disappearing meanwhile.
+        Path old = StagingLayout.old(staging.replaceable());
+        try {
+            DurableFiles.rename(output, old);
+        } catch (IOException e) {
+            if (occupied(output)
+                    && !published()
+                    && LocalPaths.isDirectory(staging.replaceable())
+                    && !Files.exists(old)) {
+                throw e;
+            }
+            return;
+        }
+        if (isOurs(old)) {
+            DurableFiles.rename(old, output);
+            return;
+        }
+        DurableFiles.syncDirectory(layout.parent());
+        observer.after(PublishStep.OLD_MOVED_ASIDE);
+    }
+
+    /** Puts back what was moved aside if not all of it is a job's: it came there after the job had begun. */
+    private void checkOld() throws IOException {
+        Path old = StagingLayout.old(staging.sealed());
+        if (!LocalPaths.isDirectory(old)) {
+            return;
+        }
+        Optional<String> refusal = OverwriteCheck.refusal(old, layout.job());
+        Optional<String> problem = refusal.isPresent()
+                ? Optional.of("another was published there, which " + refusal.get())
+                : OverwriteCheck.problem(old);
+        if (problem.isEmpty()) {
+            return;
+        }
+        boolean isBack = !LocalPaths.present(layout.output());
+        if (isBack) {
+            DurableFiles.rename(old, layout.output());
+            DurableFiles.syncDirectory(layout.parent());
+        }
+        throw StorageException.permanent("Cannot replace the output " + layout.displayAs() + ": since the job began, "
+                + problem.get() + "; move it away and run the job again"
+                + (isBack ? "." : " (it lies in " + old + " now)."));
+    }
+
+    /** Whether a directory with entries stands there; another publisher may move it away at any moment. */
+    private static boolean occupied(Path output) throws IOException {
+        try {
+            return LocalPaths.isDirectory(output) && !LocalPaths.isEmptyDirectory(output);
+        } catch (NoSuchFileException e) {
+            return false;
+        }
+    }
+
+    private void checkVacant(Path output) throws IOException {
+        if (LocalPaths.present(output) && (!LocalPaths.leadsToDirectory(output) || occupied(output)) && !published()) {
+            throw StorageException.permanent("Cannot publish the output " + layout.displayAs()
+                    + ": something else was created there while the job ran; move it away and run the job again.");
+        }
+    }
+
+    /**
+     * Removes what is no longer needed. The job has its output whether or not this succeeds, so a failure is no
+     * failure of the publication: what stays is a hidden directory that its name explains, and that the next publish
+     * or abort of this job removes.
+     */
+    private void clean() {
+        try {
+            DurableFiles.renameIfPresent(staging.directory(), OutputLayout.freshTrash(staging.directory()));
+            observer.after(PublishStep.TRASHED);
+            AbandonedStaging.discardLeftOvers(layout);
+            ProcessLocks.release(layout.job());
+            observer.after(PublishStep.CLEANED);
+        } catch (IOException leavesTrash) {
+            observer.after(PublishStep.TRASH_LEFT);
+        }
+    }
+}

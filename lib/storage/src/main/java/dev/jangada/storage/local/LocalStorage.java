@@ -1,0 +1,109 @@
+package dev.jangada.storage.local;
+
+import dev.jangada.storage.Ancestor;
+import dev.jangada.storage.InputFile;
+import dev.jangada.storage.JobIdentity;
+import dev.jangada.storage.MetadataStore;
+import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.OutputVerification;
+import dev.jangada.storage.ReadableFile;
+import dev.jangada.storage.Storage;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.fs.LocalPaths;
+import dev.jangada.storage.fs.PathResolver;
+import dev.jangada.storage.support.GlobPattern;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Files of the machine or of a file system that every worker mounts at the same place; with another resolver, those of any file
+ * system of {@code java.nio} in which a rename is one step.
+ */
+public final class LocalStorage implements Storage {
+
+    public static final LocalStorage INSTANCE = new LocalStorage(LocalPaths.RESOLVER);
+
+    private final PathResolver paths;
+
+    public LocalStorage(PathResolver paths) {
+        this.paths = paths;
+    }
+
+    @Override
+    public List<InputFile> list(String pattern, String displayAs) throws StorageException {
+        return new LocalListing(paths, pattern, displayAs).run();
+    }
+
+    @Override
+    public ReadableFile open(String path) throws StorageException {
+        return LocalReadableFile.open(paths.absolute(path, path));
+    }
+
+    @Override
+    public OutputArea output(String outputPath, JobIdentity job) throws StorageException {
+        return new LocalOutputArea(
+                OutputLayout.of(paths.absolute(outputPath, outputPath), outputPath, job), PublishStep::passed);
+    }
+
+    @Override
+    public void checkDisjoint(List<String> inputs, List<InputFile> files, String output) throws StorageException {
+        try {
+            Path target = LocalPaths.canonical(paths.absolute(output, output));
+            for (String input : inputs) {
+                if (overlaps(input, target)) {
+                    throw StorageException.permanent("The output " + output + " and the input " + input
+                            + " overlap: the job would read what it writes; choose an output outside the inputs.");
+                }
+            }
+            String uri = target.toUri().toString();
+            String within = uri.endsWith("/") ? uri : uri + "/";
+            for (InputFile file : files) {
+                if (file.identity().startsWith(within)) {
+                    throw StorageException.permanent("The input file " + file.displayName() + " lies in the output "
+                            + output + ", where a link leads to: choose an output outside the inputs.");
+                }
+            }
+        } catch (IOException e) {
+            throw LocalPaths.failure("Cannot compare the output " + output + " with the inputs", e, "check the paths");
+        }
+    }
+
+    @Override
+    public OutputVerification verify(String output) throws StorageException {
+        return LocalVerification.of(paths.absolute(output, output), output);
+    }
+
+    private boolean overlaps(String input, Path target) throws IOException {
+        Path literal = paths.absolute(input, input);
+        if (LocalPaths.present(literal) || !GlobPattern.isGlob(input)) {
+            Path source = LocalPaths.canonical(literal);
+            return target.startsWith(source) || source.startsWith(target);
+        }
+        GlobPattern glob = LocalListing.glob(paths, input, input);
+        Path base = LocalPaths.canonical(paths.absolute(glob.base().isEmpty() ? "." : glob.base(), input));
+        if (base.startsWith(target)) {
+            return true;
+        }
+        return target.startsWith(base) && glob.touches(base.relativize(target));
+    }
+
+    @Override
+    public MetadataStore metadata(String place) {
+        return new LocalMetadata(paths);
+    }
+
+    @Override
+    public List<Ancestor> ancestors(String path) throws StorageException {
+        List<Ancestor> ancestors = new ArrayList<>();
+        try {
+            for (Path at = LocalPaths.canonical(paths.absolute(path, path)); at != null; at = at.getParent()) {
+                ancestors.add(new Ancestor(at.toString(), OverwriteCheck.publisher(at)));
+            }
+        } catch (IOException e) {
+            throw LocalPaths.failure("Cannot look at the directories above " + path, e, "check the path");
+        }
+        return ancestors;
+    }
+}

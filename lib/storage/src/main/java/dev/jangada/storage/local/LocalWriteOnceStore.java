@@ -1,0 +1,82 @@
+package dev.jangada.storage.local;
+
+import dev.jangada.storage.PartNames;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.fs.DurableFiles;
+import dev.jangada.storage.fs.LocalPaths;
+import dev.jangada.storage.fs.RegularFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Keeps a job's notes in its staging directory. Each is a directory with one file, since a rename replaces a file, but never a directory
+ * that holds something: of several writers one wins, without locks or links, which HDFS lacks. Thread-safe.
+ */
+final class LocalWriteOnceStore {
+
+    private static final String CONTENT = "content";
+
+    private final OutputLayout layout;
+    private final Path directory;
+
+    LocalWriteOnceStore(OutputLayout layout) {
+        this.layout = layout;
+        this.directory = layout.staging().notes();
+    }
+
+    Optional<byte[]> read(String name) throws StorageException {
+        Path file = directory.resolve(PartNames.check(name)).resolve(CONTENT);
+        try {
+            return Optional.of(RegularFiles.read(file));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw LocalPaths.failure("Cannot read " + file, e, "check the health of the disk");
+        }
+    }
+
+    byte[] create(String name, byte[] content) throws StorageException {
+        Path note = directory.resolve(PartNames.check(name));
+        try {
+            Path draft = draft(content);
+            try {
+                DurableFiles.rename(draft, note);
+            } catch (IOException e) {
+                DurableFiles.deleteTree(draft);
+                return read(name).orElseThrow(() -> e);
+            }
+            DurableFiles.syncDirectory(directory);
+            return content;
+        } catch (NoSuchFileException e) {
+            throw LocalOutputArea.gone(layout, e);
+        } catch (IOException e) {
+            throw LocalPaths.failure(
+                    "Cannot create " + note, e, "check the space and the rights of the worker's user there");
+        }
+    }
+
+    private Path draft(byte[] content) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            DurableFiles.createDirectory(directory);
+            DurableFiles.syncDirectory(layout.staging().directory());
+        }
+        Path draft = Files.createDirectory(directory.resolve("~new-" + UUID.randomUUID()));
+        try (FileChannel channel =
+                FileChannel.open(draft.resolve(CONTENT), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            ByteBuffer bytes = ByteBuffer.wrap(content);
+            while (bytes.hasRemaining()) {
+                channel.write(bytes);
+            }
+            channel.force(true);
+        }
+        DurableFiles.syncDirectory(draft);
+        return draft;
+    }
+}

@@ -1,0 +1,121 @@
+package dev.jangada.storage.local;
+
+import dev.jangada.storage.JobIdentity;
+import dev.jangada.storage.Manifest;
+import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.PartSummary;
+import dev.jangada.storage.Principal;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.fs.LocalPaths;
+import dev.jangada.storage.support.ManifestJson;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Judges whether a directory may be replaced: only if all that lies in it was written by a job, and is unchanged. */
+final class OverwriteCheck {
+
+    private OverwriteCheck() {}
+
+    /** The job whose output a directory is; empty if it is no output, or this process may not read its manifest. */
+    static Optional<JobIdentity> publisher(Path directory) throws IOException {
+        try {
+            // Not Files.isRegularFile, which takes a failure of the storage for "no".
+            return Files.readAttributes(directory.resolve(OutputArea.MANIFEST), BasicFileAttributes.class)
+                            .isRegularFile()
+                    ? ManifestJson.ownerOf(directory)
+                    : Optional.empty();
+        } catch (NoSuchFileException | AccessDeniedException e) {
+            return Optional.empty();
+        } catch (IOException e) {
+            for (Path at = directory; at != null; at = at.getParent()) {
+                if (Files.isRegularFile(at)) {
+                    return Optional.empty(); // Linux reports a path below a file by a general error.
+                }
+            }
+            throw e;
+        }
+    }
+
+    /** Why a job may not change the output in a directory, as the predicate of a sentence; empty if it may, or there is no output. */
+    static Optional<String> refusal(Path directory, JobIdentity job) throws IOException {
+        return job.principal().isRestricted()
+                ? publisher(directory)
+                        .flatMap(other ->
+                                job.principal().refusal(other.principal().name()))
+                : Optional.empty();
+    }
+
+    /** Fails if there is an output at the job's path that the job may not change. */
+    static void checkOwner(OutputLayout layout) throws IOException {
+        Principal user = layout.job().principal();
+        Optional<JobIdentity> other = user.isRestricted() ? publisher(layout.output()) : Optional.empty();
+        if (other.isPresent()) {
+            user.checkMayChange(
+                    "The output " + layout.displayAs(), other.get().principal().name());
+        }
+    }
+
+    /**
+     * Why a directory is not to be replaced, as the end of a sentence; empty if it may be, or is empty.
+     *
+     * @throws NoSuchFileException if it is not there
+     */
+    static Optional<String> problem(Path directory) throws IOException {
+        if (LocalPaths.children(directory).isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, Long> written = new HashMap<>();
+        Map<String, PartSummary> summaries = new HashMap<>();
+        List<PartSummary> parts = List.of();
+        try {
+            Manifest manifest = ManifestJson.read(directory.resolve(OutputArea.MANIFEST));
+            parts = manifest.parts();
+            parts.forEach(part -> written.put(part.name(), part.bytes()));
+            parts.forEach(part -> summaries.put(part.name(), part));
+            written.put(OutputArea.MANIFEST, (long) ManifestJson.encode(manifest).length);
+            written.put(OutputArea.SUCCESS, 0L);
+        } catch (NoSuchFileException e) {
+            // then no job has written anything of it
+        } catch (StorageException e) {
+            return Optional.of("its " + OutputArea.MANIFEST + " is damaged, or of a later release");
+        }
+        FileTime completed = completed(directory);
+        return OutputTree.firstProblem(directory, parts, (name, child) -> {
+            Long bytes = written.get(name);
+            if (bytes == null || !Files.isRegularFile(child, LinkOption.NOFOLLOW_LINKS)) {
+                return Optional.of("it holds " + name + ", which no job wrote there");
+            }
+            if (Files.size(child) != bytes || isDamaged(child, summaries.get(name), completed)) {
+                return Optional.of("its " + name + " was changed after the job had written it");
+            }
+            return Optional.empty();
+        });
+    }
+
+    /** Whether a part has changed and kept its length: only what is younger than the output has to be read. */
+    private static boolean isDamaged(Path file, @Nullable PartSummary part, FileTime completed) throws IOException {
+        return part != null
+                && Files.getLastModifiedTime(file).compareTo(completed) > 0
+                && PartChecksum.damage(file, part).isPresent();
+    }
+
+    /** When the last of its files was written. */
+    private static FileTime completed(Path directory) throws IOException {
+        try {
+            return Files.getLastModifiedTime(directory.resolve(OutputArea.SUCCESS));
+        } catch (NoSuchFileException e) {
+            return FileTime.fromMillis(0);
+        }
+    }
+}

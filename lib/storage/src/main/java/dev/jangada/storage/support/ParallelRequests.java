@@ -1,0 +1,107 @@
+package dev.jangada.storage.support;
+
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.StorageRetries;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/** Makes many requests side by side: each waits for the store most of its time. */
+public final class ParallelRequests {
+
+    /** For requests without much content. */
+    public static final int DEFAULT_PARALLELISM = 16;
+
+    private ParallelRequests() {}
+
+    /** What is done for one item. */
+    @FunctionalInterface
+    public interface Action<T, R> {
+        R run(T item) throws StorageException;
+    }
+
+    /**
+     * Runs an action for each item, and at most so many at once. None runs any more when this returns.
+     *
+     * @return the results, in the order of the items
+     * @throws StorageException if an action failed; none begins after that
+     */
+    public static <T, R> List<R> each(Collection<T> items, int atOnce, Action<T, R> action) throws StorageException {
+        if (items.isEmpty()) {
+            return List.of();
+        }
+        AtomicBoolean isOver = new AtomicBoolean();
+        ExecutorService threads =
+                Executors.newFixedThreadPool(Math.min(atOnce, items.size()), ParallelRequests::daemon);
+        try {
+            List<Future<R>> running = new ArrayList<>();
+            for (T item : items) {
+                running.add(threads.submit(StorageRetries.onBehalf(() -> run(item, action, isOver))));
+            }
+            return results(running);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw StorageException.temporary("Stopped while waiting for answers of the store.", e);
+        } finally {
+            isOver.set(true);
+            threads.shutdownNow();
+        }
+    }
+
+    /** A request that hangs must not keep the process alive. */
+    private static Thread daemon(Runnable work) {
+        Thread thread = new Thread(work, "storage-request");
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    private static <T, R> R run(T item, Action<T, R> action, AtomicBoolean isOver) throws StorageException {
+        if (isOver.get()) {
+            throw new CancellationException();
+        }
+        boolean isDone = false;
+        try {
+            R result = action.run(item);
+            isDone = true;
+            return result;
+        } finally {
+            if (!isDone) {
+                isOver.set(true);
+            }
+        }
+    }
+
+    private static <R> List<R> results(List<Future<R>> running) throws StorageException, InterruptedException {
+        List<R> results = new ArrayList<>();
+        Throwable failure = null;
+        for (Future<R> each : running) {
+            try {
+                results.add(each.get());
+            } catch (ExecutionException e) {
+                boolean isFirst = failure == null || failure instanceof CancellationException;
+                failure = isFirst ? e.getCause() : failure;
+            }
+        }
+        check(failure);
+        return results;
+    }
+
+    private static void check(@Nullable Throwable failure) throws StorageException {
+        if (failure instanceof StorageException storage) {
+            throw storage;
+        }
+        if (failure instanceof Error error) {
+            throw error;
+        }
+        if (failure != null) {
+            throw new IllegalStateException(failure);
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package dev.jangada.storage.upload;
+
+import dev.jangada.storage.Ancestor;
+import dev.jangada.storage.InputFile;
+import dev.jangada.storage.JobIdentity;
+import dev.jangada.storage.MetadataStore;
+import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.OutputVerification;
+import dev.jangada.storage.ReadableFile;
+import dev.jangada.storage.Storage;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.local.LocalReadableFile;
+import dev.jangada.storage.upload.InputUpload.Entry;
+import dev.jangada.storage.upload.InputUpload.Input;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Serves the inputs that came with a job as an {@link InputUpload}, and passes all other paths on. Thread-safe. */
+public final class UploadedFiles implements Storage {
+    /** Artifacts are named by their content, so an uploaded file has only one version. */
+    private static final long VERSION = 1L << Integer.SIZE;
+
+    private final Artifacts artifacts;
+    private final Storage others;
+
+    /** Guarded by this. */
+    private @Nullable Index index;
+
+    /** Locates the two artifacts of an upload. */
+    @FunctionalInterface
+    public interface Artifacts {
+        /** Returns their files in the order of {@link InputUpload#write}, after fetching them if necessary. */
+        List<Path> paths() throws IOException;
+    }
+
+    private record Index(Path content, Map<Input, List<Entry>> inputs, Map<String, Entry> files) {}
+
+    /** Reads nothing until an uploaded path is used. */
+    public UploadedFiles(Artifacts artifacts, Storage others) {
+        this.artifacts = artifacts;
+        this.others = others;
+    }
+
+    /** Returns whether a path names an uploaded input or file. */
+    public static boolean isUploaded(String path) {
+        return path.startsWith(InputUpload.PREFIX);
+    }
+
+    private synchronized Index index() throws StorageException {
+        if (index == null) {
+            try {
+                index = load(artifacts.paths());
+            } catch (StorageException e) {
+                throw e;
+            } catch (IOException e) {
+                throw StorageException.temporary("Cannot read the inputs that were uploaded with the job: " + e, e);
+            }
+        }
+        return index;
+    }
+
+    private static Index load(List<Path> paths) throws IOException {
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(paths.get(1)))) {
+            Map<Input, List<Entry>> inputs = InputUpload.readIndex(in);
+            Map<String, Entry> files = new HashMap<>();
+            inputs.values().forEach(entries -> entries.forEach(entry -> files.put(entry.path(), entry)));
+            return new Index(paths.get(0), inputs, files);
+        }
+    }
+
+    private static StorageException unknown(String path) {
+        return StorageException.permanent(path + " was not uploaded with the job: name the input by its plain path.");
+    }
+
+    @Override
+    public List<InputFile> list(String pattern, String displayAs) throws StorageException {
+        if (!isUploaded(pattern)) {
+            return others.list(pattern, displayAs);
+        }
+        List<Entry> entries = index().inputs.get(new Input(pattern, displayAs));
+        if (entries == null) {
+            throw unknown(pattern);
+        }
+        return entries.stream()
+                .map(entry -> new InputFile(
+                        entry.path(),
+                        entry.displayName(),
+                        entry.length(),
+                        VERSION,
+                        InputUpload.PREFIX + entry.number()))
+                .toList();
+    }
+
+    @Override
+    public ReadableFile open(String path) throws StorageException {
+        if (!isUploaded(path)) {
+            return others.open(path);
+        }
+        Index loaded = index();
+        Entry entry = loaded.files.get(path);
+        if (entry == null) {
+            throw unknown(path);
+        }
+        return new Slice(LocalReadableFile.open(loaded.content), entry.offset(), entry.length());
+    }
+
+    @Override
+    public Optional<ReadableFile> openAhead(String path, long length) throws StorageException {
+        return isUploaded(path) ? Optional.empty() : others.openAhead(path, length);
+    }
+
+    @Override
+    public OutputArea output(String outputPath, JobIdentity job) throws StorageException {
+        return others.output(outputPath, job);
+    }
+
+    @Override
+    public void checkDisjoint(List<String> inputs, List<InputFile> files, String output) throws StorageException {
+        others.checkDisjoint(inputs, files, output);
+    }
+
+    @Override
+    public OutputVerification verify(String output) throws StorageException {
+        return others.verify(output);
+    }
+
+    @Override
+    public List<Ancestor> ancestors(String path) throws StorageException {
+        return others.ancestors(path);
+    }
+
+    @Override
+    public MetadataStore metadata(String place) throws StorageException {
+        return others.metadata(place);
+    }
+
+    private record Slice(ReadableFile whole, long start, long length) implements ReadableFile {
+        @Override
+        public boolean isVersion(long version) {
+            return version == VERSION;
+        }
+
+        @Override
+        public int read(long position, byte[] buffer, int offset, int wanted) throws StorageException {
+            if (wanted > 0 && position >= length) {
+                return -1;
+            }
+            return whole.read(start + position, buffer, offset, (int) Math.min(wanted, Math.max(0, length - position)));
+        }
+
+        @Override
+        public void close() throws StorageException {
+            whole.close();
+        }
+    }
+}

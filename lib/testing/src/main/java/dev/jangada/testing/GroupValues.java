@@ -1,0 +1,57 @@
+package dev.jangada.testing;
+
+import dev.jangada.api.function.Values;
+import dev.jangada.api.type.Type;
+import java.util.Iterator;
+import java.util.List;
+
+/** Gives the values of a key to a function, once and while it is called. Each value may be kept. */
+final class GroupValues implements Values<Object>, AutoCloseable {
+    private final List<LocalShuffle.EncodedPair> pairs;
+    private final Type<Object> type;
+    private final LocalTask attempt;
+    private boolean isIterated;
+    private boolean isOver;
+
+    GroupValues(List<LocalShuffle.EncodedPair> pairs, Type<Object> type, LocalTask attempt) {
+        this.pairs = pairs;
+        this.type = type;
+        this.attempt = attempt;
+    }
+
+    private void checkUse() {
+        attempt.checkUse();
+        if (isOver) {
+            throw new IllegalStateException(
+                    "the values of a key are there only while the function is called with them: keep what you need");
+        }
+    }
+
+    @Override
+    public Iterator<Object> iterator() {
+        checkUse();
+        if (isIterated) {
+            throw new IllegalStateException("the values of a key can be iterated only once: keep what you need");
+        }
+        isIterated = true;
+        Iterator<LocalShuffle.EncodedPair> all = pairs.iterator();
+        return new Iterator<>() {
+            @Override
+            public boolean hasNext() {
+                checkUse();
+                return all.hasNext();
+            }
+
+            @Override
+            public Object next() {
+                checkUse();
+                return LocalShuffle.decode(type, all.next().value());
+            }
+        };
+    }
+
+    @Override
+    public void close() {
+        isOver = true;
+    }
+}

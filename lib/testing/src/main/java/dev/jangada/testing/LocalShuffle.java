@@ -1,0 +1,216 @@
+package dev.jangada.testing;
+
+import dev.jangada.api.function.CombineFunction;
+import dev.jangada.api.function.Emitter;
+import dev.jangada.api.function.TaskContext;
+import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Type;
+import dev.jangada.planner.shuffle.Partitioning;
+import dev.jangada.planner.shuffle.ShuffleSpec;
+import dev.jangada.planner.transform.Throwables;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.ToIntFunction;
+
+/** Collects the pairs of a grouping, encoded as they would travel, and brings together those of each key. */
+final class LocalShuffle {
+    /** More than one, so that a partitioner shows what it does. */
+    private static final int PARTITIONS = 3;
+
+    private final ShuffleSpec spec;
+    private final boolean counts;
+    private List<EncodedPair> pairs = new ArrayList<>();
+
+    /** With whether only the number of pairs matters, not their values. */
+    LocalShuffle(ShuffleSpec spec, boolean counts) {
+        this.spec = spec;
+        this.counts = counts;
+    }
+
+    /** A pair that travels. */
+    record EncodedPair(Utf8 key, Utf8 value) {}
+
+    static Utf8 encode(Type<Object> type, Object value) {
+        ByteSink sink = new ByteSink(64);
+        type.encode(value, sink);
+        return Utf8.wrap(sink.bytes(), 0, sink.length());
+    }
+
+    /** The value that bytes stand for, which look at a copy of their own. */
+    static Object decode(Type<Object> type, Utf8 encoded) {
+        return type.decoder().decode(encoded.toByteArray(), 0, encoded.length());
+    }
+
+    /** Takes what the functions of a task emit. */
+    Emitter<Object, Object> emitter(LocalTask attempt) {
+        return new ShuffleEmitter(attempt);
+    }
+
+    /** Key as messages show it. */
+    String quoted(Utf8 key) {
+        ByteSink sink = new ByteSink(64);
+        spec.keyType().render(key.bytes(), key.offset(), key.length(), sink);
+        return PrintableText.quoted(sink.bytes(), 0, sink.length());
+    }
+
+    /**
+     * Combines values of each key before they are grouped, in their order: the first one stays as it is, the others are combined in
+     * halves, and what comes of these again.
+     */
+    void combine(CombineFunction<Object, Object> function, LocalTask attempt) {
+        List<EncodedPair> combined = new ArrayList<>();
+        for (List<EncodedPair> same : runs(Utf8::length)) {
+            int first = same.size() == 1 ? 0 : 1;
+            int middle = (first + same.size() + 1) / 2;
+            List<EncodedPair> halves = new ArrayList<>(combined(same.subList(first, middle), function, attempt));
+            halves.addAll(combined(same.subList(middle, same.size()), function, attempt));
+            combined.addAll(same.subList(0, first));
+            combined.addAll(combined(halves, function, attempt));
+        }
+        pairs = combined;
+    }
+
+    private List<EncodedPair> combined(
+            List<EncodedPair> same, CombineFunction<Object, Object> function, LocalTask attempt) {
+        if (same.isEmpty()) {
+            return same;
+        }
+        Utf8 key = same.get(0).key();
+        List<EncodedPair> results = new ArrayList<>();
+        attempt.call(
+                bytes -> {
+                    try (GroupValues values = new GroupValues(same, spec.valueType(), attempt)) {
+                        function.combine(
+                                decode(spec.keyType(), key),
+                                values,
+                                attempt.output(
+                                        value -> results.add(new EncodedPair(key, encode(spec.valueType(), value)))));
+                    }
+                },
+                key,
+                () -> spec.combineFailurePrefix() + " " + spec.describeGroup(quoted(key)));
+        return results;
+    }
+
+    /** The pairs of each key, in key order. */
+    private List<List<EncodedPair>> groups() {
+        return runs(key -> spec.secondarySort()
+                .map(grouping -> grouping.groupLength(key.bytes(), key.offset(), key.length()))
+                .orElse(key.length()));
+    }
+
+    /** Sorts all pairs by their keys, those with equal ones as they came, and cuts them where the part of a key is another one. */
+    private List<List<EncodedPair>> runs(ToIntFunction<Utf8> prefix) {
+        pairs.sort(Comparator.comparing(EncodedPair::key));
+        List<List<EncodedPair>> runs = new ArrayList<>();
+        Utf8 before = new Utf8();
+        for (EncodedPair pair : pairs) {
+            Utf8 now = pair.key().slice(0, prefix.applyAsInt(pair.key()));
+            if (runs.isEmpty() || !now.equals(before)) {
+                runs.add(new ArrayList<>());
+            }
+            runs.get(runs.size() - 1).add(pair);
+            before = now;
+        }
+        return runs;
+    }
+
+    /** The groups of each partition. Within one they are in key order, and nothing is promised about others but by ranges. */
+    List<List<List<EncodedPair>>> partitions(Variation variation, Partitioning partitioning) {
+        List<List<EncodedPair>> groups = groups();
+        if (!variation.tasks() && !variation.order()) {
+            return List.of(groups);
+        }
+        List<List<List<EncodedPair>>> partitions = new ArrayList<>();
+        if (partitioning instanceof Partitioning.ByFunction byFunction) {
+            for (int i = 0; i < PARTITIONS; i++) {
+                partitions.add(new ArrayList<>());
+            }
+            groups.forEach(group ->
+                    partitions.get(partition(group.get(0).key(), byFunction)).add(group));
+            return partitions;
+        }
+        for (int i = 0; i < groups.size(); i++) {
+            if (Variation.ALL.beginsTask(i, groups.size())) {
+                partitions.add(new ArrayList<>());
+            }
+            partitions.get(partitions.size() - 1).add(groups.get(i));
+        }
+        if (variation.order() && !(partitioning instanceof Partitioning.ByRange)) {
+            Collections.reverse(partitions);
+        }
+        return partitions;
+    }
+
+    private int partition(Utf8 key, Partitioning.ByFunction function) {
+        int partition = ask(key, function);
+        int again = ask(key, function);
+        if (again != partition) {
+            throw new LocalRunException("the partitioner gives partition " + again + " for key " + quoted(key)
+                    + ", and gave " + partition
+                    + " before: it must follow from what the key holds, not from the hashCode() of"
+                    + " an array or an enum, from chance or from what it was asked before");
+        }
+        return partition;
+    }
+
+    private int ask(Utf8 key, Partitioning.ByFunction function) {
+        int partition;
+        try {
+            partition = function.partitioner().partition(decode(spec.keyType(), key), PARTITIONS);
+        } catch (Throwable e) {
+            throw new LocalRunException(
+                    "the partitioner failed for key " + quoted(key) + ": " + Throwables.describe(e), e);
+        }
+        if (partition < 0 || partition >= PARTITIONS) {
+            throw new LocalRunException("the partitioner gave partition " + partition + " for key " + quoted(key)
+                    + ": it must be from 0 to " + (PARTITIONS - 1));
+        }
+        return partition;
+    }
+
+    /** Encodes pairs when they are emitted. */
+    private final class ShuffleEmitter implements Emitter<Object, Object> {
+        private final LocalTask attempt;
+
+        ShuffleEmitter(LocalTask attempt) {
+            this.attempt = attempt;
+        }
+
+        @Override
+        public void emit(Object key, Object value) {
+            attempt.checkUse();
+            Object travelling = counts ? (Object) 1L : value;
+            pairs.add(new EncodedPair(encode(spec.keyType(), key), encode(spec.valueType(), travelling)));
+        }
+
+        @Override
+        public void emit(Utf8 key, long value) {
+            emit((Object) key, (Object) value);
+        }
+
+        @Override
+        public void emit(String key, long value) {
+            emit((Object) key, (Object) value);
+        }
+
+        @Override
+        public void emit(Object key, int value) {
+            emit(key, (Object) (long) value);
+        }
+
+        @Override
+        public void emit(long key, long value) {
+            emit((Object) key, (Object) value);
+        }
+
+        @Override
+        public TaskContext context() {
+            return attempt;
+        }
+    }
+}

@@ -1,0 +1,258 @@
+package dev.jangada.testing;
+
+import dev.jangada.api.WriteOnceStore;
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.function.Collector;
+import dev.jangada.api.function.TaskContext;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.graph.BroadcastValue;
+import dev.jangada.planner.graph.CounterNames;
+import dev.jangada.planner.graph.CountingScope;
+import dev.jangada.planner.graph.Node;
+import dev.jangada.planner.transform.Throwables;
+import dev.jangada.planner.transform.Transform;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls the functions of one task, and is the context that they see. What they are given works in the thread that made this, until
+ * the task ends.
+ */
+final class LocalTask implements TaskContext {
+    private final Thread owner = Thread.currentThread();
+    private final ProgramGraph program;
+    private final JobGraph graph;
+    private final SortedMap<String, Long> counters;
+    private final BroadcastValue.Context broadcastContext;
+    private @Nullable InputLocation currentLocation;
+    private volatile boolean ended;
+    /** What user code must not go on after, also if it catches it. */
+    private volatile @Nullable LocalRunException failure;
+
+    LocalTask(ProgramGraph program, SortedMap<String, Long> counters, MaterializedResults computed) {
+        this.program = program;
+        this.graph = program.redefine();
+        this.counters = counters;
+        this.broadcastContext = new BroadcastValue.Context() {
+            @Override
+            public boolean isVisible(BroadcastValue<?> value) {
+                return computed.isVisible(value);
+            }
+
+            @Override
+            public int completedIterations() {
+                return computed.completedIterations();
+            }
+
+            @Override
+            public long counterValue(String counter) {
+                return computed.counterValue(counter);
+            }
+
+            @Override
+            public List<Object> elements(Node node) {
+                return computed.elements(program.graph().nodes().get(graph.number(node)));
+            }
+
+            @Override
+            public WriteOnceStore writeOnceStore() {
+                return computed.writeOnceStore();
+            }
+        };
+        graph.bind(broadcastContext);
+    }
+
+    /** Tests this task's conditions of a loop, with the values of the round that has just ended. */
+    boolean shouldStop(Node.Loop loop, int round) {
+        graph.bind(broadcastContext);
+        try {
+            return graph.shouldStop(own(loop));
+        } catch (Throwable e) {
+            throw new LocalRunException(
+                    "the condition that ends the loop failed after round " + round + ": " + Throwables.describe(e), e);
+        }
+    }
+
+    /** The node of this task at the place of one in the program's graph. */
+    @SuppressWarnings("unchecked") // Program.again has compared the classes.
+    <N extends Node> N own(N node) {
+        return (N) graph.nodes().get(program.graph().number(node));
+    }
+
+    /** The step of this task that names outputs, if one does. */
+    Optional<Transform> naming(int end) {
+        return graph.sinks().get(end).naming();
+    }
+
+    /** Says where the next record comes from. */
+    void moveTo(@Nullable InputLocation next) {
+        currentLocation = next;
+    }
+
+    /** Returns where the current record comes from; null if it has been grouped or joined. */
+    @Nullable
+    InputLocation location() {
+        return currentLocation;
+    }
+
+    void end() {
+        ended = true;
+        CountingScope.open(graph, this::add).close(); // reports the counters that nothing was added to
+    }
+
+    /** Calls functions with a record or a key; {@code failed} begins the sentence that says that they have failed. */
+    void call(Stage functions, Object element, Supplier<String> failed) {
+        try {
+            count(functions, element);
+        } catch (Throwable e) {
+            IllegalStateException misuse = Utf8.takeMisuse();
+            check();
+            if (e instanceof LocalRunException known) {
+                throw known;
+            }
+            Object what = e instanceof JobDefinitionException ? e.getMessage() : Throwables.describe(e);
+            throw new LocalRunException(failed.get() + ": " + what + (misuse == null ? "" : usedAt(misuse)), e);
+        }
+        IllegalStateException misuse = Utf8.takeMisuse();
+        if (misuse != null) {
+            throw new LocalRunException(
+                    "the job's code caught an exception that it must not go on after: " + misuse.getMessage()
+                            + usedAt(misuse),
+                    misuse);
+        }
+        check();
+    }
+
+    private void count(Stage functions, Object element) throws Exception {
+        CountingScope scope = CountingScope.open(graph, this::add);
+        try {
+            functions.accept(element);
+        } finally {
+            scope.close();
+            if (failure == null) {
+                failure = scope.failure().map(LocalRunException::new).orElse(null);
+            }
+        }
+    }
+
+    private void check() {
+        LocalRunException known = failure;
+        if (known != null) {
+            throw known;
+        }
+    }
+
+    /** The line of the program that has used a text whose record had ended. */
+    private static String usedAt(IllegalStateException misuse) {
+        for (StackTraceElement call : misuse.getStackTrace()) {
+            String type = call.getClassName();
+            if (!type.startsWith("dev.jangada.api.") && !type.startsWith("dev.jangada.planner.") && !type.startsWith("java.") && !type.startsWith("jdk.")) {
+                return " (it was used at " + call.getFileName() + ":" + call.getLineNumber() + ")";
+            }
+        }
+        return "";
+    }
+
+    /** Ends the run, whatever user code makes of the exception. */
+    LocalRunException fail(String message) {
+        LocalRunException thrown = new LocalRunException(message);
+        if (failure == null) {
+            failure = thrown;
+        }
+        return thrown;
+    }
+
+    void checkUse() {
+        if (Thread.currentThread() != owner) {
+            throw fail("the job's code used an emitter, a counter or the values of a key in a thread of its own ("
+                    + Thread.currentThread().getName()
+                    + "): let such threads return what they find, wait for them, and emit it in the thread that called the"
+                    + " function");
+        } else if (ended) {
+            throw new LocalRunException(
+                    "the job's code used an emitter, a counter or values that it was given in an earlier call or attempt: use"
+                            + " those that the function is called with, and keep none of them in a static field");
+        }
+    }
+
+    /** What functions put out, for those after them. */
+    Collector<Object> output(Stage next) {
+        return new Collector<>() {
+            @Override
+            public void emit(Object element) {
+                checkUse();
+                try {
+                    next.accept(element);
+                } catch (Exception e) {
+                    throw LocalTask.<RuntimeException>unchecked(e);
+                }
+            }
+
+            @Override
+            public TaskContext context() {
+                return LocalTask.this;
+            }
+        };
+    }
+
+    /** Lets a checked exception of a later function pass through an earlier one, which cannot declare it. */
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+    private static <E extends Exception> E unchecked(Exception e) throws E {
+        throw (E) e;
+    }
+
+    private InputLocation currentLocation(String method) {
+        checkUse();
+        if (currentLocation == null) {
+            throw new IllegalStateException(
+                    method + " is not known after a grouping or a join: a key's values come from many places");
+        }
+        return currentLocation;
+    }
+
+    @Override
+    public String file() {
+        String file = currentLocation("file()").file();
+        if (file.isEmpty()) {
+            throw new IllegalStateException("file() is not known: the source of the job is generated");
+        }
+        return file;
+    }
+
+    @Override
+    public long offset() {
+        return currentLocation("offset()").offset();
+    }
+
+    @Override
+    public long lineNumber() {
+        long line = currentLocation("lineNumber()").line();
+        if (line == 0) {
+            throw new IllegalStateException("lineNumber() is not known: read with readNumberedText()");
+        }
+        return line;
+    }
+
+    @Override
+    public void count(String name, long n) {
+        checkUse();
+        add(name, n);
+    }
+
+    private void add(String name, long n) {
+        if (!counters.containsKey(name)) {
+            CounterNames.rejectionReason(name, counters.size()).ifPresent(refusal -> {
+                throw fail(refusal);
+            });
+        }
+        try {
+            counters.merge(name, n, Math::addExact);
+        } catch (ArithmeticException e) {
+            throw fail("counter '" + name + "' cannot take " + n + " more: it would leave the range of a long");
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package dev.jangada.testing;
+
+import dev.jangada.api.WriteOnceStore;
+import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.api.text.Utf8;
+import dev.jangada.api.type.Type;
+import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.graph.BroadcastValue;
+import dev.jangada.planner.graph.Node;
+import dev.jangada.planner.transform.Pair;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps what a run has computed so far, encoded, and knows in which round of a loop it is. */
+final class MaterializedResults implements BroadcastValue.Context {
+    private final JobGraph graph;
+    private final SortedMap<String, Long> counters;
+    private final IdentityHashMap<Node, List<Element>> results = new IdentityHashMap<>();
+    private SortedMap<String, Long> countersAtIterationStart = new TreeMap<>();
+    private int completedIterations;
+    /** The loop whose rounds are running, as {@link BroadcastValue#loop} names it. */
+    private int runningLoop = BroadcastValue.NO_LOOP;
+    /** The number of the node whose function is being called. */
+    private int caller = Integer.MAX_VALUE;
+
+    private final WriteOnceStore writeOnceStore = new InMemoryWriteOnceStore();
+
+    /**
+     * An element of a data set that is kept.
+     *
+     * @param place its location in an input; null once it has been grouped or joined
+     */
+    record Element(
+            LocalShuffle.EncodedPair encoded, @Nullable InputLocation place) {}
+
+    /** With what all tasks count together. */
+    MaterializedResults(JobGraph graph, SortedMap<String, Long> counters) {
+        this.graph = graph;
+        this.counters = counters;
+    }
+
+    @Nullable
+    List<Element> get(Node node) {
+        return results.get(node);
+    }
+
+    void put(Node node, List<Element> all) {
+        results.put(node, all);
+    }
+
+    /** Begins a round, after so many, in which what the loop makes is made anew. */
+    void begin(int done, Node.Loop loop, ProgramGraph program) {
+        completedIterations = done;
+        runningLoop = graph.number(loop.input());
+        countersAtIterationStart = new TreeMap<>(counters);
+        results.keySet().removeIf(node -> program.isIn(loop, node));
+    }
+
+    /** Ends the rounds of a loop. */
+    void end(Node.Loop loop, ProgramGraph program) {
+        begin(0, loop, program);
+        runningLoop = BroadcastValue.NO_LOOP;
+    }
+
+    /** Notes the number of the node whose function is called from now on, and returns the previous one. */
+    int setCaller(int node) {
+        int previous = caller;
+        caller = node;
+        return previous;
+    }
+
+    /** A cluster may have a value for a function that was defined before it, but that depends on the plan. */
+    @Override
+    public boolean isVisible(BroadcastValue<?> value) {
+        return value.isVisibleIn(runningLoop) && value.definedBefore() <= caller;
+    }
+
+    @Override
+    public int completedIterations() {
+        return completedIterations;
+    }
+
+    @Override
+    public long counterValue(String counter) {
+        return counters.getOrDefault(counter, 0L) - countersAtIterationStart.getOrDefault(counter, 0L);
+    }
+
+    @Override
+    public List<Object> elements(Node node) {
+        List<Element> all = results.get(node);
+        if (all == null) {
+            throw BroadcastValue.notAvailable();
+        }
+        ElementTypes types = graph.typesOf(node);
+        return all.stream().map(each -> decode(types, each.encoded())).toList();
+    }
+
+    @Override
+    public WriteOnceStore writeOnceStore() {
+        return writeOnceStore;
+    }
+
+    /** A record or a pair as it is between steps. */
+    static LocalShuffle.EncodedPair encode(ElementTypes types, Object element) {
+        if (types.keyType().isEmpty()) {
+            return new LocalShuffle.EncodedPair(new Utf8(), LocalShuffle.encode(types.valueType(), element));
+        }
+        Type<Object> keyType = types.keyType().get();
+        Pair pair = (Pair) element;
+        return new LocalShuffle.EncodedPair(
+                LocalShuffle.encode(keyType, pair.key()), LocalShuffle.encode(types.valueType(), pair.value()));
+    }
+
+    static Object decode(ElementTypes types, LocalShuffle.EncodedPair element) {
+        Object value = LocalShuffle.decode(types.valueType(), element.value());
+        return types.keyType()
+                .<Object>map(keyType -> new Pair(LocalShuffle.decode(keyType, element.key()), value))
+                .orElse(value);
+    }
+}

@@ -1,0 +1,134 @@
+package dev.jangada.testing;
+
+import dev.jangada.api.internal.text.PrintableText;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Compares the records and counters of two runs. The order of records says nothing: it follows from the number of parts. */
+final class RunComparison {
+    private static final Pattern FRACTION =
+            Pattern.compile("(?<![\\w.])-?\\d+(?:\\.\\d+(?:E-?\\d+)?|E-?\\d+)(?![\\w.])");
+
+    /** The relative difference that is taken for rounding, whatever the size of the numbers. */
+    private static final double ROUNDING = 1e-9;
+
+    private RunComparison() {}
+
+    /**
+     * Describes a difference between two runs; empty if there is none.
+     *
+     * @param allowsRounding whether numbers with a fraction may differ by {@link #ROUNDING}
+     */
+    static Optional<String> difference(Interpreter.Outcome first, Interpreter.Outcome second, boolean allowsRounding) {
+        Optional<String> beyondRounding = ofRecords(first.records(), second.records(), true)
+                .or(() -> ofCounters(first.counters(), second.counters()));
+        if (allowsRounding || beyondRounding.isPresent()) {
+            return beyondRounding;
+        }
+        return ofRecords(first.records(), second.records(), false)
+                .map(difference ->
+                        difference + " (if that is rounding, add with sum(), average() or ExactSum, which are"
+                                + " exact, or accept it with LocalRun.allowRounding())");
+    }
+
+    private static Optional<String> ofCounters(Map<String, Long> first, Map<String, Long> second) {
+        Set<String> names = new TreeSet<>(first.keySet());
+        names.addAll(second.keySet());
+        return names.stream()
+                .filter(name -> !Objects.equals(first.get(name), second.get(name)))
+                .findFirst()
+                .map(name -> "counter '" + name + "' is " + Objects.toString(first.get(name), "absent")
+                        + " in one run and " + Objects.toString(second.get(name), "absent") + " in another");
+    }
+
+    private static Optional<String> ofRecords(
+            List<OutputRecord> first, List<OutputRecord> second, boolean allowsRounding) {
+        Map<String, Integer> missing = new HashMap<>();
+        second.forEach(record -> missing.merge(text(record), 1, Integer::sum));
+        List<String> onlyFirst = new ArrayList<>();
+        for (OutputRecord record : first) {
+            String text = text(record);
+            if (missing.merge(text, -1, Integer::sum) < 0) {
+                missing.remove(text);
+                onlyFirst.add(text);
+            }
+        }
+        List<String> onlySecond = new ArrayList<>();
+        missing.forEach((text, times) -> onlySecond.addAll(Collections.nCopies(times, text)));
+        if (allowsRounding) {
+            removeAlike(onlyFirst, onlySecond);
+        }
+        Collections.sort(onlyFirst);
+        Collections.sort(onlySecond);
+        if (onlyFirst.isEmpty() && onlySecond.isEmpty()) {
+            return Optional.empty();
+        } else if (onlyFirst.isEmpty()) {
+            return Optional.of(shown(onlySecond.get(0)) + " is written in one run and not, or less often, in another");
+        } else if (onlySecond.isEmpty()) {
+            return Optional.of(shown(onlyFirst.get(0)) + " is written in one run and not, or less often, in another");
+        }
+        return Optional.of(shown(onlyFirst.get(0)) + " in one run is " + shown(onlySecond.get(0)) + " in another");
+    }
+
+    /** One character for each byte, so that different bytes stay different; after the name of the output, if it has one. */
+    private static String text(OutputRecord record) {
+        String text = new String(record.bytes().toByteArray(), StandardCharsets.ISO_8859_1);
+        byte[] output = record.output().getBytes(StandardCharsets.UTF_8);
+        return output.length == 0 ? text : new String(output, StandardCharsets.ISO_8859_1) + ": " + text;
+    }
+
+    private static String shown(String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
+        int end = text.endsWith("\n") ? bytes.length - 1 : bytes.length;
+        return PrintableText.quoted(bytes, 0, end);
+    }
+
+    /** Leaves out pairs of records that differ by rounding only. */
+    private static void removeAlike(List<String> first, List<String> second) {
+        Map<String, List<String>> byRest = new HashMap<>();
+        for (String text : second) {
+            byRest.computeIfAbsent(rest(text), absent -> new ArrayList<>()).add(text);
+        }
+        first.removeIf(text -> {
+            List<String> candidates = byRest.getOrDefault(rest(text), new ArrayList<>());
+            for (int i = 0; i < candidates.size(); i++) {
+                if (isAlike(text, candidates.get(i))) {
+                    candidates.remove(i);
+                    return true;
+                }
+            }
+            return false;
+        });
+        second.clear();
+        byRest.values().forEach(second::addAll);
+    }
+
+    /** The text with a character that is no byte for each fraction. */
+    private static String rest(String text) {
+        return FRACTION.matcher(text).replaceAll("\uffff");
+    }
+
+    /** Whether texts with the same rest have fractions that differ by rounding only. */
+    private static boolean isAlike(String first, String second) {
+        Matcher ours = FRACTION.matcher(first);
+        Matcher theirs = FRACTION.matcher(second);
+        while (ours.find() && theirs.find()) {
+            double a = Double.parseDouble(ours.group());
+            double b = Double.parseDouble(theirs.group());
+            if (Math.abs(a - b) > ROUNDING * Math.max(Math.abs(a), Math.abs(b))) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

@@ -1,0 +1,233 @@
+package dev.jangada.testing;
+
+import static dev.jangada.api.type.Type.DOUBLE;
+import static dev.jangada.api.type.Type.STRING;
+import static dev.jangada.api.type.Type.TEXT;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.jangada.api.DataSet;
+import dev.jangada.api.JobDefinition;
+import dev.jangada.api.text.Utf8;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Test;
+
+/** Programs that work on a desk and not on a cluster fail on the desk. */
+class MistakesTest {
+
+    private static void assertFails(JobDefinition program, String input, String... words) {
+        assertThatExceptionOfType(LocalRunException.class)
+                .isThrownBy(() -> LocalRun.of(program).input(input).run())
+                .satisfies(thrown -> assertThat(thrown.getMessage()).contains(words));
+    }
+
+    private static String joined(Iterable<?> values) {
+        return StreamSupport.stream(values.spliterator(), false).toList().toString();
+    }
+
+    @Test
+    void aReduceThatDependsOnOrderFailsAfterAnEarlierGrouping() {
+        assertFails(
+                job -> job.readText()
+                        .count()
+                        .map((word, n) -> word.toString())
+                        .keyBy(String::length)
+                        .mapGroups((length, words) -> joined(words))
+                        .writeText(),
+                "aa\nbb\nc",
+                "'2\\t[aa, bb]' in one run is '2\\t[bb, aa]' in another",
+                "values came in another order");
+        assertThatExceptionOfType(LocalRunException.class)
+                .isThrownBy(() -> LocalRun.of(job -> job.readText("a")
+                                .union(job.readText("b"))
+                                .keyBy(Utf8::length)
+                                .first()
+                                .writeText())
+                        .input("a", "x")
+                        .input("b", "y")
+                        .run())
+                .withMessageContaining("'1\\tx' in one run is '1\\ty' in another")
+                .withMessageContaining("sortedBy(...)");
+    }
+
+    @Test
+    void ordersThatArePromisedMayBeUsed() {
+        assertThat(LocalRun.of(job -> job.readText()
+                                .keyBy(Utf8::length)
+                                .mapValues(Utf8::toString)
+                                .reduce((a, b) -> a + b)
+                                .writeText())
+                        .input("b\na\ncc\nd\nee\nc")
+                        .run()
+                        .output())
+                .containsExactly("1\tbadc", "2\tccee");
+    }
+
+    @Test
+    void aCombinerThatIsNotAssociativeFails() {
+        assertFails(
+                job -> job.readText()
+                        .keyBy(line -> "all")
+                        .mapValues(Utf8::parseLong)
+                        .reduce((a, b) -> (a + b) / 2)
+                        .writeText(),
+                "100\n20\n8",
+                "'all\\t34' in one run is 'all\\t57' in another",
+                "combined in other groups");
+    }
+
+    @Test
+    void aCombinerThatIsNotAssociativeFailsAtAnyScale() {
+        for (String input : List.of("1e-10\n2e-10\n8e-10", "1000000000001\n1000000000002\n1000000000008")) {
+            assertFails(
+                    job -> job.readText()
+                            .map(line -> Double.valueOf(line.toString()))
+                            .keyBy(x -> "p")
+                            .reduce((a, b) -> (a + b) / 2)
+                            .writeText(),
+                    input,
+                    "combined in other groups");
+        }
+    }
+
+    @Test
+    void aCounterThatDependsOnTheTasksFails() {
+        assertFails(
+                job -> {
+                    Set<String> seen = new HashSet<>();
+                    job.readText()
+                            .flatMap(
+                                    STRING,
+                                    (line, out) -> out.context().count("new", seen.add(line.toString()) ? 1 : 0))
+                            .writeText();
+                },
+                "a\nb\na",
+                "counter 'new' is 2 in one run and 3 in another",
+                "a function keeps something from one to the next");
+    }
+
+    @Test
+    void stateThatIsKeptBetweenRecordsFails() {
+        assertFails(
+                job -> {
+                    Set<String> seen = new HashSet<>();
+                    job.readText().filter(line -> seen.add(line.toString())).writeText();
+                },
+                "a\nb\na",
+                "'a' is written in one run and not, or less often, in another",
+                "a function keeps something from one to the next");
+        AtomicLong runs = new AtomicLong();
+        assertFails(
+                job -> job.readText().map(line -> runs.incrementAndGet()).writeText(),
+                "a",
+                "nothing was done in another way");
+    }
+
+    @Test
+    void aKeptViewFailsWithTheLineThatUsesIt() {
+        assertFails(
+                job -> {
+                    List<Utf8> kept = new ArrayList<>();
+                    job.readText()
+                            .filter(line -> {
+                                kept.add(line);
+                                return kept.get(0).equals(line);
+                            })
+                            .writeText();
+                },
+                "a\nb",
+                "the map function failed at file input-1, byte offset 2",
+                "a text of an earlier record was used",
+                "MistakesTest.java:");
+        assertFails(
+                job -> {
+                    TreeMap<Utf8, Long> counts = new TreeMap<>();
+                    job.readText()
+                            .map(line -> {
+                                try {
+                                    return counts.merge(line.words().iterator().next(), 1L, Long::sum);
+                                } catch (IllegalStateException e) {
+                                    return 0L;
+                                }
+                            })
+                            .writeText();
+                },
+                "a\nb",
+                "caught an exception that it must not go on after");
+    }
+
+    @Test
+    void aKeptArrayOfAViewGivesOtherResults() {
+        assertFails(
+                job -> {
+                    List<byte[]> kept = new ArrayList<>();
+                    job.readText()
+                            .map(line -> {
+                                kept.add(line.bytes());
+                                return new String(kept.get(0), 3, 1, UTF_8);
+                            })
+                            .writeText();
+                },
+                "a\nb",
+                "the engine uses that again");
+    }
+
+    @Test
+    void emittingFromAnotherThreadFails() {
+        assertFails(
+                job -> job.readText()
+                        .flatMap(STRING, (line, out) -> {
+                            Thread other = new Thread(() -> out.emit("x"));
+                            other.setUncaughtExceptionHandler((thread, thrown) -> {});
+                            other.start();
+                            other.join();
+                        })
+                        .writeText(),
+                "a",
+                "in a thread of its own");
+    }
+
+    @Test
+    void sumsMayBeRoundedInAnotherWayOnlyIfTheTestAllowsIt() {
+        JobDefinition sum = job -> job.readText()
+                .map(TEXT, DOUBLE, (line, out) -> out.emit(Utf8.of("sum"), Double.valueOf(line.toString())))
+                .reduce(Double::sum)
+                .writeText();
+        assertFails(sum, "0.1\n0.2\n0.3", "allowRounding()");
+        assertThat(LocalRun.of(sum).allowRounding().input("0.1\n0.2\n0.3").run().output())
+                .containsExactly("sum\t0.6000000000000001");
+    }
+
+    @Test
+    void allowedRoundingIsRelativeToTheNumbers() {
+        JobDefinition mean = job -> job.generate(4)
+                .flatMap(n -> List.of(n * 2e-10, n * 2e-10 + 1e-10))
+                .keyBy(x -> "p")
+                .reduce((a, b) -> (a + b) / 2)
+                .writeText();
+
+        assertThatExceptionOfType(LocalRunException.class)
+                .isThrownBy(() -> LocalRun.of(mean).allowRounding().run())
+                .withMessageContaining("combined in other groups");
+    }
+
+    @Test
+    void nonDeterministicJobMayDiffer() {
+        AtomicLong runs = new AtomicLong();
+        JobDefinition program = job -> {
+            job.nonDeterministic();
+            DataSet<Utf8> lines = job.readText();
+            lines.map(line -> runs.incrementAndGet()).writeText();
+        };
+        assertThat(LocalRun.of(program).input("a\nb").run().output()).isEqualTo(Arrays.asList("1", "2"));
+        assertThat(runs).hasValue(4);
+    }
+}

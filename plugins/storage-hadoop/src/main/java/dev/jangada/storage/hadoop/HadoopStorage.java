@@ -1,0 +1,71 @@
+package dev.jangada.storage.hadoop;
+
+import dev.jangada.storage.Ancestor;
+import dev.jangada.storage.InputFile;
+import dev.jangada.storage.JobIdentity;
+import dev.jangada.storage.MetadataStore;
+import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.OutputVerification;
+import dev.jangada.storage.ReadableFile;
+import dev.jangada.storage.Storage;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.fs.PathResolver;
+import dev.jangada.storage.routing.Storages;
+import java.util.List;
+import java.util.Locale;
+
+/** Files of a Hadoop installation. Outputs are published by renames, so only where these are known to be one step. */
+final class HadoopStorage implements Storage {
+
+    static final String HDFS = "hdfs";
+
+    private final Storage files;
+
+    HadoopStorage(PathResolver paths) {
+        this.files = Storages.of(paths);
+    }
+
+    @Override
+    public List<InputFile> list(String pattern, String displayAs) throws StorageException {
+        return files.list(pattern, displayAs);
+    }
+
+    @Override
+    public ReadableFile open(String path) throws StorageException {
+        return files.open(path);
+    }
+
+    @Override
+    public OutputArea output(String outputPath, JobIdentity job) throws StorageException {
+        if (!isHdfs(outputPath)) {
+            throw StorageException.permanent("Cannot write " + outputPath
+                    + ": of what Hadoop reads, only hdfs: publishes an output in one step; write there, or to a path that all"
+                    + " workers share.");
+        }
+        return files.output(outputPath, job);
+    }
+
+    @Override
+    public void checkDisjoint(List<String> inputs, List<InputFile> files, String output) throws StorageException {
+        this.files.checkDisjoint(inputs, files, output);
+    }
+
+    @Override
+    public OutputVerification verify(String output) throws StorageException {
+        return files.verify(output);
+    }
+
+    @Override
+    public MetadataStore metadata(String place) throws StorageException {
+        return isHdfs(place) ? files.metadata(place) : Storage.super.metadata(place);
+    }
+
+    @Override
+    public List<Ancestor> ancestors(String path) throws StorageException {
+        return files.ancestors(path);
+    }
+
+    private static boolean isHdfs(String path) {
+        return path.toLowerCase(Locale.ROOT).startsWith(HDFS + ":");
+    }
+}

@@ -1,0 +1,138 @@
+package dev.jangada.storage.s3;
+
+import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.s3.client.S3Location;
+import dev.jangada.storage.s3.client.S3Objects;
+import dev.jangada.storage.s3.output.S3OutputLayout;
+import dev.jangada.storage.support.ManifestJson;
+import dev.jangada.storage.support.ParallelRequests;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Compares a listing with the manifests of the outputs in it: a listing is no snapshot, and shows the parts of two jobs while one
+ * replaces the other's. {@code docs/internals/formats/output-s3.md} has the rules. Used for the listings of one input, by one thread.
+ */
+final class ListingConsistencyCheck {
+
+    private static final Pattern PART = Pattern.compile("part-[mr]-[0-9]+.*");
+
+    private final S3Objects objects;
+    private final S3Location input;
+    private final String displayAs;
+    /** For outputs that were settled after an earlier listing: by which job. */
+    private final Map<String, String> settled = new ConcurrentHashMap<>();
+
+    ListingConsistencyCheck(S3Objects objects, S3Location input, String displayAs) {
+        this.objects = objects;
+        this.input = input;
+        this.displayAs = displayAs;
+    }
+
+    /**
+     * The keys that belong to no published output; nothing if the input has to be listed again.
+     *
+     * @param claimed directories in which the listing has shown a claim
+     * @param isMeant whether the input stands for a key
+     */
+    Optional<Set<String>> surplus(Set<String> keys, Set<String> claimed, Predicate<String> isMeant)
+            throws StorageException {
+        Set<String> surplus = new HashSet<>();
+        for (Optional<Set<String>> ofOne : ParallelRequests.each(
+                byOutput(keys, claimed).entrySet(),
+                ParallelRequests.DEFAULT_PARALLELISM,
+                output -> compare(output.getKey(), output.getValue(), isMeant))) {
+            if (ofOne.isEmpty()) {
+                return Optional.empty();
+            }
+            surplus.addAll(ofOne.get());
+        }
+        return Optional.of(surplus);
+    }
+
+    /** A part lies in its output, or in a directory of it. */
+    private Map<String, Set<String>> byOutput(Set<String> keys, Set<String> claimed) throws StorageException {
+        List<String> parts = keys.stream()
+                .filter(key -> PART.matcher(key.substring(parent(key).length())).matches())
+                .toList();
+        Set<String> candidates = new HashSet<>();
+        for (String part : parts) {
+            if (!claimed.contains(parent(part))) {
+                candidates.addAll(List.of(parent(part), parent(parent(part))));
+            }
+        }
+        Map<String, Set<String>> outputs = new TreeMap<>();
+        claimed.forEach(output -> outputs.put(output, new HashSet<>()));
+        for (Optional<String> found :
+                ParallelRequests.each(candidates, ParallelRequests.DEFAULT_PARALLELISM, this::ifClaimed)) {
+            found.ifPresent(output -> outputs.put(output, new HashSet<>()));
+        }
+        for (String part : parts) {
+            Set<String> listed = outputs.get(outputs.containsKey(parent(part)) ? parent(part) : parent(parent(part)));
+            if (listed != null) {
+                listed.add(part);
+            }
+        }
+        return outputs;
+    }
+
+    private static String parent(String key) {
+        return key.substring(0, key.lastIndexOf('/', key.length() - 2) + 1);
+    }
+
+    private Optional<String> ifClaimed(String directory) throws StorageException {
+        try {
+            return mark(directory, S3OutputLayout.CLAIM).map(job -> directory);
+        } catch (StorageException e) {
+            if (e.retryable()) {
+                throw e;
+            }
+            return Optional.empty(); // The right to read an input need not reach to what lies above it.
+        }
+    }
+
+    private Optional<String> mark(String directory, String name) throws StorageException {
+        return objects.mark(input.with(directory + name));
+    }
+
+    private Optional<Set<String>> compare(String output, Set<String> listed, Predicate<String> isMeant)
+            throws StorageException {
+        S3Location manifest = input.with(output + OutputArea.MANIFEST);
+        byte[] bytes = objects.get(manifest)
+                .orElseThrow(() -> StorageException.permanent("The input " + displayAs
+                        + " holds parts of an output that no job has published yet, in " + input.with(output)
+                        + ": wait for the end of the job that writes there, or remove what it has left."));
+        Set<String> published = ManifestJson.decode(bytes, manifest.toString()).parts().stream()
+                .map(part -> output + part.name())
+                .filter(isMeant)
+                .collect(Collectors.toSet());
+        if (listed.equals(published)) {
+            return Optional.of(Set.of());
+        }
+        Optional<String> job = mark(output, OutputArea.SUCCESS);
+        if (job.isPresent() && job.equals(mark(output, S3OutputLayout.CLAIM))) {
+            boolean wasSettledAllTheTime = job.get().equals(settled.put(output, job.get()));
+            Optional<String> missing =
+                    published.stream().filter(key -> !listed.contains(key)).min(String::compareTo);
+            if (wasSettledAllTheTime && missing.isPresent()) {
+                throw StorageException.permanent("The input " + displayAs + " lacks " + input.with(missing.get())
+                        + ", which a job wrote there: restore it, or delete "
+                        + input.with(output + S3OutputLayout.CLAIM)
+                        + " to read what is left.");
+            }
+            return wasSettledAllTheTime ? Optional.of(Set.of()) : Optional.empty();
+        }
+        Set<String> surplus = new HashSet<>(listed);
+        surplus.removeAll(published);
+        return listed.containsAll(published) ? Optional.of(surplus) : Optional.empty();
+    }
+}

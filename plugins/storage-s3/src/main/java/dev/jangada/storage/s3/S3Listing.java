@@ -1,0 +1,214 @@
+package dev.jangada.storage.s3;
+
+import dev.jangada.storage.InputFile;
+import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.s3.client.S3Errors;
+import dev.jangada.storage.s3.client.S3Location;
+import dev.jangada.storage.s3.client.S3Objects;
+import dev.jangada.storage.s3.client.S3Version;
+import dev.jangada.storage.s3.output.S3OutputLayout;
+import dev.jangada.storage.support.GlobPattern;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
+import software.amazon.awssdk.services.s3.model.S3Object;
+
+/**
+ * Finds the objects of one input, by the rules of directories: a slash in a key separates names, and names that begin with a dot
+ * or an underscore are left out. Used once, by one thread.
+ */
+final class S3Listing {
+
+    /** How often an input is listed in which outputs change meanwhile. */
+    private static final int TRIES = 5;
+
+    private final S3Objects objects;
+    private final S3Location location;
+    private final String displayAs;
+    /** By their keys. */
+    private final Map<String, InputFile> found = new LinkedHashMap<>();
+
+    private boolean matched;
+    private boolean leftOut;
+    private boolean isResult;
+    /** Directories in which a job has begun to publish. */
+    private final Set<String> claimed = new HashSet<>();
+
+    S3Listing(S3Objects objects, String pattern, String displayAs) throws StorageException {
+        this.objects = objects;
+        this.location = S3Location.of(pattern);
+        this.displayAs = displayAs;
+    }
+
+    List<InputFile> run() throws StorageException {
+        try {
+            if (!takeObject()) {
+                takePublished();
+            }
+        } catch (SdkException e) {
+            throw S3Errors.failure("Cannot read the input " + displayAs, location, e);
+        }
+        if (found.isEmpty() && !matched) {
+            throw StorageException.permanent("The input " + displayAs
+                    + " does not exist; check its name, and that it is in the" + " bucket " + location.bucket() + ".");
+        }
+        if (found.isEmpty() && leftOut && !isResult) {
+            throw StorageException.permanent("No object matches the input " + displayAs
+                    + "; names that start with a dot or an underscore are left out, name them to read them.");
+        }
+        return new ArrayList<>(found.values());
+    }
+
+    private void takePublished() throws StorageException {
+        ListingConsistencyCheck outputs = new ListingConsistencyCheck(objects, location, displayAs);
+        for (int tries = 0; tries < TRIES; tries++) {
+            found.clear();
+            claimed.clear();
+            matched = false;
+            Predicate<String> isMeant = takeAll(
+                    location.directory(),
+                    location.directory(),
+                    List.of(),
+                    displayAs.endsWith("/") ? displayAs : displayAs + "/");
+            if (!matched && GlobPattern.isGlob(location.key())) {
+                GlobPattern glob = GlobPattern.parse(location.key(), displayAs);
+                isMeant = takeAll(
+                        literalStart(location.key()), glob.base(), glob.segments(), GlobPattern.base(displayAs));
+            }
+            Optional<Set<String>> surplus = outputs.surplus(found.keySet(), claimed, isMeant);
+            if (surplus.isPresent()) {
+                if (found.keySet().removeAll(surplus.get()) && found.isEmpty()) {
+                    matched = !claimed.isEmpty();
+                }
+                isResult |= !claimed.isEmpty();
+                return;
+            }
+        }
+        throw StorageException.temporary(
+                "The input " + displayAs
+                        + " holds an output whose parts are not those of its manifest: wait until no job replaces it, or check it with"
+                        + " jangada output verify.",
+                null);
+    }
+
+    private boolean takeObject() throws StorageException {
+        if (location.key().isEmpty() || location.key().endsWith("/")) {
+            return false;
+        }
+        Optional<HeadObjectResponse> head = objects.head(location);
+        if (head.isPresent()) {
+            add(
+                    location.key(),
+                    displayAs,
+                    head.get().contentLength(),
+                    head.get().eTag());
+        }
+        return head.isPresent();
+    }
+
+    /** Takes the objects whose names below a base match the segments; returns the test of whether a key does. */
+    private Predicate<String> takeAll(
+            String prefix, String base, List<GlobPattern.Segment> segments, String displayBase)
+            throws StorageException {
+        for (S3Object object : objects.list(location, prefix)) {
+            List<String> names = names(object.key(), base);
+            checkUnambiguous(segments, names);
+            int matching = matching(segments, 0, names, 0);
+            if (matching >= 0) {
+                take(object, names, matching, displayBase, base);
+            }
+        }
+        return key -> key.startsWith(prefix) && matching(segments, 0, names(key, base), 0) >= 0;
+    }
+
+    /** Follows a key as far as it matches, up to the first {@code **}. */
+    private void checkUnambiguous(List<GlobPattern.Segment> segments, List<String> names) throws StorageException {
+        for (int i = 0; i < Math.min(segments.size(), names.size()); i++) {
+            GlobPattern.Segment segment = segments.get(i);
+            Path name = Path.of(names.get(i));
+            segment.checkDiffersFrom(name, displayAs);
+            if (segment.deep() || !segment.matches(name)) {
+                return;
+            }
+        }
+    }
+
+    private static List<String> names(String key, String base) {
+        return List.of(key.substring(base.length()).split("/", -1));
+    }
+
+    /** What comes before the first wildcard: the store looks for no more. */
+    private static String literalStart(String pattern) {
+        int length = 0;
+        while (!GlobPattern.isGlob(pattern.substring(0, length + 1))) {
+            length++;
+        }
+        return pattern.substring(0, length);
+    }
+
+    /** How many names the segments stand for, those of an object or of a directory above it; -1 if they don't match. */
+    private static int matching(List<GlobPattern.Segment> segments, int segment, List<String> names, int name) {
+        if (segment == segments.size()) {
+            return name;
+        }
+        if (name == names.size()) {
+            return -1;
+        }
+        GlobPattern.Segment here = segments.get(segment);
+        boolean matches = here.matches(Path.of(names.get(name)));
+        if (!here.deep()) {
+            return matches ? matching(segments, segment + 1, names, name + 1) : -1;
+        }
+        if (segment + 1 == segments.size()) {
+            return name;
+        }
+        int after = matching(segments, segment + 1, names, name);
+        return after >= 0 || !matches ? after : matching(segments, segment, names, name + 1);
+    }
+
+    /**
+     * Takes an object unless it is hidden.
+     *
+     * @param names its key behind the base, cut at slashes
+     * @param named how many of them the input names
+     */
+    private void take(S3Object object, List<String> names, int named, String displayBase, String base)
+            throws StorageException {
+        matched = true;
+        String last = names.get(names.size() - 1);
+        String directory = object.key().substring(0, object.key().length() - last.length());
+        for (String name : names.subList(named, names.size())) {
+            if (GlobPattern.hidden(Path.of(name))) {
+                if (name.equals(S3OutputLayout.CLAIM) && name.equals(last)) {
+                    claimed.add(directory);
+                }
+                leftOut = true;
+                isResult |= name.equals(OutputArea.SUCCESS);
+                return;
+            }
+        }
+        if (!last.isEmpty()) { // else it stands for the directory
+            add(object.key(), displayBase + object.key().substring(base.length()), object.size(), object.eTag());
+        }
+    }
+
+    private void add(String key, String displayName, long length, @Nullable String etag) throws StorageException {
+        if (etag == null) {
+            throw StorageException.permanent("The store gives no ETag for " + displayName
+                    + ", so a change of it would go unnoticed: upload it again.");
+        }
+        matched = true;
+        String path = location.with(key).toString();
+        found.put(key, new InputFile(path, displayName, length, S3Version.of(etag), path));
+    }
+}

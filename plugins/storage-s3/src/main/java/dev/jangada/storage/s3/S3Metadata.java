@@ -1,0 +1,63 @@
+package dev.jangada.storage.s3;
+
+import dev.jangada.storage.MetadataStore;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.s3.client.S3Errors;
+import dev.jangada.storage.s3.client.S3Location;
+import dev.jangada.storage.s3.client.S3Objects;
+import dev.jangada.storage.support.ParallelRequests;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import software.amazon.awssdk.core.exception.SdkException;
+
+/** Creates small objects once, by {@code If-None-Match: *}. */
+record S3Metadata(S3Objects objects) implements MetadataStore {
+    @Override
+    public Optional<byte[]> read(String path) throws StorageException {
+        return objects.get(S3Location.of(path));
+    }
+
+    @Override
+    public void create(String path, byte[] content) throws StorageException {
+        objects.putOnce(S3Location.of(path), content);
+    }
+
+    @Override
+    public List<String> names(String directory) throws StorageException {
+        S3Location location = S3Location.of(directory);
+        String prefix = location.directory();
+        List<String> keys = new ArrayList<>();
+        try {
+            for (var page : objects.client()
+                    .listObjectsV2Paginator(request ->
+                            request.bucket(location.bucket()).prefix(prefix).delimiter("/"))) {
+                page.contents().forEach(object -> keys.add(object.key()));
+                page.commonPrefixes().forEach(common -> keys.add(common.prefix()));
+            }
+        } catch (SdkException e) {
+            throw S3Errors.failure("Cannot look into " + directory, location, e);
+        }
+        return keys.stream()
+                .map(key -> key.substring(prefix.length()).replace("/", ""))
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    @Override
+    public void delete(String path) throws StorageException {
+        S3Location location = S3Location.of(path);
+        List<S3Location> below = new ArrayList<>();
+        try {
+            objects.list(location, location.directory()).forEach(object -> below.add(location.with(object.key())));
+        } catch (SdkException e) {
+            throw S3Errors.failure("Cannot look into " + path, location, e);
+        }
+        ParallelRequests.each(
+                below.isEmpty() ? List.of(location) : below, ParallelRequests.DEFAULT_PARALLELISM, object -> {
+                    objects.delete(object);
+                    return object;
+                });
+    }
+}

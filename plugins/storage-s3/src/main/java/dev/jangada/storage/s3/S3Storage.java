@@ -1,0 +1,125 @@
+package dev.jangada.storage.s3;
+
+import dev.jangada.storage.Ancestor;
+import dev.jangada.storage.InputFile;
+import dev.jangada.storage.JobIdentity;
+import dev.jangada.storage.MetadataStore;
+import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.OutputVerification;
+import dev.jangada.storage.ReadableFile;
+import dev.jangada.storage.Storage;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.s3.client.S3Location;
+import dev.jangada.storage.s3.client.S3Objects;
+import dev.jangada.storage.s3.client.S3ReadableFile;
+import dev.jangada.storage.s3.output.S3OutputArea;
+import dev.jangada.storage.s3.output.S3OutputLayout;
+import dev.jangada.storage.s3.output.S3PublishStep;
+import dev.jangada.storage.support.GlobPattern;
+import dev.jangada.storage.support.ManifestJson;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import software.amazon.awssdk.services.s3.S3Client;
+
+/** Buckets of S3, or of a server that speaks its protocol. */
+public final class S3Storage implements Storage {
+
+    private final S3Objects objects;
+
+    public S3Storage(S3Client client) {
+        this.objects = new S3Objects(client);
+    }
+
+    @Override
+    public List<InputFile> list(String pattern, String displayAs) throws StorageException {
+        return new S3Listing(objects, pattern, displayAs).run();
+    }
+
+    @Override
+    public ReadableFile open(String path) throws StorageException {
+        return new S3ReadableFile(objects, S3Location.of(path));
+    }
+
+    @Override
+    public Optional<ReadableFile> openAhead(String path, long length) throws StorageException {
+        S3ReadableFile file = new S3ReadableFile(objects, S3Location.of(path));
+        file.fetchAhead(length);
+        return Optional.of(file);
+    }
+
+    @Override
+    public OutputArea output(String outputPath, JobIdentity job) throws StorageException {
+        return output(outputPath, job, S3PublishStep::passed);
+    }
+
+    public OutputArea output(String outputPath, JobIdentity job, S3PublishStep.Observer observer)
+            throws StorageException {
+        return new S3OutputArea(S3OutputLayout.of(outputPath, job), objects, observer);
+    }
+
+    /** There are no links, so the inputs' names tell all. */
+    @Override
+    public void checkDisjoint(List<String> inputs, List<InputFile> files, String output) throws StorageException {
+        S3Location target = S3Location.of(output);
+        for (String input : inputs) {
+            S3Location source = S3Location.of(input);
+            if (source.bucket().equals(target.bucket()) && overlaps(source, target.directory(), input)) {
+                throw StorageException.permanent("The output " + output + " and the input " + input
+                        + " overlap: the job would read what it writes; choose an output outside the inputs.");
+            }
+        }
+        for (InputFile file : files) {
+            if (file.path().startsWith(target.with(target.directory()).toString())) {
+                throw StorageException.permanent("The input file " + file.displayName() + " lies in the output "
+                        + output + ": choose an output outside the inputs.");
+            }
+        }
+    }
+
+    private static boolean overlaps(S3Location source, String target, String input) throws StorageException {
+        if (!GlobPattern.isGlob(source.key())) {
+            return target.startsWith(source.directory()) || source.directory().startsWith(target);
+        }
+        GlobPattern glob = GlobPattern.parse(source.key(), input);
+        return glob.base().startsWith(target)
+                || (target.startsWith(glob.base())
+                        && glob.touches(Path.of(target.substring(glob.base().length()))));
+    }
+
+    @Override
+    public OutputVerification verify(String output) throws StorageException {
+        return S3Verification.of(objects, output);
+    }
+
+    @Override
+    public MetadataStore metadata(String location) {
+        return new S3Metadata(objects);
+    }
+
+    @Override
+    public List<Ancestor> ancestors(String path) throws StorageException {
+        S3Location location = S3Location.of(path);
+        List<Ancestor> ancestors = new ArrayList<>();
+        String directory = location.directory();
+        for (int end = directory.length() - 1; end >= 0; end = directory.lastIndexOf('/', end - 1)) {
+            S3Location at = location.with(directory.substring(0, end));
+            ancestors.add(new Ancestor(at.toString(), publisher(at)));
+        }
+        ancestors.add(new Ancestor("s3://" + location.bucket(), Optional.empty()));
+        return ancestors;
+    }
+
+    private Optional<JobIdentity> publisher(S3Location directory) throws StorageException {
+        try {
+            return objects.get(directory.with(directory.key() + "/" + OutputArea.MANIFEST))
+                    .flatMap(ManifestJson::ownerOf);
+        } catch (StorageException e) {
+            if (e.retryable()) {
+                throw e;
+            }
+            return Optional.empty(); // The permission to write an output need not cover the keys above it.
+        }
+    }
+}

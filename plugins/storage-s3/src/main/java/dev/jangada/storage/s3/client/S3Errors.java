@@ -1,0 +1,145 @@
+package dev.jangada.storage.s3.client;
+
+import dev.jangada.storage.StorageException;
+import java.net.HttpURLConnection;
+import java.util.Optional;
+import java.util.Set;
+import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.core.exception.SdkException;
+
+/** Turns errors of the SDK into sentences for people. */
+public final class S3Errors {
+
+    private static final int PRECONDITION_FAILED = 412;
+    private static final int RANGE_NOT_SATISFIABLE = 416;
+    private static final int TOO_MANY_REQUESTS = 429;
+    private static final int FIRST_SERVER_ERROR = 500;
+
+    private static final Set<String> REGION =
+            Set.of("PermanentRedirect", "AuthorizationHeaderMalformed", "IllegalLocationConstraintException");
+    private static final Set<String> CLOCK = Set.of("RequestTimeTooSkewed", "RequestExpired");
+    private static final Set<String> CREDENTIALS =
+            Set.of("InvalidAccessKeyId", "SignatureDoesNotMatch", "ExpiredToken", "InvalidToken");
+
+    private S3Errors() {}
+
+    /** Whether there is no such object, upload, or bucket. */
+    public static boolean isAbsent(SdkException e) {
+        return status(e) == HttpURLConnection.HTTP_NOT_FOUND;
+    }
+
+    /** Whether the store has seen that something lies there, or that somebody else is writing there this moment. */
+    static boolean isWriteRefused(SdkException e) {
+        return isConditionFailed(e) || status(e) == HttpURLConnection.HTTP_CONFLICT;
+    }
+
+    static boolean isConditionFailed(SdkException e) {
+        return status(e) == PRECONDITION_FAILED;
+    }
+
+    /** Also by the status alone: an answer about the head of an object has no code. */
+    static boolean isThrottling(Throwable e) {
+        return e instanceof AwsServiceException answer
+                && (answer.isThrottlingException() || answer.statusCode() == HttpURLConnection.HTTP_UNAVAILABLE);
+    }
+
+    static boolean isForbidden(SdkException e) {
+        return status(e) == HttpURLConnection.HTTP_FORBIDDEN;
+    }
+
+    static boolean isBeyondEnd(SdkException e) {
+        return status(e) == RANGE_NOT_SATISFIABLE;
+    }
+
+    /** The status of the store's answer, or 0 if there was none. */
+    private static int status(SdkException e) {
+        return e instanceof AwsServiceException answer ? answer.statusCode() : 0;
+    }
+
+    private static Optional<AwsErrorDetails> details(SdkException e) {
+        return e instanceof AwsServiceException answer
+                ? Optional.ofNullable(answer.awsErrorDetails())
+                : Optional.empty();
+    }
+
+    /** The store's own name for the error; empty where its answer has none, as all answers about the head of an object. */
+    private static String code(SdkException e) {
+        return details(e).map(AwsErrorDetails::errorCode).orElse("");
+    }
+
+    /**
+     * A failed operation as a sentence.
+     *
+     * @param tried what was tried, with the place
+     */
+    public static StorageException failure(String tried, S3Location location, SdkException e) {
+        int status = status(e);
+        if (status == 0) {
+            return withoutAnswer(tried, e);
+        }
+        if (status >= FIRST_SERVER_ERROR || status == TOO_MANY_REQUESTS || status == HttpURLConnection.HTTP_CONFLICT) {
+            return StorageException.temporary(
+                    tried + ": the store answers " + answer(e) + " again and again; try again later.", e);
+        }
+        return StorageException.permanent(tried + ": " + reason(location, e) + ".", e);
+    }
+
+    /** Why the store refused, and what to do. */
+    private static String reason(S3Location location, SdkException e) {
+        String code = code(e);
+        int status = status(e);
+        Optional<String> region = details(e)
+                .map(AwsErrorDetails::sdkHttpResponse)
+                .flatMap(response -> response.firstMatchingHeader("x-amz-bucket-region"));
+        boolean isRefused = status == HttpURLConnection.HTTP_FORBIDDEN;
+        if (REGION.contains(code) || (region.isPresent() && !isRefused && status != HttpURLConnection.HTTP_NOT_FOUND)) {
+            return "the bucket lies in "
+                    + region.map(name -> "the region " + name).orElse("another region")
+                    + "; set AWS_REGION to it for all workers";
+        }
+        if (code.equals("NoSuchBucket")) {
+            return "there is no bucket " + location.bucket()
+                    + "; check its name, and AWS_ENDPOINT_URL_S3 if it isn't one of Amazon's";
+        }
+        if (CLOCK.contains(code)) {
+            return "the clock of this machine is wrong by minutes; set it, best by NTP";
+        }
+        if (CREDENTIALS.contains(code)) {
+            return "the store does not accept the credentials of this process (" + code
+                    + "); give all workers those that are valid";
+        }
+        if (code.equals("InvalidObjectState")) {
+            return "it is archived; restore it, and run the job again";
+        }
+        if (isRefused) {
+            return "the store refuses it to the credentials of this process; give them the right, or choose another place";
+        }
+        return status == HttpURLConnection.HTTP_NOT_FOUND
+                ? "it is not there; check its name"
+                : "the store answers " + answer(e) + "; see what it says about that";
+    }
+
+    private static String answer(SdkException e) {
+        String message = details(e).map(AwsErrorDetails::errorMessage).orElse("");
+        return status(e) + " " + code(e) + (message.isEmpty() ? "" : " '" + message + "'");
+    }
+
+    private static StorageException withoutAnswer(String tried, SdkException e) {
+        if (String.valueOf(e.getMessage()).contains("Unable to load credentials")) {
+            return StorageException.permanent(
+                    tried
+                            + ": this process has no credentials for S3; set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, a"
+                            + " profile or a role for all workers.",
+                    e);
+        }
+        Throwable cause = e;
+        while (cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        return StorageException.temporary(
+                tried + ": the store cannot be reached (" + cause.getClass().getSimpleName() + ": " + cause.getMessage()
+                        + "); check the network, and AWS_ENDPOINT_URL_S3 if it isn't Amazon's.",
+                e);
+    }
+}

@@ -1,0 +1,39 @@
+package dev.jangada.storage.s3.client;
+
+import dev.jangada.storage.StorageException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Names an object, or all objects whose keys begin alike.
+ *
+ * @param bucket the bucket
+ * @param key the key, or what keys begin with; nothing is percent-decoded
+ */
+public record S3Location(String bucket, String key) {
+
+    private static final Pattern FORM = Pattern.compile("(?i:s3a?)://([^/]+)(?:/(.*))?", Pattern.DOTALL);
+
+    public static S3Location of(String path) throws StorageException {
+        Matcher matcher = FORM.matcher(path);
+        if (!matcher.matches()) {
+            throw StorageException.permanent("Cannot use " + path + ": write s3://BUCKET/KEY.");
+        }
+        String key = matcher.group(2);
+        return new S3Location(matcher.group(1), key == null ? "" : key);
+    }
+
+    public S3Location with(String otherKey) {
+        return new S3Location(bucket, otherKey);
+    }
+
+    /** What the keys of objects in a directory begin with, if this is one. */
+    public String directory() {
+        return key.isEmpty() || key.endsWith("/") ? key : key + "/";
+    }
+
+    @Override
+    public String toString() {
+        return "s3://" + bucket + "/" + key;
+    }
+}

@@ -1,0 +1,238 @@
+package dev.jangada.storage.s3.client;
+
+import dev.jangada.storage.ReadableFile;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.StorageRetries;
+import java.io.EOFException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.core.ResponseInputStream;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.GetObjectRequest;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
+
+/**
+ * An object open for reading. What is announced comes with one request, and a connection that breaks is replaced by another one
+ * that goes on where it ended. All requests read the same content, that of the first answer. Thread-safe.
+ */
+public final class S3ReadableFile implements ReadableFile {
+
+    /** So much behind an announced range comes with it: the last record may end there. */
+    private static final int BEHIND = 64 << 10;
+    /** So much is read and forgotten rather than asked for anew. */
+    private static final int MAX_SKIPPED = 256 << 10;
+    /** How often in a row a connection may break before a byte has come. */
+    private static final int MAX_BROKEN = 5;
+
+    private static final long FIRST_PAUSE_MILLIS = 100;
+    private static final Pattern RANGE = Pattern.compile("bytes (\\d+)-(\\d+)/(\\d+)");
+
+    /** As many threads as readers have files open ahead, which is a few for each task. */
+    private static final ExecutorService AHEAD = Executors.newCachedThreadPool(work -> {
+        Thread thread = new Thread(null, work, "s3-open-ahead", 0, false);
+        thread.setContextClassLoader(S3ReadableFile.class.getClassLoader());
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    private final S3Objects objects;
+    private final S3Client client;
+    private final S3Location location;
+
+    private long expectedFrom;
+    private long expectedTo;
+    /** That of the first answer, and of all others. */
+    private @Nullable String etag;
+
+    private long length;
+    private @Nullable ResponseInputStream<GetObjectResponse> body;
+    /** Where the next byte of the body lies in the object, and where the body ends. */
+    private long position;
+
+    private long bodyEnd;
+    private boolean isClosed;
+    private volatile @Nullable Future<?> ahead;
+
+    public S3ReadableFile(S3Objects objects, S3Location location) {
+        this.objects = objects;
+        this.client = objects.client();
+        this.location = location;
+    }
+
+    /** Makes the first request in another thread; if that fails, the reader makes it again. */
+    public void fetchAhead(long bytes) {
+        expect(0, bytes);
+        ahead = AHEAD.submit(StorageRetries.onBehalf(this::fetchMetadataUnlessClosed));
+    }
+
+    private synchronized String fetchMetadataUnlessClosed() throws StorageException {
+        return isClosed ? "" : fetchMetadata();
+    }
+
+    @Override
+    public synchronized void expect(long from, long to) {
+        expectedFrom = from;
+        expectedTo = to;
+    }
+
+    @Override
+    public synchronized long length() throws StorageException {
+        fetchMetadata();
+        return length;
+    }
+
+    @Override
+    public synchronized boolean isVersion(long version) throws StorageException {
+        return S3Version.of(fetchMetadata()) == version;
+    }
+
+    /** Learns what lies there, with the first request for its bytes if some were announced. */
+    private String fetchMetadata() throws StorageException {
+        if (etag == null && expectedTo > expectedFrom) {
+            ask(expectedFrom, expectedTo + BEHIND);
+        }
+        if (etag == null) {
+            HeadObjectResponse head = objects.head(location).orElseThrow(this::gone);
+            length = head.contentLength();
+            etag = head.eTag();
+        }
+        return etag;
+    }
+
+    @Override
+    public synchronized int read(long from, byte[] buffer, int offset, int count) throws StorageException {
+        if (count == 0) {
+            return 0;
+        }
+        for (int broken = 0; ; broken++) {
+            if (etag != null && from >= length) {
+                return -1;
+            }
+            try {
+                if (body == null || from < position || from >= Math.min(bodyEnd, position + MAX_SKIPPED)) {
+                    ask(from, from < expectedTo ? expectedTo + BEHIND : from + count);
+                }
+                if (body != null) {
+                    return readBody(body, from, buffer, offset, count);
+                }
+                if (from < length) {
+                    throw new EOFException("the store says that it ends before byte " + from);
+                }
+            } catch (IOException | SdkException e) {
+                if (e instanceof StorageException failure) {
+                    throw failure;
+                }
+                end();
+                if (broken == MAX_BROKEN) {
+                    throw StorageException.temporary(
+                            "Cannot read " + location + ": the connection breaks again and again (" + e.getMessage()
+                                    + "); check the network.",
+                            e);
+                }
+                Duration pause = Duration.ofMillis(FIRST_PAUSE_MILLIS << broken);
+                StorageRetries.report(StorageRetries.Cause.FAILED, pause);
+                LockSupport.parkNanos(pause.toNanos());
+            }
+        }
+    }
+
+    /** Fills the buffer as far as the body goes. */
+    private int readBody(ResponseInputStream<?> in, long from, byte[] buffer, int offset, int count)
+            throws IOException {
+        in.skipNBytes(from - position);
+        int read = (int) Math.min(count, bodyEnd - from);
+        if (in.readNBytes(buffer, offset, read) < read) {
+            throw new EOFException("the answer ended early");
+        }
+        position = from + read;
+        return read;
+    }
+
+    /** Asks for a range, which may go beyond the end; there is no body if all of it lies there. */
+    private void ask(long from, long to) throws StorageException {
+        end();
+        GetObjectRequest request = GetObjectRequest.builder()
+                .bucket(location.bucket())
+                .key(location.key())
+                .ifMatch(etag)
+                .range("bytes=" + from + "-" + (to - 1))
+                .build();
+        try {
+            ResponseInputStream<GetObjectResponse> answer = client.getObject(request);
+            body = answer;
+            Matcher range = RANGE.matcher(String.valueOf(answer.response().contentRange()));
+            if (!range.matches() || Long.parseLong(range.group(1)) != from) {
+                end();
+                throw StorageException.permanent("Cannot read " + location
+                        + ": this store does not give parts of objects (it ignores Range); copy the object elsewhere.");
+            }
+            position = from;
+            bodyEnd = Long.parseLong(range.group(2)) + 1;
+            length = Long.parseLong(range.group(3));
+            etag = answer.response().eTag();
+        } catch (SdkException e) {
+            if (S3Errors.isConditionFailed(e)) {
+                throw StorageException.permanent(
+                        location + " changed while the job was reading it: run the job again when nobody writes there.",
+                        e);
+            }
+            if (S3Errors.isAbsent(e)) {
+                throw gone();
+            }
+            if (!S3Errors.isBeyondEnd(e)) {
+                throw S3Errors.failure("Cannot read " + location, location, e);
+            }
+            if (etag == null) {
+                HeadObjectResponse head = objects.head(location).orElseThrow(this::gone);
+                length = head.contentLength();
+                etag = head.eTag();
+            }
+        }
+    }
+
+    private StorageException gone() {
+        return StorageException.permanent(
+                location
+                        + " is not there any more: it was removed after the job was planned; restore it, and run the job again.");
+    }
+
+    /** Reads the little that is left, so that the connection can be used again, or else gives it up. */
+    private void end() {
+        ResponseInputStream<GetObjectResponse> old = body;
+        body = null;
+        if (old == null) {
+            return;
+        }
+        try {
+            if (bodyEnd - position <= BEHIND) {
+                old.skipNBytes(bodyEnd - position);
+                old.close();
+                return;
+            }
+        } catch (IOException | SdkException broken) {
+            // then it is of no use any more
+        }
+        old.abort();
+    }
+
+    @Override
+    public void close() {
+        Future<?> request = ahead;
+        if (request != null) {
+            request.cancel(true);
+        }
+        synchronized (this) {
+            isClosed = true;
+            end();
+        }
+    }
+}

@@ -1,0 +1,179 @@
+package dev.jangada.storage.s3.client;
+
+import dev.jangada.storage.StorageException;
+import java.io.ByteArrayInputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
+
+/** Writes objects that appear when they are told to, once or never. Thread-safe. */
+public final class S3Uploads {
+
+    /** How often a completion is tried that the store refuses though nothing lies there. */
+    private static final int TRIES = 5;
+
+    private static final long FIRST_PAUSE_MILLIS = 50;
+
+    private final S3Objects objects;
+    private final S3Client client;
+
+    public S3Uploads(S3Objects objects) {
+        this.objects = objects;
+        this.client = objects.client();
+    }
+
+    /** Begins an upload whose object will carry a mark. */
+    public OpenUpload begin(S3Location location, String mark) throws StorageException {
+        try {
+            String id = client.createMultipartUpload(request -> request.bucket(location.bucket())
+                            .key(location.key())
+                            .metadata(Map.of(S3Objects.MARK, mark)))
+                    .uploadId();
+            return new OpenUpload(location, id, List.of(), OpenUpload.Content.NONE);
+        } catch (SdkException e) {
+            throw S3Errors.failure("Cannot write " + location, location, e);
+        }
+    }
+
+    /**
+     * Uploads a part, which the store compares with its checksum.
+     *
+     * @param number from 1
+     * @return its ETag
+     */
+    String send(OpenUpload upload, int number, byte[] bytes, int length) throws StorageException {
+        try {
+            return sendPart(upload, number, bytes, length);
+        } catch (SdkException e) {
+            throw S3Errors.failure("Cannot write " + upload.location(), upload.location(), e);
+        }
+    }
+
+    private String sendPart(OpenUpload upload, int number, byte[] bytes, int length) {
+        return client.uploadPart(
+                        request -> request.bucket(upload.location().bucket())
+                                .key(upload.location().key())
+                                .uploadId(upload.id())
+                                .partNumber(number)
+                                .contentMD5(Md5.of(bytes, length)),
+                        RequestBody.fromContentProvider(
+                                () -> new ByteArrayInputStream(bytes, 0, length), length, "application/octet-stream"))
+                .eTag();
+    }
+
+    /** Makes an upload an object, unless it is one already. */
+    public void complete(OpenUpload upload, String mark) throws StorageException {
+        settle(upload, mark, null, () -> completeParts(upload, upload.etags(), null));
+    }
+
+    /**
+     * Makes an upload an object with this content, unless it is one already.
+     *
+     * @param replaces the ETag of the object that must lie there; null if none may
+     */
+    public void complete(OpenUpload upload, String mark, byte[] content, @Nullable String replaces)
+            throws StorageException {
+        settle(
+                upload,
+                mark,
+                replaces,
+                () -> completeParts(upload, List.of(sendPart(upload, 1, content, content.length)), replaces));
+    }
+
+    private void completeParts(OpenUpload upload, List<String> etags, @Nullable String replaces) {
+        List<CompletedPart> parts = new ArrayList<>();
+        for (String etag : etags) {
+            parts.add(CompletedPart.builder()
+                    .partNumber(parts.size() + 1)
+                    .eTag(etag)
+                    .build());
+        }
+        client.completeMultipartUpload(
+                request -> request.bucket(upload.location().bucket())
+                        .key(upload.location().key())
+                        .uploadId(upload.id())
+                        .ifNoneMatch(replaces == null ? "*" : null)
+                        .ifMatch(replaces)
+                        .multipartUpload(all -> all.parts(parts)));
+    }
+
+    /**
+     * Runs what makes an object appear. No error says that it did not: the answer may be lost, or another publisher may be at the
+     * same upload. So what lies there tells.
+     */
+    private void settle(OpenUpload upload, String mark, @Nullable String replaces, Runnable completion)
+            throws StorageException {
+        for (int tries = 1; ; tries++) {
+            try {
+                completion.run();
+                return;
+            } catch (SdkException e) {
+                Optional<HeadObjectResponse> head = objects.head(upload.location());
+                Optional<String> there = head.map(S3Objects::mark);
+                if (there.equals(Optional.of(mark))) {
+                    return;
+                }
+                if (there.isEmpty() && replaces != null) {
+                    throw StorageException.permanent("Cannot replace " + upload.location()
+                            + ": it was removed after this job began; run the job again.");
+                }
+                if (there.isPresent() && !head.get().eTag().equals(replaces)) {
+                    throw StorageException.permanent("Cannot write " + upload.location() + ": "
+                            + (there.get().isEmpty() ? "something else" : "the job " + there.get())
+                            + " has written there since this job began; choose another output, or remove what lies there and"
+                            + " run the job again.");
+                }
+                if (tries == TRIES) {
+                    throw S3Errors.isAbsent(e)
+                            ? StorageException.temporary(
+                                    "Cannot write " + upload.location()
+                                            + ": its upload is gone; the job is over, or a rule of the bucket removes uploads"
+                                            + " too early.",
+                                    e)
+                            : S3Errors.failure("Cannot write " + upload.location(), upload.location(), e);
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(FIRST_PAUSE_MILLIS << (tries - 1)));
+            }
+        }
+    }
+
+    /** Ends an upload, so that it never becomes an object; does nothing if it has become one, or was ended before. */
+    public void abort(OpenUpload upload) throws StorageException {
+        try {
+            client.abortMultipartUpload(
+                    request -> request.bucket(upload.location().bucket())
+                            .key(upload.location().key())
+                            .uploadId(upload.id()));
+        } catch (SdkException e) {
+            if (!S3Errors.isAbsent(e)) {
+                throw S3Errors.failure("Cannot end the upload of " + upload.location(), upload.location(), e);
+            }
+        }
+    }
+
+    /** Whether the store completes an upload over an object although it was told to replace none, or another. */
+    public boolean overwrites(S3Location location, String mark, byte[] sameBytes, @Nullable String otherEtag)
+            throws StorageException {
+        OpenUpload upload = begin(location, mark);
+        String etag = send(upload, 1, sameBytes, sameBytes.length);
+        try {
+            completeParts(upload, List.of(etag), otherEtag);
+            return true;
+        } catch (SdkException e) {
+            abort(upload);
+            if (S3Errors.isWriteRefused(e)) {
+                return false;
+            }
+            throw S3Errors.failure("Cannot write " + location, location, e);
+        }
+    }
+}

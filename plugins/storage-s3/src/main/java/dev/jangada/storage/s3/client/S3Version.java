@@ -1,0 +1,22 @@
+package dev.jangada.storage.s3.client;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+/** Tells by a number which content of an object is meant: 8 bytes of the digest of its ETag. */
+public final class S3Version {
+
+    private S3Version() {}
+
+    public static long of(String etag) {
+        try {
+            byte[] digest = MessageDigest.getInstance("SHA-256")
+                    .digest(etag.replace("\"", "").getBytes(StandardCharsets.UTF_8));
+            return ByteBuffer.wrap(digest).getLong() | 1; // 0 stands for any version
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package dev.jangada.storage.s3.client;
+
+import dev.jangada.storage.StorageRetries;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import software.amazon.awssdk.http.ContentStreamProvider;
+import software.amazon.awssdk.http.ExecutableHttpRequest;
+import software.amazon.awssdk.http.HttpExecuteRequest;
+import software.amazon.awssdk.http.HttpExecuteResponse;
+import software.amazon.awssdk.http.SdkHttpClient;
+
+/**
+ * Adds a timeout for sending to an HTTP client, and reports each answer as progress. Thread-safe.
+ *
+ * <p>The socket timeout of the JDK applies only to reads: a write to a store that has stopped reading blocks for ever.
+ * Closing a TLS socket waits for that write, too. So a request with a body is sent by another thread, which is abandoned
+ * when it takes no bytes from the body for the length of the timeout. A slow upload never times out.
+ */
+final class WriteTimeoutHttpClient implements SdkHttpClient {
+
+    /** Includes abandoned threads, which end when the kernel gives up their connections. */
+    private static final int MAX_THREADS = 1_024;
+
+    private static final ExecutorService THREADS =
+            new ThreadPoolExecutor(0, MAX_THREADS, 10, TimeUnit.SECONDS, new SynchronousQueue<>(), work -> {
+                Thread thread = new Thread(null, work, "s3-send", 0, false);
+                thread.setContextClassLoader(WriteTimeoutHttpClient.class.getClassLoader());
+                thread.setDaemon(true);
+                return thread;
+            });
+
+    private final SdkHttpClient client;
+    private final Duration timeout;
+
+    WriteTimeoutHttpClient(SdkHttpClient client, Duration timeout) {
+        this.client = client;
+        this.timeout = timeout;
+    }
+
+    @Override
+    public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
+        return new Call(request);
+    }
+
+    @Override
+    public String clientName() {
+        return client.clientName();
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+
+    private final class Call implements ExecutableHttpRequest {
+        private final ExecutableHttpRequest request;
+        private final boolean hasBody;
+        private volatile long progressNanos;
+        private volatile boolean isAbandoned;
+
+        Call(HttpExecuteRequest original) {
+            HttpExecuteRequest.Builder watched = HttpExecuteRequest.builder().request(original.httpRequest());
+            original.metricCollector().ifPresent(watched::metricCollector);
+            original.contentStreamProvider().map(this::watch).ifPresent(watched::contentStreamProvider);
+            this.hasBody = original.contentStreamProvider().isPresent();
+            this.request = client.prepareRequest(watched.build());
+        }
+
+        private ContentStreamProvider watch(ContentStreamProvider body) {
+            return () -> new WatchedBody(body.newStream());
+        }
+
+        @Override
+        public HttpExecuteResponse call() throws IOException {
+            HttpExecuteResponse response = hasBody ? sendInAnotherThread() : request.call();
+            StorageRetries.reportProgress();
+            return response;
+        }
+
+        private HttpExecuteResponse sendInAnotherThread() throws IOException {
+            progressNanos = System.nanoTime();
+            try {
+                return await(THREADS.submit(request));
+            } catch (RejectedExecutionException e) {
+                throw new IOException(MAX_THREADS + " uploads of this process are waiting for the store", e);
+            } catch (InterruptedException e) {
+                abort();
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("the request was stopped");
+            } catch (ExecutionException e) {
+                if (e.getCause() instanceof RuntimeException unchecked) {
+                    throw unchecked;
+                }
+                throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
+            }
+        }
+
+        private HttpExecuteResponse await(Future<HttpExecuteResponse> response)
+                throws IOException, InterruptedException, ExecutionException {
+            while (true) {
+                long seen = progressNanos;
+                try {
+                    return response.get(seen + timeout.toNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
+                } catch (TimeoutException e) {
+                    if (seen == progressNanos) {
+                        abort();
+                        throw new SocketTimeoutException("no progress for " + timeout.toMillis() + " ms");
+                    }
+                }
+            }
+        }
+
+        @Override
+        public void abort() {
+            isAbandoned = true;
+            try {
+                THREADS.execute(request::abort);
+            } catch (RejectedExecutionException e) {
+                // The sender closes the connection when its write returns.
+            }
+        }
+
+        /** The caller reuses the body's buffer after a timeout, so an abandoned sender must not read on. */
+        private final class WatchedBody extends FilterInputStream {
+            WatchedBody(InputStream body) {
+                super(body);
+            }
+
+            @Override
+            public int read() throws IOException {
+                progress();
+                return super.read();
+            }
+
+            @Override
+            public int read(byte[] bytes, int offset, int length) throws IOException {
+                progress();
+                return super.read(bytes, offset, length);
+            }
+
+            private void progress() throws IOException {
+                if (isAbandoned) {
+                    throw new InterruptedIOException("the request was abandoned");
+                }
+                progressNanos = System.nanoTime();
+            }
+        }
+    }
+}

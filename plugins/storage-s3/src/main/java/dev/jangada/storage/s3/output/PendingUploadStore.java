@@ -1,0 +1,153 @@
+package dev.jangada.storage.s3.output;
+
+import dev.jangada.storage.PartSummary;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.s3.client.OpenUpload;
+import dev.jangada.storage.s3.client.S3Errors;
+import dev.jangada.storage.s3.client.S3Location;
+import dev.jangada.storage.s3.client.S3Objects;
+import dev.jangada.storage.s3.client.S3Uploads;
+import dev.jangada.storage.support.ParallelRequests;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.zip.CRC32C;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.s3.model.S3Object;
+
+/** Reads and discards what a job and its attempts have noted about their uploads. */
+final class PendingUploadStore {
+
+    private final S3OutputLayout layout;
+    private final S3Objects objects;
+    private final S3Uploads uploads;
+
+    PendingUploadStore(S3OutputLayout layout, S3Objects objects) {
+        this.layout = layout;
+        this.objects = objects;
+        this.uploads = new S3Uploads(objects);
+    }
+
+    Optional<PendingUploads> read(S3Location location) throws StorageException {
+        Optional<byte[]> bytes = objects.get(location);
+        return bytes.isEmpty() ? Optional.empty() : Optional.of(PendingUploads.decode(bytes.get(), location));
+    }
+
+    /**
+     * Notes what an attempt has uploaded.
+     *
+     * @return the checksum of the note
+     * @throws StorageException if the job is over
+     */
+    int commit(String partName, int attempt, List<OpenUpload> uploaded) throws StorageException {
+        S3Location location = layout.attemptRecord(partName, attempt);
+        byte[] pending = new PendingUploads(uploaded).encode();
+        if (!Arrays.equals(objects.putOnce(location, pending), pending)) {
+            throw StorageException.temporary(
+                    "Attempt " + attempt + " of " + partName + " was started before; start another attempt.", null);
+        }
+        if (objects.head(layout.jobRecord()).isEmpty()) { // An abort has not seen the ticket.
+            objects.delete(location);
+            throw layout.gone();
+        }
+        return crc(pending);
+    }
+
+    private static int crc(byte[] bytes) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes);
+        return (int) crc.getValue();
+    }
+
+    /**
+     * The files of a winning part, with their uploads.
+     *
+     * @throws StorageException if they are not what the masters have committed
+     */
+    List<CommittedUpload> winners(PartSummary part) throws StorageException {
+        S3Location location = layout.attemptRecord(part.name(), part.attempt());
+        byte[] bytes = objects.get(location)
+                .orElseThrow(
+                        () -> layout.failed(location + " is lost; find out what removed it, and run the job again."));
+        List<OpenUpload> uploads = PendingUploads.decode(bytes, location).uploads();
+        boolean isFile = uploads.size() == 1
+                && List.of(layout.part(part.name()), layout.part(part.name() + layout.suffix()))
+                        .contains(uploads.get(0).location());
+        long length = 0;
+        List<CommittedUpload> winners = new ArrayList<>();
+        for (OpenUpload upload : uploads) {
+            OpenUpload.Content content = upload.content();
+            length += content.bytes();
+            String name =
+                    upload.location().key().substring(layout.output().key().length());
+            winners.add(new CommittedUpload(
+                    new PartSummary(name, part.attempt(), content.records(), content.bytes(), content.crc32c()),
+                    upload));
+        }
+        if (length != part.bytes()
+                || part.crc32c() != (isFile ? uploads.get(0).content().crc32c() : crc(bytes))) {
+            throw layout.failed(
+                    location + " is not what attempt " + part.attempt() + " has reported; run the job again.");
+        }
+        return winners;
+    }
+
+    /**
+     * Pairs a file of the output with the upload that becomes it.
+     *
+     * @param file as the manifest is to have it
+     */
+    record CommittedUpload(PartSummary file, OpenUpload upload) {}
+
+    /** What follows the names of the job's parts. */
+    String suffix() throws StorageException {
+        return job().orElseThrow(layout::gone).replaces() == null ? "" : layout.suffix();
+    }
+
+    /** The uploads of the job itself; empty before it is prepared and after its end. */
+    Optional<JobUploads> job() throws StorageException {
+        return read(layout.jobRecord()).map(JobUploads::of);
+    }
+
+    /**
+     * Ends the uploads of all attempts but the winners, and deletes all private objects but the job's own ticket.
+     *
+     * @param winners the tickets of attempts whose uploads are objects of the output
+     * @param deletesObjects whether what others have completed is deleted, too
+     */
+    void discard(Set<S3Location> winners, boolean deletesObjects) throws StorageException {
+        ParallelRequests.each(attempts(), ParallelRequests.DEFAULT_PARALLELISM, pending -> {
+            if (layout.isUploadRecord(pending) && !winners.contains(pending)) {
+                for (OpenUpload upload :
+                        read(pending).map(PendingUploads::uploads).orElse(List.of())) {
+                    uploads.abort(upload);
+                    if (deletesObjects) {
+                        objects.delete(upload.location(), layout::isOurs);
+                    }
+                }
+            }
+            objects.delete(pending);
+            return pending;
+        });
+    }
+
+    private List<S3Location> attempts() throws StorageException {
+        List<S3Location> pendingUploads = new ArrayList<>();
+        S3Location all = layout.privatePrefix();
+        try {
+            for (S3Object pending : objects.list(all, all.key())) {
+                if (!pending.key().equals(layout.jobRecord().key())) {
+                    pendingUploads.add(all.with(pending.key()));
+                }
+            }
+        } catch (SdkException e) {
+            if (S3Errors.isAbsent(e)) {
+                return List.of();
+            }
+            throw S3Errors.failure("Cannot look into " + all, all, e);
+        }
+        return pendingUploads;
+    }
+}

@@ -1,0 +1,167 @@
+package dev.jangada.storage.s3.output;
+
+import dev.jangada.storage.CheckpointFiles;
+import dev.jangada.storage.Manifest;
+import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.PartFiles;
+import dev.jangada.storage.PartWriter;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.s3.client.OpenUpload;
+import dev.jangada.storage.s3.client.S3Errors;
+import dev.jangada.storage.s3.client.S3Location;
+import dev.jangada.storage.s3.client.S3Objects;
+import dev.jangada.storage.s3.client.S3Uploads;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.s3.model.S3Object;
+
+/** A job's output in a bucket. Holds no state of its own beyond the names, so any number of processes may hold one. */
+public final class S3OutputArea implements OutputArea {
+
+    /** No object has it. */
+    private static final String WRONG_ETAG = "\"00000000000000000000000000000000\"";
+
+    private final S3OutputLayout layout;
+    private final S3Objects objects;
+    private final S3Uploads uploads;
+    private final PendingUploadStore pendingUploads;
+    private final S3PublishStep.Observer observer;
+
+    public S3OutputArea(S3OutputLayout layout, S3Objects objects, S3PublishStep.Observer observer) {
+        this.layout = layout;
+        this.objects = objects;
+        this.uploads = new S3Uploads(objects);
+        this.pendingUploads = new PendingUploadStore(layout, objects);
+        this.observer = observer;
+    }
+
+    @Override
+    public void prepare(boolean overwrite) throws StorageException {
+        boolean exists = checkVacant(overwrite);
+        Optional<byte[]> noted = objects.get(layout.jobRecord());
+        byte[] pending =
+                noted.isPresent() ? noted.get() : begin(exists ? new S3ReplacedOutput(layout, objects).note() : null);
+        JobUploads job = JobUploads.of(PendingUploads.decode(pending, layout.jobRecord()));
+        if (objects.overwrites(layout.jobRecord(), pending)
+                || uploads.overwrites(layout.jobRecord(), layout.mark(), pending, null)) {
+            throw refuseStore(job, "If-None-Match", "choose an output elsewhere");
+        }
+        if (job.replaces() != null && ignoresIfMatch(pending)) {
+            throw refuseStore(job, "If-Match", "remove the old output yourself, or choose another");
+        }
+    }
+
+    private boolean ignoresIfMatch(byte[] pending) throws StorageException {
+        objects.deleteVersion(layout.jobRecord(), WRONG_ETAG);
+        return objects.head(layout.jobRecord()).isEmpty()
+                || uploads.overwrites(layout.jobRecord(), layout.mark(), pending, WRONG_ETAG);
+    }
+
+    private StorageException refuseStore(JobUploads job, String header, String remedy) throws StorageException {
+        end(job);
+        pendingUploads.discard(Set.of(), false);
+        objects.delete(layout.jobRecord());
+        return StorageException.permanent("Cannot write " + layout.displayAs()
+                + ": this store changes objects although it is asked not to (it ignores " + header
+                + "), so two jobs could mix their outputs; " + remedy + ".");
+    }
+
+    /** Begins the job's own uploads, unless another attempt is faster; returns the note about them. */
+    private byte[] begin(JobUploads.@Nullable Replaced old) throws StorageException {
+        JobUploads mine = new JobUploads(
+                uploads.begin(layout.claim(), layout.mark()),
+                uploads.begin(layout.manifest(), layout.mark()),
+                uploads.begin(layout.success(), layout.mark()),
+                old);
+        byte[] pending = mine.toPendingUploads().encode();
+        byte[] there = objects.putOnce(layout.jobRecord(), pending);
+        if (!Arrays.equals(there, pending)) {
+            end(mine);
+        }
+        return there;
+    }
+
+    private void end(JobUploads mine) throws StorageException {
+        for (OpenUpload upload : mine.all()) {
+            uploads.abort(upload);
+        }
+    }
+
+    /** Refuses what lies there and is not to be replaced; returns whether something is. */
+    private boolean checkVacant(boolean overwrite) throws StorageException {
+        S3Location directory = layout.output();
+        String key = directory.key();
+        if (objects.head(directory.with(key.substring(0, key.length() - 1))).isPresent()) {
+            throw StorageException.permanent("The output " + layout.displayAs()
+                    + " is an object, not a directory; remove it or choose another.");
+        }
+        Optional<String> there = firstObject(directory);
+        if (there.isPresent() && !overwrite) {
+            throw StorageException.permanent("The output " + layout.displayAs() + " exists: it holds " + there.get()
+                    + "; give --overwrite to replace it, or choose another.");
+        }
+        return there.isPresent();
+    }
+
+    private Optional<String> firstObject(S3Location directory) throws StorageException {
+        try {
+            for (S3Object object : objects.list(directory, directory.key())) {
+                if (!layout.isPrivate(object.key()) && !object.key().equals(directory.key())) {
+                    return Optional.of(object.key().substring(directory.key().length()));
+                }
+            }
+            return Optional.empty();
+        } catch (SdkException e) {
+            throw S3Errors.failure("Cannot look into the output " + layout.displayAs(), directory, e);
+        }
+    }
+
+    @Override
+    public PartWriter createPart(String partName, int attempt) throws StorageException {
+        return new S3PartWriter(layout, objects, partName, attempt);
+    }
+
+    @Override
+    public PartFiles createFiles(String partName, int attempt) throws StorageException {
+        return S3PartFiles.create(layout, objects, partName, attempt);
+    }
+
+    @Override
+    public Optional<byte[]> readWriteOnce(String name) throws StorageException {
+        return objects.get(layout.writeOnce(name));
+    }
+
+    @Override
+    public byte[] createWriteOnce(String name, byte[] content) throws StorageException {
+        byte[] there = objects.putOnce(layout.writeOnce(name), content);
+        if (objects.head(layout.jobRecord()).isEmpty()) { // Who has cleaned up has not seen the note.
+            objects.delete(layout.writeOnce(name));
+            throw layout.gone();
+        }
+        return there;
+    }
+
+    @Override
+    public void publish(Manifest manifest) throws StorageException {
+        new S3Publication(layout, objects, manifest, observer).run();
+    }
+
+    @Override
+    public boolean remove() throws StorageException {
+        return new S3Publication(layout, objects, new Manifest(layout.job(), "", List.of()), observer).remove();
+    }
+
+    @Override
+    public boolean abort() throws StorageException {
+        return new S3Publication(layout, objects, new Manifest(layout.job(), "", List.of()), observer).abort();
+    }
+
+    @Override
+    public CheckpointFiles checkpoints() {
+        return new S3CheckpointFiles(layout, objects);
+    }
+}

@@ -1,0 +1,144 @@
+package dev.jangada.storage.s3.output;
+
+import dev.jangada.storage.JobIdentity;
+import dev.jangada.storage.Manifest;
+import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.PartFiles;
+import dev.jangada.storage.PartSummary;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.routing.Storages;
+import dev.jangada.storage.s3.client.OpenUpload;
+import dev.jangada.storage.s3.client.S3Objects;
+import dev.jangada.storage.s3.client.S3Uploads;
+import dev.jangada.storage.s3.client.UploadStream;
+import dev.jangada.storage.support.ManifestJson;
+import dev.jangada.storage.support.ParallelRequests;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
+
+/**
+ * Writes an attempt's files, one for each output that the job names, and uploads them at its end: of thousands, none has enough
+ * bytes for a part of an upload before that. Until then they are an output of their own in the directory for temporary files.
+ * Owned by the attempt's thread.
+ */
+final class S3PartFiles implements PartFiles {
+
+    /** Files that are uploaded at a time: each takes a buffer of up to 8 MiB. */
+    private static final int AT_ONCE = 8;
+
+    private static final int READ_BYTES = 256 << 10;
+
+    /** For the output in the directory for temporary files. */
+    private static final JobIdentity SPOOL = new JobIdentity("spool", "", "files");
+
+    private final S3OutputLayout layout;
+    private final S3Uploads uploads;
+    private final PendingUploadStore pendingUploads;
+    private final String partName;
+    private final int attempt;
+    private final Path directory;
+    private final OutputArea area;
+    private final PartFiles files;
+    private final Queue<OpenUpload> open = new ConcurrentLinkedQueue<>();
+    private boolean committed;
+
+    private S3PartFiles(S3OutputLayout layout, S3Objects objects, String partName, int attempt, Path directory)
+            throws StorageException {
+        this.layout = layout;
+        this.uploads = new S3Uploads(objects);
+        this.pendingUploads = new PendingUploadStore(layout, objects);
+        this.partName = partName;
+        this.attempt = attempt;
+        this.directory = directory;
+        this.area = Storages.forPath("/").output(output().toString(), SPOOL);
+        area.prepare(false);
+        this.files = area.createFiles(partName, attempt);
+    }
+
+    static S3PartFiles create(S3OutputLayout layout, S3Objects objects, String partName, int attempt)
+            throws StorageException {
+        Path directory;
+        try {
+            directory = Files.createTempDirectory("jangada-" + layout.job().tag() + "-");
+        } catch (IOException e) {
+            throw onDisk(e);
+        }
+        return new S3PartFiles(layout, objects, partName, attempt, directory);
+    }
+
+    private Path output() {
+        return directory.resolve("files");
+    }
+
+    private static StorageException onDisk(IOException e) {
+        return e instanceof StorageException failure
+                ? failure
+                : StorageException.temporary(
+                        "Cannot keep files before they are uploaded: " + e.getMessage()
+                                + "; check the space in the directory for temporary files (TMPDIR).",
+                        e);
+    }
+
+    @Override
+    public void append(String output, long records, byte[] bytes, int length) throws StorageException {
+        files.append(output, records, bytes, length);
+    }
+
+    @Override
+    public PartSummary commit() throws StorageException {
+        PartSummary whole = files.commit();
+        area.publish(new Manifest(SPOOL, partName, List.of(whole)));
+        Path manifest = output().resolve(OutputArea.MANIFEST);
+        try {
+            List<PartSummary> written = ManifestJson.decode(Files.readAllBytes(manifest), manifest.toString())
+                    .parts();
+            String suffix = pendingUploads.suffix();
+            int crc = pendingUploads.commit(
+                    whole.name(), attempt, ParallelRequests.each(written, AT_ONCE, file -> upload(file, suffix)));
+            committed = true;
+            return new PartSummary(whole.name(), attempt, whole.records(), whole.bytes(), crc);
+        } catch (IOException e) {
+            throw onDisk(e);
+        }
+    }
+
+    private OpenUpload upload(PartSummary file, String suffix) throws StorageException {
+        UploadStream stream = new UploadStream(uploads, layout.part(file.name() + suffix), layout.mark(attempt));
+        byte[] buffer = new byte[(int) Math.min(READ_BYTES, file.bytes() + 1)];
+        try (InputStream in = Files.newInputStream(output().resolve(file.name()))) {
+            for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+                stream.write(buffer, 0, read);
+            }
+            OpenUpload upload = stream.finish(file.records());
+            open.add(upload);
+            return upload;
+        } catch (IOException e) {
+            stream.abort();
+            throw onDisk(e);
+        }
+    }
+
+    @Override
+    public void close() throws StorageException {
+        files.close();
+        if (!committed) {
+            for (OpenUpload upload : open) {
+                uploads.abort(upload);
+            }
+        }
+        try (Stream<Path> all = Files.walk(directory)) {
+            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(path);
+            }
+        } catch (IOException e) {
+            throw onDisk(e);
+        }
+    }
+}

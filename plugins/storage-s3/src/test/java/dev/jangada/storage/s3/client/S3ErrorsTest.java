@@ -1,0 +1,65 @@
+package dev.jangada.storage.s3.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.storage.StorageException;
+import java.net.UnknownHostException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
+import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.http.SdkHttpResponse;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/** What people read when a store says no. */
+class S3ErrorsTest {
+
+    private static StorageException failure(SdkException e) {
+        return S3Errors.failure("Cannot read s3://logs/x", new S3Location("logs", "x"), e);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            404 | NoSuchBucket                 |           | false | there is no bucket logs; check its name
+            301 | PermanentRedirect            | eu-west-1 | false | lies in the region eu-west-1; set AWS_REGION
+            400 | AuthorizationHeaderMalformed |           | false | lies in another region; set AWS_REGION
+            400 |                              | eu-west-1 | false | lies in the region eu-west-1; set AWS_REGION
+            403 | RequestTimeTooSkewed         |           | false | the clock of this machine is wrong by minutes; set it
+            403 | ExpiredToken                 | eu-west-1 | false | credentials of this process (ExpiredToken)
+            403 | AccessDenied                 | eu-west-1 | false | refuses it to the credentials of this process
+            403 | InvalidObjectState           |           | false | it is archived; restore it
+            503 | SlowDown                     |           | true  | 503 SlowDown 'because' again and again
+            409 | ConditionalRequestConflict   |           | true  | try again later
+            400 | Strange                      |           | false | 400 Strange 'because'; see what it says
+            """)
+    void errorResponsesBecomeMessages(int status, String code, String region, boolean isRetryable, String words) {
+        SdkHttpResponse.Builder response = SdkHttpResponse.builder().statusCode(status);
+        if (region != null) {
+            response.putHeader("x-amz-bucket-region", region);
+        }
+        StorageException failure = failure((SdkException) S3Exception.builder()
+                .statusCode(status)
+                .awsErrorDetails(AwsErrorDetails.builder()
+                        .errorCode(code)
+                        .errorMessage("because")
+                        .sdkHttpResponse(response.build())
+                        .build())
+                .build());
+        assertThat(failure).hasMessageStartingWith("Cannot read s3://logs/x: ").hasMessageContaining(words);
+        assertThat(failure.retryable()).isEqualTo(isRetryable);
+    }
+
+    @Test
+    void timeoutBecomesAMessage() {
+        StorageException noCredentials =
+                failure(SdkClientException.create("Unable to load credentials from any of the providers in the chain"));
+        assertThat(noCredentials).hasMessageContaining("has no credentials for S3; set AWS_ACCESS_KEY_ID");
+        assertThat(noCredentials.retryable()).isFalse();
+        StorageException unreachable =
+                failure(SdkClientException.create("Received an exception", new UnknownHostException("minio")));
+        assertThat(unreachable).hasMessageContaining("cannot be reached (UnknownHostException: minio)");
+        assertThat(unreachable.retryable()).isTrue();
+    }
+}

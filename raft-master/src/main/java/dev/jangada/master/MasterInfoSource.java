@@ -1,0 +1,99 @@
+package dev.jangada.master;
+
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.master.ratis.RatisNode;
+import dev.jangada.master.replication.Leadership;
+import dev.jangada.master.replication.Leadership.MasterAddress;
+import dev.jangada.master.replication.StateDigest;
+import dev.jangada.protocol.RefusalCounter;
+import dev.jangada.protocol.ResourceUse;
+import dev.jangada.protocol.Transport;
+import dev.jangada.protocol.v1.DescribeRequest;
+import dev.jangada.protocol.v1.MasterInfo;
+import dev.jangada.security.Security;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.DoubleSupplier;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * A master as it describes itself. The hash of the state costs time in proportion to the state, so it is made a few times
+ * a second at most. Thread-safe.
+ */
+final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
+    private static final long HASH_KEPT_NANOS = 300_000_000;
+
+    private final RatisNode replica;
+    private final MasterAddress self;
+    private final String version;
+    private final String home;
+    private final String restartCommand;
+    private final Path directory;
+    private final Security security;
+    private final RefusalCounter refusals;
+    private final long startedMillis = System.currentTimeMillis();
+    private StateDigest digest;
+    private long hashedAt;
+
+    MasterInfoSource(RatisNode replica, MasterConfiguration configuration, RefusalCounter refusals) {
+        this.home = configuration.home();
+        this.restartCommand = configuration.restartCommand();
+        this.directory = configuration.directory();
+        this.refusals = refusals;
+        this.security = configuration.security();
+        this.replica = replica;
+        this.self = configuration.self();
+        String packaged = MasterInfoSource.class.getPackage().getImplementationVersion();
+        this.version = packaged == null ? "development" : packaged;
+        this.digest = replica.stateDigest();
+        this.hashedAt = System.nanoTime();
+    }
+
+    @Override
+    public MasterInfo apply(DescribeRequest request) {
+        Leadership here = replica.leadership();
+        Map<String, DoubleSupplier> raft = replica.metrics().all();
+        ToDoubleFunction<String> measured =
+                name -> raft.getOrDefault(name, () -> 0).getAsDouble();
+        MasterInfo.Builder info = MasterInfo.newBuilder()
+                .setId(self.id())
+                .setRole(here.role().name())
+                .setApiAddress(self.apiAddress())
+                .setRaftAddress(self.raftAddress())
+                .setHttpAddress(self.httpAddress())
+                .setTerm(here.term())
+                .setAppliedIndex(Math.max(0, here.appliedIndex()))
+                .setCommitIndex(Math.max(0, here.commitIndex()))
+                .setAlive(here.alive())
+                .setVersion(version)
+                .setHome(home)
+                .setRestartCommand(restartCommand)
+                .setKnownFormat(replica.knownFormats().own())
+                .setAgreedFormat(replica.read(ClusterState::format))
+                .setResources(ResourceUse.of(directory))
+                .setSyncP50Seconds(measured.applyAsDouble("ratis.log_worker.syncTime.p50.seconds"))
+                .setSyncP99Seconds(measured.applyAsDouble("ratis.log_worker.syncTime.p99.seconds"))
+                .setElections((long) measured.applyAsDouble("ratis.leader_election.electionCount"))
+                .setSnapshotIndex(replica.snapshotIndex())
+                .setLeaderSilentMillis(here.silentMillis())
+                .setClockMillis(System.currentTimeMillis())
+                .setStartedAtMillis(startedMillis);
+        security.credentials().map(Transport::describe).ifPresent(info::setCertificate);
+        if (!request.getBrief()) {
+            StateDigest state = digest();
+            info.setAppliedIndex(state.index()).setStateHash(state.hex());
+        }
+        return info.addAllRefusals(request.getTakesRefusals() ? refusals.take() : List.of())
+                .build();
+    }
+
+    private synchronized StateDigest digest() {
+        if (System.nanoTime() - hashedAt > HASH_KEPT_NANOS) {
+            digest = replica.stateDigest();
+            hashedAt = System.nanoTime();
+        }
+        return digest;
+    }
+}

@@ -1,0 +1,76 @@
+package dev.jangada.master.grpc;
+
+import dev.jangada.core.command.Reply;
+import dev.jangada.master.codec.MalformedMessageException;
+import dev.jangada.master.leader.CommandResult;
+import dev.jangada.master.leader.OverloadedException;
+import dev.jangada.master.leader.RefusalDetails;
+import dev.jangada.master.replication.NotLeadingException;
+import dev.jangada.protocol.Errors;
+import dev.jangada.protocol.v1.ErrorCode;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.StreamObserver;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Answers a call with what a future brings, or with the status that its failure stands for. */
+public final class Responses {
+    private static final Logger LOG = LoggerFactory.getLogger(Responses.class);
+
+    private Responses() {}
+
+    /** Makes the future of an answer; may throw what stands for a refusal. */
+    public interface Work<T> {
+        CompletableFuture<T> begin() throws MalformedMessageException;
+    }
+
+    /** Answers {@code call} once. */
+    public static <T> void answer(RequestGuard guard, StreamObserver<T> call, Work<T> work) {
+        CompletableFuture<T> answer;
+        try {
+            answer = work.begin();
+        } catch (MalformedMessageException | RuntimeException e) {
+            call.onError(status(guard, e));
+            return;
+        }
+        var unused = answer.whenComplete((value, failure) -> {
+            if (failure != null) {
+                call.onError(status(guard, failure));
+            } else {
+                call.onNext(value);
+                call.onCompleted();
+            }
+        });
+    }
+
+    /** The status that {@code failure} stands for. */
+    public static StatusRuntimeException status(RequestGuard guard, Throwable failure) {
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        if (cause instanceof StatusRuntimeException refusal) {
+            return refusal;
+        }
+        if (cause instanceof NotLeadingException) {
+            return guard.notLeading();
+        }
+        if (cause instanceof OverloadedException) {
+            return Errors.exception(ErrorCode.OVERLOADED, String.valueOf(cause.getMessage()));
+        }
+        if (cause instanceof MalformedMessageException) {
+            return Errors.exception(ErrorCode.INVALID, String.valueOf(cause.getMessage()));
+        }
+        LOG.error("a call failed", cause);
+        return Errors.exception(
+                ErrorCode.INTERNAL, "the master failed at this request (" + cause + "); its log says more");
+    }
+
+    /** {@code decided}, if it was accepted; otherwise the exception that says why not. */
+    public static CommandResult accepted(CommandResult decided) {
+        if (decided.reply() instanceof Reply.Refused refused) {
+            throw Errors.exception(RefusalDetails.detail(refused));
+        }
+        return decided;
+    }
+}

@@ -1,0 +1,278 @@
+package dev.jangada.master.grpc.peer;
+
+import dev.jangada.master.replication.Leadership;
+import dev.jangada.master.replication.Leadership.MasterAddress;
+import dev.jangada.master.replication.ReplicatedCore;
+import dev.jangada.protocol.PortCheck;
+import dev.jangada.protocol.StallTimeout;
+import dev.jangada.protocol.Transport;
+import dev.jangada.protocol.v1.DescribeRequest;
+import dev.jangada.protocol.v1.FindMissingArtifactsRequest;
+import dev.jangada.protocol.v1.FindMissingArtifactsResponse;
+import dev.jangada.protocol.v1.MasterInfo;
+import dev.jangada.protocol.v1.PeerGrpc;
+import dev.jangada.protocol.v1.PeerLink;
+import dev.jangada.protocol.v1.Reachability;
+import dev.jangada.protocol.v1.RequestHeader;
+import dev.jangada.protocol.v1.WorkerGrpc;
+import dev.jangada.security.Security;
+import io.grpc.Context;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Calls to the other masters of the group, each over one connection that is made when it is needed. Thread-safe. */
+public final class PeerCalls implements AutoCloseable {
+    private static final Duration DESCRIBE_TIMEOUT = Duration.ofMillis(300);
+    private static final Duration SURVEY_TIMEOUT = Duration.ofMillis(1_500);
+    private static final Duration SURVEY_CACHE_TIME = Duration.ofMillis(900);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration TRANSFER_STALL = Duration.ofSeconds(20);
+
+    private final String clusterId;
+    private final Security security;
+    private final ReplicatedCore core;
+    private final Function<DescribeRequest, MasterInfo> self;
+    private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
+    private final PeerLinks links = new PeerLinks();
+    private CompletableFuture<List<MasterInfo>> cachedSurvey = new CompletableFuture<>();
+    private CompletableFuture<List<PeerLink>> raftPorts = CompletableFuture.completedFuture(List.of());
+    private String cachedGroup = "";
+    private long cachedAt;
+
+    public PeerCalls(
+            String clusterId, ReplicatedCore core, Function<DescribeRequest, MasterInfo> self, Security security) {
+        this.security = security;
+        this.clusterId = clusterId;
+        this.core = core;
+        this.self = self;
+    }
+
+    /** The other masters. */
+    public List<MasterAddress> others() {
+        Leadership here = core.leadership();
+        return here.masters().stream()
+                .filter(master -> !master.id().equals(here.self()))
+                .toList();
+    }
+
+    /** Every master as it sees itself; those that do not answer at once as UNREACHABLE. */
+    public CompletableFuture<List<MasterInfo>> describeAll() {
+        return describeAll(DescribeRequest.newBuilder().setHeader(header()).build(), master -> DESCRIBE_TIMEOUT);
+    }
+
+    /** The same without hashes, and up to a second old: however many people look, each master is asked once a second. It hardly waits for masters that were silent in the last survey. */
+    public synchronized CompletableFuture<List<MasterInfo>> cachedSurvey() {
+        Leadership here = core.leadership();
+        String group = here.term() + " " + here.leader() + here.masters();
+        if (!group.equals(cachedGroup)
+                || (cachedSurvey.isDone() && System.nanoTime() - cachedAt > SURVEY_CACHE_TIME.toNanos())) {
+            cachedAt = System.nanoTime();
+            cachedGroup = group;
+            cachedSurvey = describeAll(
+                    brief().build(), master -> links.isSilent(master.id()) ? DESCRIBE_TIMEOUT : SURVEY_TIMEOUT);
+        }
+        return cachedSurvey;
+    }
+
+    /** The same without hashes, and with the patience that calling a master down takes. */
+    public CompletableFuture<List<MasterInfo>> survey(boolean takesRefusals) {
+        return describeAll(brief().setTakesRefusals(takesRefusals).build(), master -> SURVEY_TIMEOUT);
+    }
+
+    /** Tries the Raft port of each other master. Callers share a check that is under way. Never fails. */
+    public synchronized CompletableFuture<List<PeerLink>> checkRaftPorts() {
+        if (raftPorts.isDone()) {
+            List<CompletableFuture<PeerLink>> checks = others().stream()
+                    .map(master -> PortCheck.connect(master.raftAddress())
+                            .thenApply(result -> PeerLink.newBuilder()
+                                    .setMaster(master.id())
+                                    .setReachability(result)
+                                    .build()))
+                    .toList();
+            raftPorts = CompletableFuture.allOf(checks.toArray(CompletableFuture[]::new))
+                    .thenApply(
+                            done -> checks.stream().map(CompletableFuture::join).toList());
+        }
+        return raftPorts;
+    }
+
+    private DescribeRequest.Builder brief() {
+        return DescribeRequest.newBuilder().setHeader(header()).setBrief(true);
+    }
+
+    /** Describes this master, with the results of its latest calls to the others. */
+    public MasterInfo describeSelf(DescribeRequest request) {
+        List<String> members = others().stream().map(MasterAddress::id).toList();
+        return self.apply(request).toBuilder()
+                .addAllLinks(links.describe(members, System.nanoTime()))
+                .build();
+    }
+
+    /** Whether {@code apiAddress} is that of the leader that this master hears, and calls to it are not timing out. */
+    public boolean isResponsiveLeader(String apiAddress) {
+        return core.leadership()
+                .leader()
+                .filter(leader -> leader.apiAddress().equals(apiAddress) && !links.isSilent(leader.id()))
+                .isPresent();
+    }
+
+    private CompletableFuture<List<MasterInfo>> describeAll(
+            DescribeRequest request, Function<MasterAddress, Duration> timeout) {
+        Leadership here = core.leadership();
+        Map<String, CompletableFuture<MasterInfo>> answers = new HashMap<>();
+        for (MasterAddress master : here.masters()) {
+            if (!master.id().equals(here.self())) {
+                answers.put(master.id(), probe(master, request, timeout.apply(master)));
+            }
+        }
+        // Not on the thread that reads from the network: this master's own description reads its disk and its state.
+        return CompletableFuture.allOf(answers.values().toArray(CompletableFuture[]::new))
+                .thenApplyAsync(done -> here.masters().stream()
+                        .map(master -> Optional.ofNullable(answers.get(master.id()))
+                                .map(CompletableFuture::join)
+                                .orElseGet(() -> describeSelf(request)))
+                        .toList());
+    }
+
+    /** Asks a member and records the result. Never fails. */
+    private CompletableFuture<MasterInfo> probe(MasterAddress master, DescribeRequest request, Duration timeout) {
+        long started = System.nanoTime();
+        return describe(master, request, timeout).handle((answer, failure) -> {
+            Reachability result = failure != null
+                    ? PortCheck.classify(failure)
+                    : isFrom(master, answer) ? Reachability.REACHED : Reachability.CONNECTION_FAILED;
+            if (failure != null && Status.fromThrowable(failure).getCode() == Status.Code.UNAVAILABLE) {
+                channel(master).enterIdle(); // The next call connects again instead of repeating this failure.
+            }
+            // Missing a short timeout is no evidence against a master.
+            if (result != Reachability.NO_ANSWER || timeout.equals(SURVEY_TIMEOUT)) {
+                links.record(master.id(), result, started, System.nanoTime());
+            }
+            return result == Reachability.REACHED ? answer : unreachable(master);
+        });
+    }
+
+    /** A master as it sees itself, a member or not. */
+    public CompletableFuture<MasterInfo> describe(MasterAddress master, Duration within) {
+        return describe(master, DescribeRequest.newBuilder().setHeader(header()).build(), within);
+    }
+
+    private CompletableFuture<MasterInfo> describe(MasterAddress master, DescribeRequest request, Duration within) {
+        Single<MasterInfo> answer = new Single<>();
+        channel(master).resetConnectBackoff(); // else one that was down for long seems so for two minutes more
+        // Others may wait for this answer: it must not be cancelled with the call that happens to ask.
+        Context.ROOT.run(() -> PeerGrpc.newStub(channel(master))
+                .withDeadlineAfter(within.toMillis(), TimeUnit.MILLISECONDS)
+                .describe(request, answer));
+        return answer.future;
+    }
+
+    /**
+     * Whether the master that was asked has answered. Where addresses change (containers), another may be at the address
+     * that its name had a moment ago; then the next call looks the name up again.
+     */
+    private boolean isFrom(MasterAddress asked, MasterInfo answer) {
+        if (answer.getId().equals(asked.id())) {
+            return true;
+        }
+        channel(asked).enterIdle();
+        return false;
+    }
+
+    private static MasterInfo unreachable(MasterAddress master) {
+        return MasterInfo.newBuilder()
+                .setId(master.id())
+                .setRole("UNREACHABLE")
+                .setApiAddress(master.apiAddress())
+                .setRaftAddress(master.raftAddress())
+                .setHttpAddress(master.httpAddress())
+                .build();
+    }
+
+    /** Which of {@code digests} a master does not hold. */
+    public CompletableFuture<List<String>> lacked(MasterAddress master, List<String> digests) {
+        Single<FindMissingArtifactsResponse> answer = new Single<>();
+        PeerGrpc.newStub(channel(master))
+                .withDeadlineAfter(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .lackedArtifacts(
+                        FindMissingArtifactsRequest.newBuilder()
+                                .setHeader(header())
+                                .addAllDigests(digests)
+                                .build(),
+                        answer);
+        return answer.future.thenApply(FindMissingArtifactsResponse::getDigestsList);
+    }
+
+    /** A stub of another master, to send it an artifact. */
+    public PeerGrpc.PeerStub storing(MasterAddress master) {
+        return PeerGrpc.newStub(channel(master)).withInterceptors(new StallTimeout(TRANSFER_STALL));
+    }
+
+    /** A stub of another master, to get an artifact from it. */
+    public WorkerGrpc.WorkerBlockingStub fetching(MasterAddress master) {
+        return WorkerGrpc.newBlockingStub(channel(master)).withInterceptors(new StallTimeout(TRANSFER_STALL));
+    }
+
+    /** Returns a connection of its own to the master at {@code address}, for a worker's session. The caller closes it. */
+    public ManagedChannel newChannel(String address) {
+        return Transport.open(
+                NettyChannelBuilder.forTarget("dns:///" + address)
+                        .disableRetry()
+                        .maxInboundMessageSize(Transport.MAX_LEADER_MESSAGE_BYTES),
+                security);
+    }
+
+    public RequestHeader header() {
+        return RequestHeader.newBuilder().setClusterId(clusterId).build();
+    }
+
+    private ManagedChannel channel(MasterAddress master) {
+        return channels.computeIfAbsent(
+                master.apiAddress(),
+                address -> Transport.open(
+                        NettyChannelBuilder.forTarget(address).idleTimeout(5, TimeUnit.MINUTES), security));
+    }
+
+    @Override
+    public void close() {
+        channels.values().forEach(ManagedChannel::shutdownNow);
+    }
+
+    /** Takes the one answer of a call. */
+    public static final class Single<T> implements StreamObserver<T> {
+        public final CompletableFuture<T> future = new CompletableFuture<>();
+        private @Nullable T value;
+
+        @Override
+        public void onNext(T answer) {
+            value = answer;
+        }
+
+        @Override
+        public void onError(Throwable cause) {
+            future.completeExceptionally(cause);
+        }
+
+        @Override
+        public void onCompleted() {
+            T answer = value;
+            if (answer == null) {
+                future.completeExceptionally(new IllegalStateException("the call ended without an answer"));
+            } else {
+                future.complete(answer);
+            }
+        }
+    }
+}

@@ -1,0 +1,373 @@
+package dev.jangada.master.grpc.service;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.command.ClusterEvent;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.EventKind;
+import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.Reply;
+import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.master.codec.IdCodec;
+import dev.jangada.master.codec.MalformedMessageException;
+import dev.jangada.master.codec.SpecCodec;
+import dev.jangada.master.grpc.Authorization;
+import dev.jangada.master.grpc.RequestGuard;
+import dev.jangada.master.grpc.Responses;
+import dev.jangada.master.grpc.peer.PeerCalls;
+import dev.jangada.master.grpc.transfer.ArtifactTransfers;
+import dev.jangada.master.leader.CommandResult;
+import dev.jangada.master.leader.LeaderContext;
+import dev.jangada.master.leader.LeaderSession;
+import dev.jangada.master.view.WorkerView;
+import dev.jangada.protocol.Errors;
+import dev.jangada.protocol.v1.ArtifactChunk;
+import dev.jangada.protocol.v1.CancelJobRequest;
+import dev.jangada.protocol.v1.ChangeMastersRequest;
+import dev.jangada.protocol.v1.ChangeMastersResponse;
+import dev.jangada.protocol.v1.ClientGrpc;
+import dev.jangada.protocol.v1.DrainWorkerRequest;
+import dev.jangada.protocol.v1.ErrorCode;
+import dev.jangada.protocol.v1.ExplainJobResponse;
+import dev.jangada.protocol.v1.FindMissingArtifactsRequest;
+import dev.jangada.protocol.v1.FindMissingArtifactsResponse;
+import dev.jangada.protocol.v1.GetJobLogsRequest;
+import dev.jangada.protocol.v1.GetJobLogsResponse;
+import dev.jangada.protocol.v1.GetJobRequest;
+import dev.jangada.protocol.v1.GetStatusRequest;
+import dev.jangada.protocol.v1.GetUsageRequest;
+import dev.jangada.protocol.v1.JobResponse;
+import dev.jangada.protocol.v1.ListAttemptsRequest;
+import dev.jangada.protocol.v1.ListAttemptsResponse;
+import dev.jangada.protocol.v1.ListEventsRequest;
+import dev.jangada.protocol.v1.ListEventsResponse;
+import dev.jangada.protocol.v1.ListJobsRequest;
+import dev.jangada.protocol.v1.ListJobsResponse;
+import dev.jangada.protocol.v1.ListMastersRequest;
+import dev.jangada.protocol.v1.ListMastersResponse;
+import dev.jangada.protocol.v1.ListWorkersRequest;
+import dev.jangada.protocol.v1.ListWorkersResponse;
+import dev.jangada.protocol.v1.QueryStorageRequest;
+import dev.jangada.protocol.v1.QueryStorageResponse;
+import dev.jangada.protocol.v1.RevokeRequest;
+import dev.jangada.protocol.v1.RevokeResponse;
+import dev.jangada.protocol.v1.StatusResponse;
+import dev.jangada.protocol.v1.SubmitJobRequest;
+import dev.jangada.protocol.v1.SubmitJobResponse;
+import dev.jangada.protocol.v1.TransferLeadershipRequest;
+import dev.jangada.protocol.v1.TransferLeadershipResponse;
+import dev.jangada.protocol.v1.UploadArtifactResponse;
+import dev.jangada.protocol.v1.UsageResponse;
+import dev.jangada.security.Identity;
+import dev.jangada.security.Role;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/** Serves the requests of clients and operators. Thread-safe. */
+public final class ClientService extends ClientGrpc.ClientImplBase {
+    /** So long after an election, a worker that is not attached may just be on its way. */
+    private static final long LEADER_DISCOVERY_MILLIS = 10_000;
+
+    private static final int TOKEN_LENGTH = 200;
+
+    private final RequestGuard guard;
+    private final Queries queries;
+    private final StorageRelay storage;
+    private final ArtifactTransfers artifacts;
+    private final JobWatches watches;
+    private final MembershipChanges changes;
+
+    public ClientService(
+            RequestGuard guard,
+            PeerCalls peers,
+            ArtifactTransfers artifacts,
+            JobWatches watches,
+            MembershipChanges changes,
+            WorkerQueries logs) {
+        this.guard = guard;
+        this.queries = new Queries(guard, peers, logs);
+        this.storage = new StorageRelay(guard, logs);
+        this.artifacts = artifacts;
+        this.watches = watches;
+        this.changes = changes;
+    }
+
+    @Override
+    public void submitJob(SubmitJobRequest request, StreamObserver<SubmitJobResponse> call) {
+        Responses.answer(guard, call, () -> {
+            LeaderSession leader = guard.leader(request.getHeader());
+            String token = request.getToken();
+            if (token.isEmpty() || token.length() > TOKEN_LENGTH) {
+                throw new MalformedMessageException("a submit carries a token of 1 to " + TOKEN_LENGTH + " characters");
+            }
+            Optional<Identity> caller = Authorization.caller();
+            Optional<String> person = caller.map(Identity::name);
+            JobSpec spec = SpecCodec.decode(request.getJob().toBuilder()
+                    .setSubmitter(person.orElse(request.getJob().getSubmitter()))
+                    .setPrincipal(caller.map(user -> user.name() + "@" + user.domain())
+                            .orElse(""))
+                    .setOperator(
+                            caller.filter(user -> user.role() == Role.OPERATE).isPresent())
+                    .build());
+            // Each person has tokens of their own: a guessed one must not answer with another's job.
+            String own = person.map(name -> name + "/" + UUID.nameUUIDFromBytes(token.getBytes(StandardCharsets.UTF_8)))
+                    .orElse(token);
+            return artifacts.missing(spec.artifacts()).thenCompose(missing -> {
+                if (!missing.isEmpty()) {
+                    throw Errors.exception(
+                            ErrorCode.MISSING_ARTIFACT,
+                            "a majority of the masters does not hold these artifacts: " + String.join(", ", missing)
+                                    + "; upload them first");
+                }
+                return leader.submit(new Command.SubmitJob(own, spec)).thenApply(this::submitted);
+            });
+        });
+    }
+
+    private SubmitJobResponse submitted(CommandResult decided) {
+        if (!(Responses.accepted(decided).reply() instanceof Reply.JobAccepted accepted)) {
+            throw Errors.exception(ErrorCode.INTERNAL, "a submit was answered with " + decided.reply());
+        }
+        return SubmitJobResponse.newBuilder()
+                .setHeader(guard.header(decided.term(), decided.index()))
+                .setJob(accepted.job().value())
+                .build();
+    }
+
+    @Override
+    public void getJob(GetJobRequest request, StreamObserver<JobResponse> call) {
+        Responses.answer(guard, call, () -> queries.job(request));
+    }
+
+    @Override
+    public void listJobs(ListJobsRequest request, StreamObserver<ListJobsResponse> call) {
+        Responses.answer(guard, call, () -> queries.jobs(request));
+    }
+
+    @Override
+    public void explainJob(GetJobRequest request, StreamObserver<ExplainJobResponse> call) {
+        Responses.answer(guard, call, () -> queries.explanation(request));
+    }
+
+    @Override
+    public void listAttempts(ListAttemptsRequest request, StreamObserver<ListAttemptsResponse> call) {
+        Responses.answer(guard, call, () -> queries.attempts(request));
+    }
+
+    @Override
+    public void getJobLogs(GetJobLogsRequest request, StreamObserver<GetJobLogsResponse> call) {
+        Responses.answer(guard, call, () -> queries.logs(request));
+    }
+
+    @Override
+    public void queryStorage(QueryStorageRequest request, StreamObserver<QueryStorageResponse> call) {
+        Responses.answer(guard, call, () -> storage.ask(request));
+    }
+
+    @Override
+    public void listWorkers(ListWorkersRequest request, StreamObserver<ListWorkersResponse> call) {
+        Responses.answer(guard, call, () -> queries.workers(request));
+    }
+
+    @Override
+    public void listMasters(ListMastersRequest request, StreamObserver<ListMastersResponse> call) {
+        Responses.answer(guard, call, () -> queries.masters(request));
+    }
+
+    @Override
+    public void getStatus(GetStatusRequest request, StreamObserver<StatusResponse> call) {
+        Responses.answer(guard, call, () -> queries.status(request));
+    }
+
+    @Override
+    public void listEvents(ListEventsRequest request, StreamObserver<ListEventsResponse> call) {
+        Responses.answer(guard, call, () -> queries.events(request));
+    }
+
+    @Override
+    public void getUsage(GetUsageRequest request, StreamObserver<UsageResponse> call) {
+        Responses.answer(guard, call, () -> queries.usage(request));
+    }
+
+    static StatusRuntimeException unknown(JobId id) {
+        return Errors.exception(
+                ErrorCode.UNKNOWN_JOB, "there is no job " + id + ": it was never submitted, or is forgotten by now");
+    }
+
+    @Override
+    public void watchJob(GetJobRequest request, StreamObserver<JobResponse> call) {
+        try {
+            LeaderSession leader = guard.leader(request.getHeader());
+            JobId id = IdCodec.job(request.getJob());
+            JobWatches.Watch watch = watches.open(leader, id, (ServerCallStreamObserver<JobResponse>) call);
+            var unused = guard.core().readPoint().whenComplete((index, failure) -> {
+                if (failure != null) {
+                    watches.end(watch, Responses.status(guard, failure));
+                } else {
+                    watches.begin(watch);
+                }
+            });
+        } catch (MalformedMessageException | RuntimeException e) {
+            call.onError(Responses.status(guard, e));
+        }
+    }
+
+    @Override
+    public void cancelJob(CancelJobRequest request, StreamObserver<JobResponse> call) {
+        Responses.answer(guard, call, () -> {
+            LeaderSession leader = guard.leader(request.getHeader());
+            JobId id = IdCodec.job(request.getJob());
+            Optional<Identity> caller = Authorization.caller();
+            if (request.getForce()) {
+                Authorization.requireOperator(caller, "end a job by force");
+            }
+            String reason = queries.look(leader, at -> {
+                Authorization.requireOwner(caller, at.job(id));
+                return (caller.map(who -> "(" + who.name() + ") ").orElse("") + request.getReason()).strip();
+            });
+            return leader.submit(new Command.CancelJob(id, reason, request.getForce()))
+                    .thenApply(Responses::accepted)
+                    .thenApply(decided -> queries.look(leader, at -> at.jobResponse(id)));
+        });
+    }
+
+    @Override
+    public void drainWorker(DrainWorkerRequest request, StreamObserver<ListWorkersResponse> call) {
+        Responses.answer(guard, call, () -> {
+            LeaderSession leader = guard.leader(request.getHeader());
+            WorkerId worker = IdCodec.worker(request.getWorker());
+            return leader.submit(new Command.DrainWorker(worker))
+                    .thenApply(Responses::accepted)
+                    .thenApply(decided -> queries.look(leader, Queries.Reading::workers));
+        });
+    }
+
+    @Override
+    public void resumeWorker(DrainWorkerRequest request, StreamObserver<ListWorkersResponse> call) {
+        Responses.answer(guard, call, () -> {
+            LeaderSession leader = guard.leader(request.getHeader());
+            WorkerId id = IdCodec.worker(request.getWorker());
+            boolean mayStillCome = !leader.soft().isAttached(id)
+                    && LeaderContext.monotonicMillis() - leader.soft().readyAtMillis() < LEADER_DISCOVERY_MILLIS;
+            boolean hasEnded = queries.look(
+                    leader,
+                    at -> at.state()
+                            .worker(id)
+                            .filter(worker ->
+                                    worker.state() != WorkerState.ACTIVE && !WorkerView.isResumable(worker, at.soft()))
+                            .isPresent());
+            if (hasEnded && mayStillCome) {
+                throw Errors.exception(
+                        ErrorCode.OVERLOADED,
+                        "worker " + id + " has not found the new leader yet: try again in some seconds");
+            }
+            if (hasEnded) {
+                throw Errors.exception(
+                        ErrorCode.WRONG_STATE,
+                        "the process of worker " + id + " ends or is not attached: start it again");
+            }
+            return leader.submit(new Command.ResumeWorker(id))
+                    .thenApply(Responses::accepted)
+                    .thenApply(decided -> queries.look(leader, Queries.Reading::workers));
+        });
+    }
+
+    @Override
+    public void transferLeadership(TransferLeadershipRequest request, StreamObserver<TransferLeadershipResponse> call) {
+        Responses.answer(guard, call, () -> {
+            LeaderSession session = guard.leader(request.getHeader());
+            String to = request.getTo();
+            List<String> masters = guard.core().leadership().masters().stream()
+                    .map(master -> master.id())
+                    .toList();
+            if (!to.isEmpty() && !masters.contains(to)) {
+                throw Errors.exception(
+                        ErrorCode.INVALID,
+                        "there is no master " + to + ": the masters are " + String.join(", ", masters));
+            }
+            String self = guard.core().leadership().self();
+            String asked = "Master " + self + " was asked"
+                    + Authorization.caller().map(who -> " by " + who.name()).orElse("") + " to hand leadership to "
+                    + (to.isEmpty() ? "another one" : to) + ".";
+            return session.record(new ClusterEvent(EventKind.OPERATION, "master/" + self, asked, false))
+                    .thenComposeAsync(recorded -> guard.core().transferLeadership(to))
+                    .handle((leader, failure) -> {
+                        if (failure != null) {
+                            throw Errors.exception(
+                                    ErrorCode.WRONG_STATE, "leadership was not handed over: " + failure.getMessage());
+                        }
+                        return TransferLeadershipResponse.newBuilder()
+                                .setLeaderId(leader)
+                                .build();
+                    });
+        });
+    }
+
+    @Override
+    public void changeMasters(ChangeMastersRequest request, StreamObserver<ChangeMastersResponse> call) {
+        Responses.answer(guard, call, () -> {
+            LeaderSession leader = guard.leader(request.getHeader());
+            CompletableFuture<MembershipChanges.Progress> change = switch (request.getChangeCase()) {
+                case ADD -> changes.add(MasterCodec.decode(request.getAdd()));
+                case REMOVE -> changes.remove(request.getRemove());
+                case CHANGE_NOT_SET ->
+                    throw new MalformedMessageException("a change of the masters adds one or removes one");
+            };
+            return change.thenApply(progress -> ChangeMastersResponse.newBuilder()
+                    .setHeader(guard.header(
+                            leader.term(), guard.core().leadership().appliedIndex()))
+                    .setDone(progress.done())
+                    .setState(progress.state())
+                    .build());
+        });
+    }
+
+    @Override
+    public void findMissingArtifacts(
+            FindMissingArtifactsRequest request, StreamObserver<FindMissingArtifactsResponse> call) {
+        Responses.answer(guard, call, () -> {
+            guard.leader(request.getHeader());
+            return artifacts
+                    .missing(request.getDigestsList())
+                    .thenApply(missing -> FindMissingArtifactsResponse.newBuilder()
+                            .addAllDigests(missing)
+                            .build());
+        });
+    }
+
+    @Override
+    public StreamObserver<ArtifactChunk> uploadArtifact(StreamObserver<UploadArtifactResponse> call) {
+        return artifacts.upload(
+                (ServerCallStreamObserver<UploadArtifactResponse>) call, guard::leader, artifacts::replicate);
+    }
+
+    @Override
+    public void revoke(RevokeRequest request, StreamObserver<RevokeResponse> call) {
+        Responses.answer(guard, call, () -> {
+            LeaderSession leader = guard.leader(request.getHeader());
+            Identity caller = Authorization.caller()
+                    .orElseThrow(() -> Errors.exception(
+                            ErrorCode.WRONG_STATE,
+                            "this cluster looks at no certificates: start it with --security DIR"));
+            String subject = request.getSubject();
+            if (!subject.matches("(user|worker|pool)/" + Identity.NAME)) {
+                throw new MalformedMessageException(
+                        "a user, worker or pool is revoked by its name; against a master's key only a new CA helps");
+            }
+            ClusterEvent event =
+                    new ClusterEvent(EventKind.OPERATION, "", caller.name() + " has revoked " + subject + ".", false);
+            return leader.submit(new Command.Revoke(subject, System.currentTimeMillis()))
+                    .thenApply(Responses::accepted)
+                    .thenCompose(decided -> leader.record(event))
+                    .thenApply(recorded -> RevokeResponse.newBuilder()
+                            .setHeader(guard.header())
+                            .build());
+        });
+    }
+}

@@ -1,0 +1,76 @@
+package dev.jangada.master.grpc.service;
+
+import dev.jangada.master.grpc.RequestGuard;
+import dev.jangada.master.grpc.Responses;
+import dev.jangada.master.grpc.peer.PeerHandshakeCodec;
+import dev.jangada.master.grpc.transfer.ArtifactTransfers;
+import dev.jangada.master.replication.PeerHandshake;
+import dev.jangada.protocol.v1.ArtifactChunk;
+import dev.jangada.protocol.v1.DescribeRequest;
+import dev.jangada.protocol.v1.FindMissingArtifactsRequest;
+import dev.jangada.protocol.v1.FindMissingArtifactsResponse;
+import dev.jangada.protocol.v1.IntroductionMessage;
+import dev.jangada.protocol.v1.MasterInfo;
+import dev.jangada.protocol.v1.PeerGrpc;
+import dev.jangada.protocol.v1.UploadArtifactResponse;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** Serves the requests of other masters. Thread-safe. */
+public final class PeerService extends PeerGrpc.PeerImplBase {
+    private final RequestGuard guard;
+    private final Function<DescribeRequest, MasterInfo> self;
+    private final ArtifactTransfers artifacts;
+    private final UnaryOperator<PeerHandshake> handshakeHandler;
+
+    /** @param handshakeHandler answers another master's introduction with this one's */
+    public PeerService(
+            RequestGuard guard,
+            Function<DescribeRequest, MasterInfo> self,
+            ArtifactTransfers artifacts,
+            UnaryOperator<PeerHandshake> handshakeHandler) {
+        this.guard = guard;
+        this.self = self;
+        this.artifacts = artifacts;
+        this.handshakeHandler = handshakeHandler;
+    }
+
+    @Override
+    public void introduce(IntroductionMessage request, StreamObserver<IntroductionMessage> call) {
+        Responses.answer(guard, call, () -> {
+            guard.checkCluster(request.getHeader().getClusterId());
+            PeerHandshake answer = handshakeHandler.apply(PeerHandshakeCodec.decode(request));
+            return CompletableFuture.completedFuture(PeerHandshakeCodec.encode(answer));
+        });
+    }
+
+    @Override
+    public void describe(DescribeRequest request, StreamObserver<MasterInfo> call) {
+        Responses.answer(guard, call, () -> {
+            guard.checkCluster(request.getHeader().getClusterId());
+            return CompletableFuture.completedFuture(self.apply(request));
+        });
+    }
+
+    @Override
+    public void lackedArtifacts(
+            FindMissingArtifactsRequest request, StreamObserver<FindMissingArtifactsResponse> call) {
+        Responses.answer(guard, call, () -> {
+            guard.checkCluster(request.getHeader().getClusterId());
+            return CompletableFuture.completedFuture(FindMissingArtifactsResponse.newBuilder()
+                    .addAllDigests(artifacts.lacked(request.getDigestsList()))
+                    .build());
+        });
+    }
+
+    @Override
+    public StreamObserver<ArtifactChunk> storeArtifact(StreamObserver<UploadArtifactResponse> call) {
+        return artifacts.upload(
+                (ServerCallStreamObserver<UploadArtifactResponse>) call,
+                header -> guard.checkCluster(header.getClusterId()),
+                digest -> CompletableFuture.completedFuture(1));
+    }
+}

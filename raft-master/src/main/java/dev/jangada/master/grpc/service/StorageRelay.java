@@ -1,0 +1,64 @@
+package dev.jangada.master.grpc.service;
+
+import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.master.codec.MalformedMessageException;
+import dev.jangada.master.grpc.RequestGuard;
+import dev.jangada.protocol.v1.QueryStorageRequest;
+import dev.jangada.protocol.v1.QueryStorageResponse;
+import dev.jangada.protocol.v1.StorageQuery;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** Passes a client's question about storage on to the active workers. The master itself touches no storage. Thread-safe. */
+final class StorageRelay {
+    /** The answers of 100 workers about so many paths take a megabyte. */
+    private static final int MAX_PATHS = 200;
+
+    private static final int MAX_QUERY_BYTES = 1 << 20;
+
+    private final RequestGuard guard;
+    private final WorkerQueries sessions;
+
+    StorageRelay(RequestGuard guard, WorkerQueries sessions) {
+        this.guard = guard;
+        this.sessions = sessions;
+    }
+
+    CompletableFuture<QueryStorageResponse> ask(QueryStorageRequest request) throws MalformedMessageException {
+        guard.leader(request.getHeader());
+        check(request);
+        Set<String> wanted = Set.copyOf(request.getWorkersList());
+        Map<String, String> machines = guard.core().read(state -> {
+            Map<String, String> active = new TreeMap<>();
+            state.workers().stream()
+                    .filter(worker -> worker.state() == WorkerState.ACTIVE)
+                    .filter(worker ->
+                            wanted.isEmpty() || wanted.contains(worker.id().value()))
+                    .forEach(worker ->
+                            active.put(worker.id().value(), worker.profile().machine()));
+            return active;
+        });
+        return sessions.ask(machines.keySet(), request.getQuery()).thenApply(answers -> {
+            QueryStorageResponse.Builder response = QueryStorageResponse.newBuilder()
+                    .setHeader(guard.header())
+                    .setSilent(machines.size() - answers.size());
+            answers.forEach((worker, answer) -> response.addAnswers(
+                    answer.toBuilder().setWorker(worker).setMachine(machines.getOrDefault(worker, ""))));
+            return response.build();
+        });
+    }
+
+    private static void check(QueryStorageRequest request) throws MalformedMessageException {
+        StorageQuery query = request.getQuery();
+        if (query.getInputs().getPathsCount() + query.getDirectories().getPathsCount() > MAX_PATHS
+                || query.getSerializedSize() > MAX_QUERY_BYTES) {
+            throw new MalformedMessageException(
+                    "a question about storage has at most " + MAX_PATHS + " paths and " + MAX_QUERY_BYTES + " bytes");
+        }
+        if (!query.hasInputs() && !query.hasDirectories() && request.getWorkersCount() != 1) {
+            throw new MalformedMessageException("a question that reads or lists storage names exactly one worker");
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package dev.jangada.master.grpc.service;
+
+import dev.jangada.core.Limits;
+import dev.jangada.master.leader.WorkerChannel;
+import dev.jangada.protocol.v1.LeaderMessage;
+import dev.jangada.protocol.v1.LogAnswer;
+import dev.jangada.protocol.v1.LogQuery;
+import dev.jangada.protocol.v1.Report;
+import dev.jangada.protocol.v1.StorageAnswer;
+import dev.jangada.protocol.v1.StorageQuery;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+
+/**
+ * Asks workers for logs and about storage, over their sessions: so masters need not reach workers.
+ * Thread-safe.
+ */
+public final class WorkerQueries {
+    private static final int WORKERS_ASKED = 100;
+    private static final int OPEN_MAX = 400;
+    private static final int ANSWER_BYTES = 1 << 20;
+    private static final long TIMEOUT_MILLIS = 2_000;
+
+    private final Map<String, WorkerChannel> sessions = new ConcurrentHashMap<>();
+    private final Map<Key, CompletableFuture<Report>> open = new ConcurrentHashMap<>();
+    private final AtomicLong ids = new AtomicLong();
+
+    private record Key(WorkerChannel session, long id) {}
+
+    void attached(String worker, WorkerChannel session) {
+        sessions.put(worker, session);
+    }
+
+    void detached(WorkerChannel session) {
+        sessions.values().removeIf(session::equals);
+    }
+
+    /** Takes a report that holds the answer to a query, and nothing else. */
+    void answered(WorkerChannel session, Report report) {
+        long id = report.hasLogAnswer()
+                ? report.getLogAnswer().getId()
+                : report.getStorageAnswer().getId();
+        CompletableFuture<Report> asked = open.get(new Key(session, id));
+        if (asked != null) {
+            asked.complete(report);
+        }
+    }
+
+    /** The answers that come in time, by worker; together they have about a megabyte at most. Never fails. */
+    CompletableFuture<Map<String, LogAnswer>> ask(Set<String> workers, LogQuery.Builder query) {
+        query.setId(ids.incrementAndGet())
+                .setMostBytes(ANSWER_BYTES / Math.max(1, Math.min(workers.size(), WORKERS_ASKED)));
+        return ask(
+                workers,
+                query.getId(),
+                LeaderMessage.newBuilder().setLogQuery(query).build(),
+                Report::getLogAnswer);
+    }
+
+    /** Returns the answers about storage that come in time, by worker. Never fails. */
+    CompletableFuture<Map<String, StorageAnswer>> ask(Set<String> workers, StorageQuery query) {
+        long id = ids.incrementAndGet();
+        LeaderMessage message = LeaderMessage.newBuilder()
+                .setStorageQuery(query.toBuilder().setId(id))
+                .build();
+        return ask(workers, id, message, Report::getStorageAnswer);
+    }
+
+    private <A> CompletableFuture<Map<String, A>> ask(
+            Set<String> workers, long id, LeaderMessage query, Function<Report, A> answerIn) {
+        Map<String, A> answers = new ConcurrentSkipListMap<>();
+        List<CompletableFuture<?>> all = new ArrayList<>();
+        for (String worker : workers) {
+            WorkerChannel session = sessions.get(worker);
+            if (session != null && session.isReady() && all.size() < WORKERS_ASKED && open.size() < OPEN_MAX) {
+                Key key = new Key(session, id);
+                CompletableFuture<Report> answer = new CompletableFuture<>();
+                open.put(key, answer);
+                all.add(answer.orTimeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                        .thenAccept(report -> answers.put(worker, answerIn.apply(report)))
+                        .handle((done, late) -> open.remove(key) != null));
+                session.send(query);
+            }
+        }
+        // Not on the thread that reads from the network.
+        return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new)).thenApplyAsync(done -> answers);
+    }
+
+    /** For the leader's loop: what somebody has read of a running attempt is kept if its worker is lost the moment after. */
+    static Report asTails(LogAnswer answer) {
+        Report.Builder report = Report.newBuilder();
+        answer.getLogsList()
+                .forEach(end -> report.addLogsBuilder()
+                        .setAttempt(end.getAttempt())
+                        .setText(Limits.truncateStart(end.getText(), Limits.LOST_LOG_LENGTH)));
+        return report.build();
+    }
+}

@@ -1,0 +1,330 @@
+package dev.jangada.master.grpc.service;
+
+import dev.jangada.core.Generations;
+import dev.jangada.master.grpc.Authorization;
+import dev.jangada.master.grpc.RequestGuard;
+import dev.jangada.master.grpc.Responses;
+import dev.jangada.master.grpc.peer.PeerCalls;
+import dev.jangada.master.grpc.transfer.ArtifactTransfers;
+import dev.jangada.master.leader.LeaderSession;
+import dev.jangada.master.leader.WorkerChannel;
+import dev.jangada.master.replication.AppliedCore;
+import dev.jangada.master.replication.Leadership;
+import dev.jangada.protocol.Errors;
+import dev.jangada.protocol.v1.ArtifactChunk;
+import dev.jangada.protocol.v1.ErrorCode;
+import dev.jangada.protocol.v1.ErrorDetail;
+import dev.jangada.protocol.v1.FetchArtifactRequest;
+import dev.jangada.protocol.v1.Hello;
+import dev.jangada.protocol.v1.LeaderMessage;
+import dev.jangada.protocol.v1.MasterAddress;
+import dev.jangada.protocol.v1.WorkerGrpc;
+import dev.jangada.protocol.v1.WorkerMessage;
+import dev.jangada.security.Identity;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The workers' side of the API port. Thread-safe. */
+public final class WorkerService extends WorkerGrpc.WorkerImplBase implements AutoCloseable {
+    private final RequestGuard guard;
+    private final ArtifactTransfers artifacts;
+    private final PeerCalls peers;
+    private final Set<WorkerStream> streams = ConcurrentHashMap.newKeySet();
+    private final PendingRegistrations waiting;
+    private final WorkerQueries logs = new WorkerQueries();
+    private final Set<SessionRelay> relays = ConcurrentHashMap.newKeySet();
+
+    public WorkerService(RequestGuard guard, ArtifactTransfers artifacts, PeerCalls peers) {
+        this.guard = guard;
+        this.peers = peers;
+        this.artifacts = artifacts;
+        this.waiting = new PendingRegistrations(guard, PendingRegistrations.TIMEOUT);
+    }
+
+    /** Answers the workers that wait for a leader, and keeps nobody waiting any more. */
+    @Override
+    public void close() {
+        waiting.close();
+        relays.forEach(SessionRelay::close);
+    }
+
+    /** The way to the logs of attached workers. */
+    public WorkerQueries logs() {
+        return logs;
+    }
+
+    @Override
+    public StreamObserver<WorkerMessage> session(StreamObserver<LeaderMessage> responses) {
+        ServerCallStreamObserver<LeaderMessage> call = (ServerCallStreamObserver<LeaderMessage>) responses;
+        WorkerStream stream = new WorkerStream(call);
+        call.disableAutoRequest();
+        call.setOnReadyHandler(stream::ready);
+        call.setOnCancelHandler(stream::hungUp);
+        call.request(WorkerChannel.MESSAGES_AHEAD);
+        streams.add(stream);
+        return stream;
+    }
+
+    /** Tells the workers of this leader who the masters are: the next leader may be one that they have not heard of. */
+    public void tellMasters() {
+        List<MasterAddress> masters = guard.core().leadership().masters().stream()
+                .map(master -> MasterAddress.newBuilder()
+                        .setId(master.id())
+                        .setApiAddress(master.apiAddress())
+                        .build())
+                .toList();
+        streams.forEach(stream -> stream.tell(masters));
+    }
+
+    @Override
+    public void fetchArtifact(FetchArtifactRequest request, StreamObserver<ArtifactChunk> call) {
+        try {
+            guard.checkCluster(request.getClusterId());
+        } catch (RuntimeException e) {
+            call.onError(Responses.status(guard, e));
+            return;
+        }
+        artifacts.send(request.getDigest(), (ServerCallStreamObserver<ArtifactChunk>) call);
+    }
+
+    /**
+     * One stream. What comes in is passed on to the leader's loop; what goes out comes from it. The lock is for the end
+     * of the stream, which either side may bring about.
+     */
+    private final class WorkerStream implements StreamObserver<WorkerMessage>, WorkerChannel, SessionRelay.Worker {
+        private final ServerCallStreamObserver<LeaderMessage> call;
+        private volatile @Nullable LeaderSession leader;
+        private volatile @Nullable SessionRelay relay;
+        private boolean isOver;
+        private String name = "";
+        private final Optional<Identity> caller = Authorization.caller();
+
+        private WorkerStream(ServerCallStreamObserver<LeaderMessage> call) {
+            this.call = call;
+        }
+
+        @Override
+        public void onNext(WorkerMessage message) {
+            SessionRelay relayed = relay;
+            if (relayed != null) {
+                relayed.fromWorker(message);
+                return;
+            }
+            LeaderSession session = leader;
+            if (message.getPing() && session != null) {
+                // Answered here, because a leader whose loop is busy has not failed.
+                forward(LeaderMessage.newBuilder()
+                        .setTerm(session.term())
+                        .setPong(true)
+                        .build());
+            }
+            switch (message.getMessageCase()) {
+                case HELLO -> greet(message.getHello(), session);
+                case REPORT -> {
+                    if (session == null) {
+                        refuse(Errors.detail(ErrorCode.INVALID, "a worker says Hello before it reports"));
+                    } else if (message.getReport().hasStorageAnswer()) {
+                        logs.answered(this, message.getReport());
+                        receiveNext(); // The leader's loop never sees this message, so it would not ask for the next.
+                    } else if (message.getReport().hasLogAnswer()) {
+                        logs.answered(this, message.getReport());
+                        session.reportReceived(
+                                this, WorkerQueries.asTails(message.getReport().getLogAnswer()));
+                    } else {
+                        session.reportReceived(this, message.getReport());
+                    }
+                }
+                case MESSAGE_NOT_SET -> refuse(Errors.detail(ErrorCode.INVALID, "a worker sent an empty message"));
+            }
+        }
+
+        private void greet(Hello hello, @Nullable LeaderSession session) {
+            if (caller.isPresent() && !caller.get().isWorker(hello.getWorker())) {
+                refuse(Errors.detail(
+                        ErrorCode.FORBIDDEN,
+                        "the certificate of " + caller.get() + " is not that of worker " + hello.getWorker()));
+                return;
+            }
+            if (session != null) {
+                session.helloReceived(this, hello);
+                return;
+            }
+            String cluster = hello.getClusterId();
+            if (!cluster.isEmpty() && !cluster.equals(guard.clusterId())) {
+                refuse(guard.wrongCluster(cluster));
+            } else {
+                long since = System.nanoTime();
+                waiting.answer(hello.getLastTerm(), () -> answer(hello, since));
+            }
+        }
+
+        /** The stream may have ended while the worker waited: the lock keeps its end from overtaking the Hello. */
+        private synchronized void answer(Hello hello, long sinceNanos) {
+            if (isOver) {
+                return;
+            }
+            Optional<LeaderSession> current = guard.currentLeadership().session();
+            if (current.isEmpty()) {
+                relayOrRedirect(hello, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNanos));
+            } else if (Long.compareUnsigned(hello.getLastTerm(), current.get().term()) > 0) {
+                refuse(Errors.detail(
+                        ErrorCode.NOT_READY,
+                        "the worker has seen term " + hello.getLastTerm() + ", and this master knows of term "
+                                + current.get().term() + " only: try again in a moment"));
+            } else if (sameGeneration(hello, current.get()) && loss(hello).isPresent()) {
+                // What it has seen in an earlier generation was given up when this one began.
+                refuse(loss(hello).get());
+            } else {
+                leader = current.get();
+                name = hello.getWorker();
+                current.get().helloReceived(this, hello);
+            }
+        }
+
+        private void relayOrRedirect(Hello hello, long waitedMillis) {
+            ErrorDetail redirect = guard.notLeader();
+            Leadership here = guard.core().leadership();
+            if (!hello.getUnreachableMastersList().contains(redirect.getLeaderAddress())
+                    || !PendingRegistrations.namesLeader(here, hello.getLastTerm(), waitedMillis)
+                    || relays.size() >= SessionRelay.MAX_RELAYS) {
+                refuse(redirect);
+                return;
+            }
+            SessionRelay opened = new SessionRelay(here.self(), peers.newChannel(redirect.getLeaderAddress()), this);
+            relays.add(opened);
+            opened.open(caller);
+            // Without the list, a master that no longer leads does not relay the session a second time.
+            opened.fromWorker(WorkerMessage.newBuilder()
+                    .setHello(hello.toBuilder().clearUnreachableMasters())
+                    .build());
+            relay = opened;
+        }
+
+        @Override
+        public synchronized void forward(LeaderMessage message) {
+            if (!isOver) {
+                call.onNext(message);
+            }
+        }
+
+        @Override
+        public synchronized void relayEnded(ErrorDetail why) {
+            forward(LeaderMessage.newBuilder().setRefused(why).build());
+            end();
+        }
+
+        private void closeRelay() {
+            SessionRelay relayed = relay;
+            if (relayed != null) {
+                relays.remove(relayed);
+                relayed.close();
+            }
+        }
+
+        private boolean sameGeneration(Hello hello, LeaderSession session) {
+            return Generations.of(hello.getLastTerm()) == Generations.of(session.term());
+        }
+
+        private Optional<ErrorDetail> loss(Hello hello) {
+            return guard.dataLoss("worker " + hello.getWorker(), hello.getSeenTerm(), hello.getSeenIndex());
+        }
+
+        private void tell(List<MasterAddress> masters) {
+            LeaderSession session = leader;
+            if (session != null) {
+                send(LeaderMessage.newBuilder()
+                        .setTerm(session.term())
+                        .addAllMasters(masters)
+                        .build());
+            }
+        }
+
+        private void ready() {
+            LeaderSession session = leader;
+            if (session != null) {
+                session.writable(this);
+            }
+            SessionRelay relayed = relay;
+            if (relayed != null) {
+                relayed.readLeaderIfRoom();
+            }
+        }
+
+        private void hungUp() {
+            synchronized (this) {
+                isOver = true;
+            }
+            streams.remove(this);
+            logs.detached(this);
+            closeRelay();
+            LeaderSession session = leader;
+            if (session != null) {
+                session.streamClosed(this);
+            }
+        }
+
+        @Override
+        public void onError(Throwable cause) {
+            hungUp();
+        }
+
+        @Override
+        public void onCompleted() {
+            end();
+            hungUp();
+        }
+
+        @Override
+        public boolean isReady() {
+            return call.isReady();
+        }
+
+        @Override
+        public synchronized void send(LeaderMessage message) {
+            if (!isOver) {
+                // Whatever the message acknowledges was applied before it was made.
+                if (message.hasWelcome()) {
+                    logs.attached(name, this);
+                }
+                AppliedCore.LogPosition place = guard.core().applied();
+                call.onNext(message.toBuilder()
+                        .setIndex(Math.max(0, place.index()))
+                        .setIndexTerm(place.term())
+                        .build());
+            }
+        }
+
+        @Override
+        public void receiveNext() {
+            call.request(1);
+        }
+
+        @Override
+        public synchronized void refuse(ErrorDetail why) {
+            guard.refusals().refused("a worker's session", why);
+            LeaderSession session = leader;
+            send(LeaderMessage.newBuilder()
+                    .setTerm(session == null ? 0 : session.term())
+                    .setRefused(why)
+                    .build());
+            end();
+        }
+
+        @Override
+        public synchronized void end() {
+            if (!isOver) {
+                isOver = true;
+                streams.remove(this);
+                logs.detached(this);
+                closeRelay();
+                call.onCompleted();
+            }
+        }
+    }
+}

@@ -1,0 +1,274 @@
+package dev.jangada.master.leader;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.AttemptId;
+import dev.jangada.core.Limits;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.LogTail;
+import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.policy.Availability;
+import dev.jangada.core.policy.Exclusion;
+import dev.jangada.core.policy.Liveness;
+import dev.jangada.core.policy.Placement;
+import dev.jangada.core.policy.QueueDepth;
+import dev.jangada.core.policy.Retention;
+import dev.jangada.core.policy.Speculation;
+import dev.jangada.core.policy.StallDetector;
+import dev.jangada.core.policy.Timeouts;
+import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.Worker;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+
+/**
+ * Asks the policies what to propose, with what the leader knows beside the state and what is on its way. Owned by the
+ * leader's loop; {@link #atTick} and {@link #place} run under the lock of the state.
+ */
+final class Scheduler implements WorkerReports.Listener {
+    /** So many attempts of a lost worker keep their last words; a job remembers no more. */
+    private static final int LOGS_KEPT = Limits.RECENT_FAILURES;
+
+    /** How many attempts a plan places; there may be more to place after one that does. */
+    static final int MAX_ASSIGNMENTS_PER_ROUND = 1_024;
+
+    private static final int MAX_FORGOTTEN_PER_CLEANUP = 100;
+    private static final int TICKS_PER_CLEANUP = 5;
+    /** Attempts are given seconds at least: to look at thousands with every tick costs more than their heartbeats. */
+    private static final int TICKS_PER_ATTEMPT_CHECK = 5;
+
+    private static final double WEIGHT_OF_LAST_RUN = 0.1;
+
+    private final PendingCommands pendingCommands;
+    private final SoftState soft;
+    private final WorkerSessions sessions;
+    private final WorkerHealth health;
+    private final StallDetector stalls = new StallDetector();
+    private final AttemptActivityTracker activityTracker;
+    private final LongSupplier clock;
+    private final LongSupplier wallClock;
+    private final Liveness liveness;
+    private final long leaseMillis;
+    private final long tickMillis;
+    private final Map<JobId, Map<TaskKind, Double>> meanRunMillis = new HashMap<>();
+    private Exclusion exclusion = Exclusion.NONE;
+    /** What {@link #exclusion} was computed with. */
+    private Availability availability = Availability.ALL;
+
+    private long fencingSuspendedUntil;
+    private long cutOffUntil = Long.MIN_VALUE;
+    private long lastTickMillis;
+    private int ticks;
+
+    Scheduler(
+            long term,
+            LeaderContext context,
+            PendingCommands pendingCommands,
+            SoftState soft,
+            WorkerSessions sessions,
+            WorkerHealth health) {
+        LeaderSettings settings = context.settings();
+        this.pendingCommands = pendingCommands;
+        this.soft = soft;
+        this.sessions = sessions;
+        this.health = health;
+        this.activityTracker = new AttemptActivityTracker(term, soft);
+        this.clock = context.clock();
+        this.wallClock = context.wallClock();
+        this.leaseMillis = settings.lease().toMillis();
+        this.tickMillis = settings.tick().toMillis();
+        this.liveness = new Liveness(leaseMillis, settings.detachedGrace().toMillis());
+        this.fencingSuspendedUntil = soft.readyAtMillis() + leaseMillis;
+        this.lastTickMillis = soft.readyAtMillis();
+    }
+
+    /** Notes that a worker was heard, so this leader is not cut off from all of them. */
+    void heardWorker() {
+        cutOffUntil = Long.MIN_VALUE;
+    }
+
+    /** What the passing of time asks for: fences, backups, timeouts, and dropping what is old. */
+    List<Command> atTick(ClusterState state, long nowMillis) {
+        if (nowMillis - lastTickMillis > Math.max(2 * tickMillis, leaseMillis / 4)) {
+            // This process stood still; workers may have reported all the while.
+            fencingSuspendedUntil = Math.max(fencingSuspendedUntil, nowMillis + leaseMillis);
+        }
+        lastTickMillis = nowMillis;
+        Map<WorkerId, Liveness.LastContact> seen = new HashMap<>();
+        Set<WorkerId> connected = sessions.connected();
+        for (Worker worker : state.workers()) {
+            soft.contact(worker.id())
+                    .ifPresent(contact -> seen.put(
+                            worker.id(),
+                            new Liveness.LastContact(contact.heardMillis(), connected.contains(worker.id()))));
+        }
+        // Once begun, the wait outlasts the silent streams, which gRPC's keep-alive ends after 15 s.
+        if (nowMillis >= cutOffUntil && liveness.isLeaderCutOff(state, seen, nowMillis)) {
+            cutOffUntil = nowMillis + liveness.maxCutOffMillis();
+        }
+        if (nowMillis < cutOffUntil) {
+            fencingSuspendedUntil = nowMillis + leaseMillis;
+        }
+        List<Command> wanted = new ArrayList<>();
+        for (Command.FenceWorker fence : liveness.overdue(state, seen, fencingSuspendedUntil, nowMillis)) {
+            wanted.add(new Command.FenceWorker(fence.worker(), fence.reason(), logsOf(state, fence.worker())));
+        }
+        wanted.addAll(Timeouts.expiredJobs(state, wallClock.getAsLong()));
+        if (ticks % TICKS_PER_ATTEMPT_CHECK == 0) {
+            checkAttempts(state, nowMillis, wanted);
+        }
+        if (ticks++ % TICKS_PER_CLEANUP == 0) {
+            meanRunMillis
+                    .keySet()
+                    .removeIf(job -> state.job(job).map(Job::isEnded).orElse(true));
+            Retention.DEFAULT.expired(state, wallClock.getAsLong()).stream()
+                    .limit(MAX_FORGOTTEN_PER_CLEANUP)
+                    .forEach(wanted::add);
+            forgetWorkers(state, nowMillis, wanted);
+        }
+        wanted.removeIf(pendingCommands::isProposed);
+        return wanted;
+    }
+
+    private void forgetWorkers(ClusterState state, long nowMillis, List<Command> wanted) {
+        if (nowMillis >= fencingSuspendedUntil) { // until then, a drained worker may be looking for this leader
+            Retention.departed(state, soft::isAttached, wallClock.getAsLong()).stream()
+                    .limit(MAX_FORGOTTEN_PER_CLEANUP)
+                    .forEach(wanted::add);
+        }
+        soft.dropContacts(worker -> state.worker(worker).isEmpty(), nowMillis - leaseMillis);
+    }
+
+    private void checkAttempts(ClusterState state, long nowMillis, List<Command> wanted) {
+        activityTracker.update(state, nowMillis);
+        for (Command.TimeOutAttempt silent : Timeouts.timedOutAttempts(state, activityTracker)) {
+            String log = soft.log(silent.attempt());
+            wanted.add(new Command.TimeOutAttempt(silent.attempt(), silent.worker(), silent.silentMillis(), log));
+        }
+        soft.stalled(stalls.findStalls(state, nowMillis));
+        health.update(state);
+        updateExclusion(state);
+        availability.releases(state).stream()
+                .filter(release -> !pendingCommands.isEnding(release.attempt()))
+                .limit(MAX_ASSIGNMENTS_PER_ROUND)
+                .forEach(wanted::add);
+        wanted.addAll(speculate(state));
+    }
+
+    private void updateExclusion(ClusterState state) {
+        availability = health.availability(state);
+        exclusion = Exclusion.of(state, wallClock.getAsLong(), availability);
+    }
+
+    /** What the attempts of a worker that is about to be fenced printed last, as far as it was heard. */
+    private List<LogTail> logsOf(ClusterState state, WorkerRef worker) {
+        List<LogTail> logs = new ArrayList<>();
+        state.trusted(worker).ifPresent(known -> {
+            for (Attempt attempt : known.liveById()) {
+                String text = soft.log(attempt.id());
+                if (!text.isEmpty() && logs.size() < LOGS_KEPT) {
+                    logs.add(new LogTail(attempt.id(), text));
+                }
+            }
+        });
+        return logs;
+    }
+
+    /** Backups take free slots only, never places in a queue. */
+    private List<Command.AssignAttempt> speculate(ClusterState state) {
+        List<Placement.FreeCapacity> spare = new ArrayList<>();
+        for (WorkerSession session : sessions.registered()) {
+            WorkerRef ref = session.ref().orElseThrow();
+            Optional<Worker> worker = state.trusted(ref).filter(known -> known.state() == WorkerState.ACTIVE);
+            if (worker.isPresent()) {
+                int free = worker.get().profile().slots() - pendingCommands.heldBy(worker.get(), state);
+                spare.add(new Placement.FreeCapacity(ref, Math.max(0, free)));
+            }
+        }
+        return Speculation.speculativeAttempts(
+                state, spare, readyTasks(state), activityTracker, pendingCommands.assigning(), exclusion);
+    }
+
+    private static int readyTasks(ClusterState state) {
+        int ready = 0;
+        for (Job job : state.liveJobs()) {
+            for (Stage stage : job.stages()) {
+                ready += stage.count(TaskState.READY);
+            }
+        }
+        return ready;
+    }
+
+    /** Which ready tasks go to which attached workers. */
+    List<Command> place(ClusterState state) {
+        if (readyTasks(state) == 0) {
+            return List.of();
+        }
+        if (!health.availability(state).unavailable().equals(availability.unavailable())) {
+            updateExclusion(state);
+        }
+        List<Placement.FreeCapacity> open = new ArrayList<>();
+        double runMillis = runMillisOfReady(state);
+        for (WorkerSession session : sessions.registered()) {
+            WorkerRef ref = session.ref().orElseThrow();
+            Worker worker = state.trusted(ref).orElse(null);
+            if (worker == null) {
+                continue;
+            }
+            int places = QueueDepth.capacity(worker.profile().slots(), runMillis);
+            int free = places - pendingCommands.heldBy(worker, state);
+            if (free > 0) {
+                open.add(new Placement.FreeCapacity(ref, free));
+            }
+        }
+        return open.isEmpty()
+                ? List.of()
+                : List.copyOf(Placement.assign(
+                        state,
+                        open,
+                        pendingCommands.assigning(),
+                        MAX_ASSIGNMENTS_PER_ROUND,
+                        wallClock.getAsLong(),
+                        exclusion));
+    }
+
+    @Override
+    public void progressed(AttemptId attempt, double fraction) {
+        activityTracker.sign(attempt, fraction, clock.getAsLong());
+    }
+
+    @Override
+    public void ran(AttemptId attempt, long runMillis) {
+        meanRunMillis
+                .computeIfAbsent(attempt.task().job(), job -> new HashMap<>())
+                .merge(
+                        attempt.task().kind(),
+                        (double) runMillis,
+                        (mean, last) -> mean + WEIGHT_OF_LAST_RUN * (last - mean));
+    }
+
+    /** The longest mean of a stage with ready tasks; NaN if one is not known, for a queue of long tasks does harm. */
+    private double runMillisOfReady(ClusterState state) {
+        double longest = 0;
+        for (Job job : state.liveJobs()) {
+            Map<TaskKind, Double> means = meanRunMillis.getOrDefault(job.id(), Map.of());
+            for (Stage stage : job.stages()) {
+                if (stage.count(TaskState.READY) > 0) {
+                    longest = Math.max(longest, means.getOrDefault(stage.kind(), Double.NaN));
+                }
+            }
+        }
+        return longest;
+    }
+}

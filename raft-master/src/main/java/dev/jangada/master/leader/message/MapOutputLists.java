@@ -1,0 +1,121 @@
+package dev.jangada.master.leader.message;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Task;
+import dev.jangada.core.state.Worker;
+import dev.jangada.core.value.MapOutputChange;
+import dev.jangada.master.codec.IdCodec;
+import dev.jangada.protocol.HeldOutputsCodec;
+import dev.jangada.protocol.v1.HeldOutputs;
+import dev.jangada.protocol.v1.MapOutputs;
+import dev.jangada.protocol.v1.WorkerLocation;
+import dev.jangada.protocol.v1.WorkerToken;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Lists of map outputs as messages. Each is made once for all workers that are told in one round: when the reduces of a
+ * large job begin, a thousand workers need the same long list at once. Used under the lock of the state, and dropped with
+ * it.
+ */
+public final class MapOutputLists {
+    /** About 200 KB, so that one message does for most jobs. */
+    private static final int MAX_OUTPUTS_PER_MESSAGE = 100_000;
+
+    private final ClusterState state;
+    private final Map<Since, List<MapOutputs>> lists = new HashMap<>();
+    private final Map<WorkerToken, WorkerLocation> locations = new HashMap<>();
+
+    private record Since(JobId job, long version) {}
+
+    public MapOutputLists(ClusterState state) {
+        this.state = state;
+    }
+
+    /**
+     * Tells what changed in a job's map outputs after {@code version}.
+     *
+     * @param located workers whose location the reader knows; those told here are added
+     */
+    public void tell(Job job, long version, Set<WorkerToken> located, DirectiveBuilder out) {
+        for (MapOutputs list : lists.computeIfAbsent(new Since(job.id(), version), since -> make(job, version))) {
+            List<WorkerLocation> unknown = new ArrayList<>();
+            for (HeldOutputs held : list.getHeldList()) {
+                WorkerLocation location = locations.get(held.getHolder());
+                if (location != null && located.add(held.getHolder())) {
+                    unknown.add(location);
+                }
+            }
+            out.mapOutputs(
+                    unknown.isEmpty()
+                            ? list
+                            : list.toBuilder().addAllWorkers(unknown).build());
+        }
+    }
+
+    private List<MapOutputs> make(Job job, long version) {
+        List<MapOutputChange> changes = job.mapOutputsSince(version);
+        List<MapOutputs> all = new ArrayList<>();
+        long known = version;
+        int at = 0;
+        do {
+            List<MapOutputChange> some = changes.subList(at, Math.min(changes.size(), at + MAX_OUTPUTS_PER_MESSAGE));
+            at += some.size();
+            long upTo = at == changes.size() ? job.mapOutputsVersion() : lastChange(job, some.get(some.size() - 1));
+            all.add(make(some)
+                    .setJob(job.id().value())
+                    .setFromVersion(known)
+                    .setToVersion(upTo)
+                    .build());
+            known = upTo;
+        } while (at < changes.size());
+        return all;
+    }
+
+    private MapOutputs.Builder make(List<MapOutputChange> changes) {
+        MapOutputs.Builder list = MapOutputs.newBuilder();
+        Map<WorkerRef, HeldOutputsCodec.Encoder> held = new LinkedHashMap<>();
+        List<MapOutputChange> byMap = new ArrayList<>(changes);
+        byMap.sort(Comparator.comparingInt(MapOutputChange::map));
+        for (MapOutputChange change : byMap) {
+            if (change.lost()) {
+                list.addLost(change.map());
+            } else {
+                held.computeIfAbsent(change.worker(), this::packer).add(change.map(), change.attempt());
+            }
+        }
+        held.values().forEach(packer -> list.addHeld(packer.encode()));
+        return list;
+    }
+
+    private HeldOutputsCodec.Encoder packer(WorkerRef holder) {
+        WorkerToken token = IdCodec.encode(holder);
+        state.trusted(holder).ifPresent(worker -> locations.putIfAbsent(token, locate(token, worker)));
+        return new HeldOutputsCodec.Encoder(token);
+    }
+
+    private static long lastChange(Job job, MapOutputChange change) {
+        return job.stage(TaskKind.MAP)
+                .flatMap(maps -> maps.task(change.map()))
+                .map(Task::lastChange)
+                .orElseThrow();
+    }
+
+    static WorkerLocation locate(WorkerToken token, Worker worker) {
+        return WorkerLocation.newBuilder()
+                .setWorker(token)
+                .setAddress(worker.profile().address())
+                .setMachine(worker.profile().machine())
+                .setDirectory(worker.profile().directory())
+                .build();
+    }
+}

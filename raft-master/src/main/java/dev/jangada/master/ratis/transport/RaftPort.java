@@ -1,0 +1,138 @@
+package dev.jangada.master.ratis.transport;
+
+import dev.jangada.protocol.ConnectionCounter;
+import dev.jangada.protocol.RefusalCounter;
+import dev.jangada.security.Credentials;
+import dev.jangada.security.Role;
+import dev.jangada.security.Security;
+import dev.jangada.security.Tls;
+import java.net.InetSocketAddress;
+import java.util.EnumSet;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.GrpcTlsConfig;
+import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.apache.ratis.thirdparty.io.netty.channel.Channel;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
+import org.apache.ratis.thirdparty.io.netty.channel.ServerChannel;
+import org.apache.ratis.thirdparty.io.netty.channel.epoll.Epoll;
+import org.apache.ratis.thirdparty.io.netty.channel.epoll.EpollServerSocketChannel;
+import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioServerSocketChannel;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.ApplicationProtocolConfig;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.ClientAuth;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.IdentityCipherSuiteFilter;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.JdkSslContext;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
+
+/** Filters the messages of other masters before the raft library sees them. */
+public final class RaftPort implements GrpcServices.Customizer {
+    /**
+     * A connection is given up by then, once nothing runs on it: only with a new one is the name looked up again. Streams
+     * that are under way may go on for as long as they like.
+     */
+    private static final long CONNECTION_SECONDS = 5;
+
+    /** A leader has two streams to a follower, and asks for votes and elections beside them. */
+    private static final int MAX_CALLS_PER_CONNECTION = 100;
+
+    private static final int HANDSHAKE_SECONDS = 10;
+
+    private final RaftPeerId self;
+    private final Security security;
+    private final RefusalCounter refusals;
+    private final AtomicAppends appends = new AtomicAppends();
+
+    public RaftPort(RaftPeerId self, Security security, RefusalCounter refusals) {
+        this.security = security;
+        this.refusals = refusals;
+        this.self = self;
+    }
+
+    /** For the raft library, so that it has this port. */
+    public Parameters parameters() {
+        Parameters parameters = new Parameters();
+        GrpcConfigKeys.Server.setServicesCustomizer(parameters, this);
+        // The JDK's TLS: Ratis's own is native code, which it unpacks where that may not be run.
+        security.credentials()
+                .ifPresent(own -> GrpcConfigKeys.TLS.setConf(
+                        parameters,
+                        GrpcTlsConfig.newBuilder()
+                                .setKeyManager(Tls.showing(own))
+                                .setTrustManager(Tls.trusting(own, Role.MASTER))
+                                .setSslProvider(SslProvider.JDK)
+                                .setProtocols(Tls.VERSION)
+                                .setCipherSuites(Tls.CIPHERS)
+                                .setMutualTls(true)
+                                .build()));
+        return parameters;
+    }
+
+    /** From now on, appends to this replica are guarded; it is not known yet when the port is made. */
+    public void guard(RaftServer.Division division) {
+        appends.guard(division);
+    }
+
+    @Override
+    public NettyServerBuilder customize(NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
+        security.credentials().ifPresent(own -> builder.sslContext(serverContext(own)));
+        return builder.channelFactory(this::listener)
+                .handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS)
+                .intercept(appends)
+                .intercept(new CommitIndexLimiter())
+                .intercept(new MisroutedMessageFilter(self))
+                .intercept(new RaftServiceFilter(self, security, refusals)) // the last one is asked first
+                .maxConcurrentCallsPerConnection(MAX_CALLS_PER_CONNECTION)
+                .maxConnectionAge(CONNECTION_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** Bounds the connections before any has cost a handshake. It is of the kind that Ratis chooses for its event loops. */
+    private ServerChannel listener() {
+        ConnectionCounter connections = new ConnectionCounter("raft", refusals);
+        ServerChannel listener = Epoll.isAvailable() ? new EpollServerSocketChannel() : new NioServerSocketChannel();
+        listener.pipeline().addFirst(new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelRead(ChannelHandlerContext context, Object accepted) {
+                Channel connection = (Channel) accepted;
+                if (connection.remoteAddress() instanceof InetSocketAddress from
+                        && connections.opened(from.getAddress()).isEmpty()) {
+                    // It has no event loop yet, on which a listener could run; a handler waits for one.
+                    connection.pipeline().addFirst(new ChannelInboundHandlerAdapter() {
+                        @Override
+                        public void channelUnregistered(ChannelHandlerContext ended) {
+                            connections.closed(from.getAddress());
+                            ended.fireChannelUnregistered();
+                        }
+                    });
+                    context.fireChannelRead(connection);
+                } else {
+                    connection.unsafe().closeForcibly();
+                }
+            }
+        });
+        return listener;
+    }
+
+    /** As at the API port, in Ratis's own copy of Netty; {@link RaftServiceFilter} verifies the callers. */
+    private static SslContext serverContext(Credentials own) {
+        ApplicationProtocolConfig http2 = new ApplicationProtocolConfig(
+                ApplicationProtocolConfig.Protocol.ALPN,
+                ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+                ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+                "h2");
+        return new JdkSslContext(
+                Tls.server(own, false),
+                false,
+                Tls.CIPHERS,
+                IdentityCipherSuiteFilter.INSTANCE,
+                http2,
+                ClientAuth.OPTIONAL,
+                new String[] {Tls.VERSION},
+                false);
+    }
+}

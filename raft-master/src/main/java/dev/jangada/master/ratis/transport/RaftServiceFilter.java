@@ -1,0 +1,65 @@
+package dev.jangada.master.ratis.transport;
+
+import dev.jangada.protocol.RefusalCounter;
+import dev.jangada.security.Access;
+import dev.jangada.security.Credentials;
+import dev.jangada.security.Security;
+import java.security.cert.CertificateException;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.thirdparty.io.grpc.Grpc;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+
+/**
+ * Refuses the services for clients and operators that the raft library offers at the raft port: whoever reached it could
+ * delete a master's log, change the group or append entries past the leader's loop. Masters need none of them, for they
+ * ask their own replica within the process. Decision 48.
+ */
+final class RaftServiceFilter implements ServerInterceptor {
+    private final RaftPeerId self;
+    private final Security security;
+    private final RefusalCounter refusals;
+
+    RaftServiceFilter(RaftPeerId self, Security security, RefusalCounter refusals) {
+        this.security = security;
+        this.refusals = refusals;
+        this.self = self;
+    }
+
+    @Override
+    public <Q, R> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+        Optional<String> stranger = security.credentials().flatMap(own -> refusal(own, call));
+        // An embedded master has no other masters.
+        if (stranger.isEmpty()
+                && security.secret().isEmpty()
+                && RaftServerProtocolServiceGrpc.SERVICE_NAME.equals(
+                        call.getMethodDescriptor().getServiceName())) {
+            return next.startCall(call, headers);
+        }
+        String message = "this is the raft port of master " + self
+                + ", and only masters talk to each other here: ask its API port, such as with 'jangada masters'";
+        refusals.refused(
+                "raft",
+                call.getMethodDescriptor().getBareMethodName() + " from "
+                        + call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) + ": " + stranger.orElse(message));
+        call.close(Status.PERMISSION_DENIED.withDescription(stranger.orElse(message)), new Metadata());
+        return new ServerCall.Listener<>() {};
+    }
+
+    private static Optional<String> refusal(Credentials own, ServerCall<?, ?> call) {
+        try {
+            return Access.refusal(
+                    own.verify(Objects.requireNonNull(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION))),
+                    Access.RAFT);
+        } catch (CertificateException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+}

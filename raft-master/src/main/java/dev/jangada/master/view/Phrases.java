@@ -1,0 +1,88 @@
+package dev.jangada.master.view;
+
+import dev.jangada.core.TaskId;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.value.Step;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Pieces of sentences. */
+public final class Phrases {
+    private static final int NAMED = 20;
+    private static final Pattern NUMBER = Pattern.compile("[0-9][0-9-]*");
+
+    private Phrases() {}
+
+    public static String task(TaskId task) {
+        String label = JobView.label(task.kind(), task.index());
+        return Step.first(task.job()).equals(task.job()) ? label : label + " of " + task.job();
+    }
+
+    public static String seconds(long millis) {
+        return String.format(Locale.ROOT, "%.2f s", millis / 1000.0);
+    }
+
+    /** How long nobody led; a leader that never heard of another, since it has just started, does not know. */
+    public static String outage(long millis) {
+        return millis == 0 ? "an unknown time (the master had just started)" : seconds(millis);
+    }
+
+    public static String count(long count, String noun) {
+        return count + " " + noun + (count == 1 ? "" : "s");
+    }
+
+    public static String maps(List<Integer> maps, int count) {
+        return list(maps.stream().map(map -> "map " + map).toList(), count);
+    }
+
+    /** The first of {@code names}, and how many of {@code count} are not named. */
+    public static String list(List<String> names, int count) {
+        String named = names.stream().limit(NAMED).collect(Collectors.joining(", "));
+        int more = count - Math.min(NAMED, names.size());
+        return more > 0 ? named + " and " + more + " more" : named;
+    }
+
+    /** Lists one or more names, such as "a, b and c". */
+    public static String and(List<String> names) {
+        int last = names.size() - 1;
+        return last < 1 || last >= NAMED
+                ? list(names, names.size())
+                : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
+    }
+
+    /** Begins a sentence with "Worker w1 was" or "Workers w1 and w2 were". */
+    public static String workersWere(List<String> ids) {
+        return ids.size() == 1 ? "Worker " + ids.get(0) + " was" : "Workers " + and(ids) + " were";
+    }
+
+    /** Returns {@code message} without its numbers. Messages that differ only in numbers are taken to have one cause. */
+    public static String pattern(String message) {
+        return NUMBER.matcher(message).replaceAll("#");
+    }
+
+    /** A time in the unit that suits it. */
+    public static String duration(long millis) {
+        long seconds = Math.max(0, millis) / 1000;
+        if (seconds < 60) {
+            return millis < 1000 ? Math.max(0, millis) + " ms" : String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
+        }
+        return seconds < 3600
+                ? seconds / 60 + " min " + seconds % 60 + " s"
+                : seconds / 3600 + " h " + seconds % 3600 / 60 + " min";
+    }
+
+    public static String number(long number) {
+        return String.format(Locale.ROOT, "%,d", number);
+    }
+
+    public static String percent(long part, long all) {
+        return (long) (100.0 * part / Math.max(1, all)) + " %";
+    }
+
+    /** A job with name and submitter. */
+    public static String job(Job job) {
+        return job + " (" + job.spec().title() + ")";
+    }
+}

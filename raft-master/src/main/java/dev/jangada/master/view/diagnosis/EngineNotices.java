@@ -1,0 +1,49 @@
+package dev.jangada.master.view.diagnosis;
+
+import dev.jangada.core.AttemptId;
+import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.Stage;
+import dev.jangada.master.leader.SoftState;
+import dev.jangada.master.view.Phrases;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/** Finds what the engine itself has written into the logs of running attempts, such as that a key has very many values. */
+public final class EngineNotices {
+    /** Begins such lines. */
+    private static final String MARK = "jangada: ";
+
+    /** Is part of the notice of a key with very many values. */
+    static final String OF_KEY = "and one task gets them all";
+
+    private static final int MAX_NOTICES = 10;
+
+    private EngineNotices() {}
+
+    /** The last notice of each attempt. */
+    public static List<String> of(Collection<Stage> stages, SoftState soft) {
+        List<String> notices = new ArrayList<>();
+        for (Stage stage : stages) {
+            for (int i = 0; i < stage.size() && notices.size() < MAX_NOTICES; i++) {
+                if (stage.state(i) == TaskState.RUNNING) {
+                    stage.task(i).orElseThrow().attempts().stream()
+                            .filter(Attempt::isLive)
+                            .map(Attempt::id)
+                            .forEach(attempt -> add(attempt, soft, notices));
+                }
+            }
+        }
+        return notices;
+    }
+
+    private static void add(AttemptId attempt, SoftState soft, List<String> notices) {
+        soft.log(attempt)
+                .lines()
+                .filter(line -> line.startsWith(MARK))
+                .reduce((earlier, last) -> last)
+                .ifPresent(line ->
+                        notices.add("Of " + Phrases.task(attempt.task()) + ": " + line.substring(MARK.length()) + "."));
+    }
+}

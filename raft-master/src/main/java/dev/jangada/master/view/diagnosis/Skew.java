@@ -1,0 +1,144 @@
+package dev.jangada.master.view.diagnosis;
+
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.command.AttemptStatistics;
+import dev.jangada.core.command.EventKind;
+import dev.jangada.core.lifecycle.AttemptState;
+import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Stage;
+import dev.jangada.master.codec.IdCodec;
+import dev.jangada.master.leader.SoftState;
+import dev.jangada.master.view.AttemptsView;
+import dev.jangada.master.view.JobWithSteps;
+import dev.jangada.master.view.Phrases;
+import dev.jangada.master.view.Problems;
+import dev.jangada.protocol.v1.Problem;
+import dev.jangada.protocol.v1.StageSpread;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** Compares the finished tasks of a stage, and names the task and the key that stand out. */
+public final class Skew {
+    /** How many times the median of the others makes a task stand out. */
+    private static final int FACTOR = 3;
+
+    private static final long MIN_RECORDS = 1_000;
+    private static final long MIN_MILLIS = 1_000;
+
+    /** First tasks wait for the compiler for about as long. */
+    private static final long MIN_SLOW_MILLIS = 5_000;
+
+    private static final String REMEDY =
+            "More workers do not help: one task gets all values of a key. Add a combiner, filter"
+                    + " the key out, or spread it by a second component. The whole story:";
+
+    private Skew() {}
+
+    /** Those of the stages of a job that have two finished tasks or more. */
+    public static List<StageSpread> of(JobWithSteps job) {
+        return job.known().stream()
+                .flatMap(step -> Stream.of(TaskKind.MAP, TaskKind.REDUCE).flatMap(kind -> of(step, kind).stream()))
+                .toList();
+    }
+
+    /** That a hot key holds the job up, or did. */
+    static Optional<Problem> problem(Job job, ClusterState state, SoftState soft) {
+        Job step = JobWithSteps.of(job, state).step();
+        List<Stage> reduces = step.stage(TaskKind.REDUCE).stream().toList();
+        boolean wasHeldUp = reduces.stream()
+                .flatMap(AttemptsView::attempts)
+                .map(Attempt::statistics)
+                .anyMatch(ran -> !ran.hotKey().isEmpty() && ran.runMillis() >= MIN_MILLIS);
+        Optional<String> finding = wasHeldUp
+                ? of(step, TaskKind.REDUCE)
+                        .filter(spread -> standsOut(spread.getMostRecords(), spread.getMedianRecords(), MIN_RECORDS))
+                        .map(StageSpread::getSentence)
+                : EngineNotices.of(reduces, soft).stream()
+                        .filter(notice -> notice.contains(EngineNotices.OF_KEY))
+                        .findFirst();
+        return finding.map(message -> Problems.of(
+                EventKind.JOB_SKEWED,
+                "job/" + job,
+                Phrases.job(job) + (job.isEnded() ? " had" : " has") + " a hot key. " + message,
+                REMEDY,
+                "jangada jobs explain " + job));
+    }
+
+    private static Optional<StageSpread> of(Job step, TaskKind kind) {
+        List<Attempt> done = step.stage(kind).stream()
+                .flatMap(AttemptsView::attempts)
+                .filter(attempt -> attempt.state() == AttemptState.COMMITTED)
+                .toList();
+        if (done.size() < 2) {
+            return Optional.empty();
+        }
+        Spread records = Spread.of(done, attempt -> AttemptsView.records(step, attempt));
+        Spread millis = Spread.of(done, attempt -> attempt.endedMillis() - attempt.slotSinceMillis());
+        StageSpread.Builder spread = StageSpread.newBuilder()
+                .setStep(step.id().value())
+                .setStage(IdCodec.encode(kind))
+                .setTasks(done.size())
+                .setMedianMillis(millis.median)
+                .setLongestMillis(millis.most)
+                .setMedianRecords(records.median)
+                .setMostRecords(records.most)
+                .setAttempt(millis.top.toString());
+        String tasks = Phrases.number(done.size()) + " finished " + kind.name().toLowerCase(Locale.ROOT) + " tasks";
+        boolean isSlow = millis.standsOut(MIN_SLOW_MILLIS);
+        if (records.standsOut(MIN_RECORDS) && (kind == TaskKind.REDUCE || isSlow)) {
+            AttemptStatistics hot = records.top.statistics();
+            spread.setSkewed(true)
+                    .setAttempt(records.top.toString())
+                    .setSentence(name(records.top) + " read " + Phrases.percent(records.most, records.sum)
+                            + " of the records of " + tasks
+                            + (hot.hotKey().isEmpty()
+                                    ? ""
+                                    : "; the key " + hot.hotKey() + " alone has " + Phrases.number(hot.hotKeyValues())
+                                            + " values")
+                            + ".");
+        } else if (isSlow) {
+            spread.setSkewed(true)
+                    .setSentence(name(millis.top) + " took " + Phrases.duration(millis.most) + " where the median of "
+                            + tasks + " is " + Phrases.duration(millis.median)
+                            + ", without reading many more records. Perhaps its worker is slow, it waited for storage"
+                            + " or for other workers, or some records cost more.");
+        } else {
+            spread.setSentence("None of " + tasks + (step.steps().isLaterStep() ? " of " + step : "")
+                    + " stands out: the longest took " + Phrases.duration(millis.most) + ".");
+        }
+        return Optional.of(spread.build());
+    }
+
+    private static boolean standsOut(long limit, long median, long minimum) {
+        return limit - median >= minimum && limit / FACTOR >= median;
+    }
+
+    private static String name(Attempt attempt) {
+        return "Task " + Phrases.task(attempt.task().id()) + " on "
+                + attempt.worker().worker();
+    }
+
+    /** Holds the distribution of a measure; of two in the middle, the median is the lesser one. */
+    private record Spread(Attempt top, long most, long median, long sum) {
+        static Spread of(List<Attempt> attempts, ToLongFunction<Attempt> measure) {
+            long[] values = attempts.stream().mapToLong(measure).sorted().toArray();
+            return new Spread(
+                    Collections.max(attempts, Comparator.comparingLong(measure)),
+                    values[values.length - 1],
+                    values[(values.length - 1) / 2],
+                    Arrays.stream(values).sum());
+        }
+
+        boolean standsOut(long minimum) {
+            return Skew.standsOut(most, median, minimum);
+        }
+    }
+}

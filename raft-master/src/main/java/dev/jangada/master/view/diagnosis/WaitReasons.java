@@ -1,0 +1,163 @@
+package dev.jangada.master.view.diagnosis;
+
+import dev.jangada.core.command.EventKind;
+import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Worker;
+import dev.jangada.master.leader.SoftState;
+import dev.jangada.master.view.AttemptsView;
+import dev.jangada.master.view.JobWithSteps;
+import dev.jangada.master.view.Phrases;
+import dev.jangada.master.view.Problems;
+import dev.jangada.protocol.v1.Problem;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Explains why the tasks of jobs wait, and who has the slots instead. For one reading of the state. */
+public final class WaitReasons {
+    /** A job that has had no slot for longer is worth a look. */
+    private static final long TIMEOUT_MILLIS = 10_000;
+
+    private static final int HOLDERS_NAMED = 3;
+
+    private final ClusterState state;
+    private final SoftState soft;
+    private final long nowMillis;
+
+    /** Slots by the job that has them: a worker runs its attempts in the order in which it got them. */
+    private final Map<Job, Integer> holders = new LinkedHashMap<>();
+
+    public WaitReasons(ClusterState state, SoftState soft, long nowMillis) {
+        this.state = state;
+        this.soft = soft;
+        this.nowMillis = nowMillis;
+        for (Worker worker : state.workers()) {
+            worker.live().stream()
+                    .limit(worker.profile().slots())
+                    .flatMap(attempt -> state.job(attempt.id().task().job()).stream())
+                    .forEach(step -> holders.merge(state.firstStep(step), 1, Integer::sum));
+        }
+    }
+
+    public List<String> reasons(Job job) {
+        long ready = ready(job);
+        if (ready == 0) {
+            return List.of();
+        }
+        List<String> reasons = new ArrayList<>();
+        reasons.add("It has " + Phrases.count(ready, "task") + " ready to run, which wait: " + reason() + ".");
+        if (!others(job).isEmpty()) {
+            reasons.add(heldBy(others(job)));
+        }
+        return reasons;
+    }
+
+    /** With those that stand in the queue of a worker, if none of the job runs. */
+    private long ready(Job job) {
+        if (job.isEnded() || soft == SoftState.none()) {
+            return 0;
+        }
+        boolean runs = holders.containsKey(state.firstStep(job));
+        return JobWithSteps.of(job, state).stages().stream()
+                .mapToLong(stage -> (long) stage.count(TaskState.READY) + (runs ? 0 : stage.count(TaskState.RUNNING)))
+                .sum();
+    }
+
+    /** That the job has had no slot for a while, if that is so. */
+    Optional<Problem> problem(Job job) {
+        if (holders.containsKey(state.firstStep(job)) || ready(job) == 0) {
+            return Optional.empty();
+        }
+        Job step = JobWithSteps.of(job, state).step();
+        long since = step.stages().stream()
+                .flatMap(AttemptsView::attempts)
+                .mapToLong(Attempt::endedMillis)
+                .reduce(step.submittedMillis(), Math::max);
+        if (nowMillis - since < TIMEOUT_MILLIS) {
+            return Optional.empty();
+        }
+        List<Job> others = others(job);
+        if (hasFreeSlots()) {
+            return Optional.of(Problems.of(
+                    EventKind.JOB_WAITING,
+                    "job/" + job,
+                    Phrases.job(job) + " has tasks that are ready, and none that runs: " + reason() + ".",
+                    "More workers may not help. See whether workers are excluded, and why attempts have failed:",
+                    "jangada jobs explain " + job));
+        }
+        return Optional.of(Problems.of(
+                EventKind.JOB_WAITING,
+                "job/" + job,
+                Phrases.job(job) + " waits for a slot: " + reason() + "."
+                        + (others.isEmpty() ? "" : " " + heldBy(others)),
+                others.isEmpty()
+                        ? "Start a worker, or resume one:"
+                        : "It gets a slot when a task ends. Add a worker, or if it can't wait:",
+                others.isEmpty()
+                        ? "jangada workers list"
+                        : "jangada jobs cancel " + others.get(0)
+                                + (others.get(0).state().isStopping() ? " --force" : "")));
+    }
+
+    private boolean hasFreeSlots() {
+        return state.workers().stream()
+                .anyMatch(worker -> soft.availability().getsTasks(worker)
+                        && soft.isAttached(worker.id())
+                        && worker.live().size() < worker.profile().slots());
+    }
+
+    private List<Job> others(Job job) {
+        return holders.entrySet().stream()
+                .sorted(Map.Entry.<Job, Integer>comparingByValue().reversed())
+                .map(Map.Entry::getKey)
+                .filter(other -> !other.equals(job))
+                .toList();
+    }
+
+    private String heldBy(List<Job> others) {
+        List<String> named = others.stream()
+                .limit(HOLDERS_NAMED)
+                .map(other -> Phrases.job(other) + " has " + holders.get(other))
+                .toList();
+        return "Of the slots, " + Phrases.list(named, others.size()) + ".";
+    }
+
+    private String reason() {
+        int attached = 0;
+        int draining = 0;
+        int slots = 0;
+        int busy = 0;
+        for (Worker worker : state.workers()) {
+            if (!(worker.isTrusted() || worker.isDrained()) || !soft.isAttached(worker.id())) {
+                continue;
+            }
+            attached++;
+            if (worker.state() != WorkerState.ACTIVE) {
+                draining++;
+            } else if (soft.availability().getsTasks(worker)) {
+                slots += worker.profile().slots();
+                busy += Math.min(worker.live().size(), worker.profile().slots());
+            }
+        }
+        if (attached == 0) {
+            return "no worker is attached";
+        }
+        if (draining == attached) {
+            return draining == 1
+                    ? "the only worker is draining or drained"
+                    : "all " + draining + " workers are draining or drained";
+        }
+        if (slots == 0) {
+            return "every active worker has a full disk or is cut off";
+        }
+        return busy == slots
+                ? "all slots are busy: " + busy + " of " + slots
+                : "the leader has not assigned them, although " + (slots - busy) + " of " + slots + " slots are free";
+    }
+}

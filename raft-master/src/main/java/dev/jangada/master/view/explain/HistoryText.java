@@ -1,0 +1,127 @@
+package dev.jangada.master.view.explain;
+
+import dev.jangada.core.event.JobHistoryEvent;
+import dev.jangada.core.event.RetryReason;
+import dev.jangada.master.view.Phrases;
+import dev.jangada.protocol.v1.HistoryEntry;
+
+/** A job's history in sentences. */
+final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Line> {
+    private static final HistoryText TEXT = new HistoryText();
+
+    private HistoryText() {}
+
+    /** Holds the kind of an event, and a sentence. */
+    record Line(String kind, String text) {}
+
+    static HistoryEntry of(dev.jangada.core.event.HistoryEntry entry) {
+        Line line = entry.event().accept(TEXT);
+        return HistoryEntry.newBuilder()
+                .setAtMillis(entry.timeMillis())
+                .setTerm(entry.term())
+                .setIndex(entry.index())
+                .setKind(line.kind())
+                .setText(line.text())
+                .build();
+    }
+
+    @Override
+    public Line jobStateChanged(JobHistoryEvent.JobStateChanged event) {
+        String because = event.reason().isEmpty() ? "" : ": " + event.reason();
+        return new Line("JOB_STATE", "The job is " + event.to() + because + ".");
+    }
+
+    @Override
+    public Line leaderChanged(JobHistoryEvent.LeaderChanged event) {
+        return new Line(
+                "FAILOVER",
+                "Master " + event.leader() + " leads now; nobody led for " + Phrases.outage(event.outageMillis())
+                        + ".");
+    }
+
+    @Override
+    public Line speculationStarted(JobHistoryEvent.SpeculationStarted event) {
+        return new Line(
+                "BACKUP",
+                "Attempt " + event.attempt() + " starts on " + event.worker() + " beside the one that runs: "
+                        + event.reason() + ".");
+    }
+
+    @Override
+    public Line attemptEnded(JobHistoryEvent.AttemptEnded event) {
+        String kind = event.failure().map(failure -> " (" + failure + ")").orElse("");
+        return new Line(
+                "ATTEMPT_" + event.state(),
+                "Attempt " + event.attempt() + " on " + event.worker() + " is " + event.state() + kind + ": "
+                        + event.reason() + ".");
+    }
+
+    @Override
+    public Line outputsLost(JobHistoryEvent.OutputsLost event) {
+        return new Line(
+                "OUTPUT_LOST",
+                Phrases.count(event.count(), "finished map output") + " on " + event.holder()
+                        + " " + (event.count() == 1 ? "is" : "are") + " gone (" + event.cause() + "): "
+                        + Phrases.maps(event.maps(), event.count())
+                        + event.step().map(step -> " of " + step).orElse("") + ".");
+    }
+
+    @Override
+    public Line taskRequeued(JobHistoryEvent.TaskRequeued event) {
+        return new Line("TASK_AGAIN", Phrases.task(event.task()) + " is to run again: " + why(event.reason()) + ".");
+    }
+
+    @Override
+    public Line recordSkipped(JobHistoryEvent.RecordSkipped event) {
+        return new Line(
+                "RECORD_SKIPPED",
+                Phrases.task(event.task()) + " skips the record at " + event.where() + ": two attempts failed there.");
+    }
+
+    @Override
+    public Line cleanupSkipped(JobHistoryEvent.CleanupSkipped event) {
+        return new Line("CLEANUP_SKIPPED", "What the job left at its output is not removed: " + event.reason() + ".");
+    }
+
+    @Override
+    public Line stepBegan(JobHistoryEvent.StepBegan event) {
+        String done = event.done()
+                .map(label -> label.call() + (label.round() == 0 ? "" : " of round " + label.round()) + " is done. ")
+                .orElse("");
+        return new Line("STEP", done + "The next step begins: " + event.step() + ".");
+    }
+
+    @Override
+    public Line stepsUndone(JobHistoryEvent.StepsUndone event) {
+        return new Line(
+                "STEPS_UNDONE",
+                "The job goes back to " + CheckpointFindings.target(event).orElse("its beginning")
+                        + ", for a result that it needs is lost: " + event.cause() + ".");
+    }
+
+    @Override
+    public Line checkpointWritten(JobHistoryEvent.CheckpointWritten event) {
+        return new Line(
+                "CHECKPOINT",
+                "A checkpoint is written " + CheckpointFindings.place(event.steps(), event.round()) + "; that took "
+                        + Phrases.seconds(event.tookMillis()) + ".");
+    }
+
+    @Override
+    public Line checkpointAbandoned(JobHistoryEvent.CheckpointAbandoned event) {
+        return new Line(
+                "CHECKPOINT_ABANDONED",
+                "A checkpoint could not be written, and the job goes on without it: " + event.reason() + ".");
+    }
+
+    private static String why(RetryReason why) {
+        return switch (why) {
+            case ATTEMPT_FAILED -> "its attempt failed";
+            case ATTEMPT_LOST -> "its attempt was lost with its worker";
+            case FETCH_FAILED -> "its attempt could not read a map output";
+            case ATTEMPT_RELEASED -> "its worker gave its attempt back";
+            case OUTPUT_LOST -> "its output is gone";
+            case CONSUMED_LOST_OUTPUT -> "it read a map output that is gone and may come out different next time";
+        };
+    }
+}

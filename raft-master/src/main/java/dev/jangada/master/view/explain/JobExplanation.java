@@ -1,0 +1,127 @@
+package dev.jangada.master.view.explain;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.event.JobHistoryEvent;
+import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.state.Attempt;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.state.Stage;
+import dev.jangada.core.state.Task;
+import dev.jangada.core.value.Step;
+import dev.jangada.master.codec.IdCodec;
+import dev.jangada.master.leader.SoftState;
+import dev.jangada.master.view.JobView;
+import dev.jangada.master.view.JobWithSteps;
+import dev.jangada.master.view.diagnosis.ConnectivityProblems;
+import dev.jangada.master.view.diagnosis.EngineNotices;
+import dev.jangada.master.view.diagnosis.JobVerdict;
+import dev.jangada.master.view.diagnosis.Skew;
+import dev.jangada.master.view.diagnosis.WaitReasons;
+import dev.jangada.protocol.v1.AttemptInfo;
+import dev.jangada.protocol.v1.ExplainJobResponse;
+import dev.jangada.protocol.v1.JobInfo;
+import dev.jangada.protocol.v1.StageSpread;
+import dev.jangada.protocol.v1.StepTime;
+import dev.jangada.protocol.v1.TaskInfo;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Explains the result of a job: its history, the tasks worth looking at, and what follows from them in sentences. */
+public final class JobExplanation {
+    private static final int TASKS_SHOWN = 1_000;
+
+    private JobExplanation() {}
+
+    /** Explains {@code job}; {@code soft} is that of the leader, or none. Times of day are those of {@code zone}. */
+    public static ExplainJobResponse.Builder of(
+            Job job, ClusterState state, SoftState soft, ZoneId zone, long nowMillis) {
+        ExplainJobResponse.Builder explanation =
+                ExplainJobResponse.newBuilder().setJob(JobView.whole(job, state, soft));
+        job.history().forEach(entry -> explanation.addHistory(HistoryText.of(entry)));
+        for (Job step : JobWithSteps.of(job, state).known()) {
+            step.stages().forEach(stage -> addTasks(stage, explanation));
+        }
+        WaitReasons waiting = new WaitReasons(state, soft, nowMillis);
+        List<StageSpread> spreads = Skew.of(JobWithSteps.of(job, state));
+        return explanation
+                .setVerdict(JobVerdict.of(job, state, soft, waiting))
+                .addAllSpreads(spreads)
+                .addAllSteps(steps(job, explanation.getJob()))
+                .addAllWaiting(waiting.reasons(job))
+                .addAllFindings(ConnectivityProblems.findings(job, state, soft))
+                .addAllFindings(new JobFindings(job, state, soft.availability(), zone).all())
+                .addAllFindings(spreads.stream()
+                        .filter(StageSpread::getSkewed)
+                        .map(StageSpread::getSentence)
+                        .toList())
+                .addAllFindings(EngineNotices.of(JobWithSteps.of(job, state).stages(), soft))
+                .addAllFindings(waiting.reasons(job));
+    }
+
+    /** A step ends when the next one begins, and that entry of the history says what it was. */
+    private static List<StepTime> steps(Job job, JobInfo info) {
+        List<StepTime> steps = new ArrayList<>();
+        JobId step = job.id();
+        long since = job.submittedMillis();
+        for (var entry : job.history()) {
+            if (entry.event() instanceof JobHistoryEvent.StepBegan began) {
+                StepTime.Builder done = StepTime.newBuilder()
+                        .setId(step.value())
+                        .setBeganAtMillis(since)
+                        .setEndedAtMillis(entry.timeMillis());
+                began.done().ifPresent(label -> done.setCall(label.call()).setRound(label.round()));
+                if (Step.number(began.step()) == Step.number(step) + 1) { // else those between are not kept
+                    steps.add(done.build());
+                }
+                step = began.step();
+                since = entry.timeMillis();
+            }
+        }
+        if (!steps.isEmpty()) {
+            steps.add(StepTime.newBuilder()
+                    .setId(step.value())
+                    .setCall(info.getSteps().getCall())
+                    .setRound(info.getSteps().getRound())
+                    .setBeganAtMillis(since)
+                    .setEndedAtMillis(job.endedMillis())
+                    .build());
+        }
+        return steps;
+    }
+
+    private static void addTasks(Stage stage, ExplainJobResponse.Builder explanation) {
+        for (int i = 0; i < stage.size() && explanation.getTasksCount() < TASKS_SHOWN; i++) {
+            boolean isPlain = stage.state(i) == TaskState.COMMITTED
+                    && stage.task(i).map(Task::started).orElse(0) <= 1;
+            if (!isPlain) {
+                explanation.addTasks(task(stage, i));
+            }
+        }
+    }
+
+    private static TaskInfo task(Stage stage, int index) {
+        TaskInfo.Builder info = TaskInfo.newBuilder()
+                .setStage(IdCodec.encode(stage.kind()))
+                .setIndex(index)
+                .setState(stage.state(index).name())
+                .setStep(stage.job().value());
+        stage.task(index).ifPresent(task -> task.attempts().forEach(attempt -> info.addAttempts(attempt(attempt))));
+        return info.build();
+    }
+
+    private static AttemptInfo attempt(Attempt attempt) {
+        return AttemptInfo.newBuilder()
+                .setAttempt(IdCodec.encode(attempt.id()))
+                .setState(attempt.state().name())
+                .setWorker(IdCodec.encode(attempt.worker()))
+                .setTerm(attempt.term())
+                .setAssignedAtMillis(attempt.assignedMillis())
+                .setStartedAtMillis(attempt.startedMillis())
+                .setEndedAtMillis(attempt.endedMillis())
+                .setReason(attempt.reason())
+                .setEndReason(attempt.endReason())
+                .build();
+    }
+}

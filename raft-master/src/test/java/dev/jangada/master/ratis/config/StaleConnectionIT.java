@@ -1,0 +1,108 @@
+package dev.jangada.master.ratis.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.jangada.master.ratis.RatisNode;
+import dev.jangada.master.ratis.Relays;
+import dev.jangada.master.ratis.TestGroup;
+import dev.jangada.master.replication.Leadership.MasterAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.ratis.util.CodeInjectionForTesting;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Connections between masters that stay open and lead nowhere, as when a machine is gone without a word. */
+class StaleConnectionIT {
+    private static final RaftTuning HASTY = RaftTuning.cluster()
+            .withReconnects(new ReconnectPolicy.Times(
+                    Duration.ofSeconds(1), Duration.ofMillis(1_500), Duration.ofMillis(1_500)));
+
+    /** Ratis's hook between a follower's append and its answer. */
+    private static final String APPENDED = "RaftServerImpl.appendEntries.logComplete";
+
+    @TempDir
+    Path base;
+
+    @Test
+    void leaderReconnectsToAFollowerFromWhichNothingComes() throws Exception {
+        try (Relays relays = new Relays();
+                TestGroup group = TestGroup.behind(relays, base, 3, HASTY)) {
+            group.register("w1");
+            group.awaitEqualStates();
+            String follower = group.followers().get(0);
+            int before = relays.accepted(follower);
+
+            relays.strand(follower);
+            group.register("w2");
+
+            group.awaitEqualStates();
+            assertThat(relays.accepted(follower)).isGreaterThan(before);
+        }
+    }
+
+    @Test
+    void groupWithoutALeaderReconnectsAndElectsOne() throws Exception {
+        try (Relays relays = new Relays();
+                TestGroup group = TestGroup.behind(relays, base, 3, HASTY)) {
+            group.register("w1");
+            connectEachToEach(group, relays);
+
+            group.masters.forEach(master -> relays.strand(master.id()));
+
+            // The time without a leader is not waited for: it is too short to be seen if a connection had just ended of
+            // age.
+            await().atMost(TestGroup.TIMEOUT.multipliedBy(3))
+                    .ignoreExceptions()
+                    .untilAsserted(() -> group.register("w2"));
+            group.awaitEqualStates();
+        }
+    }
+
+    /** Ratis sends the entry only once, and learns from no heartbeat that it has arrived. Decision 71. */
+    @Test
+    void leaderThatMissedTheAnswerToItsFirstEntryMakesRoomForAnother() throws Exception {
+        try (Relays relays = new Relays();
+                TestGroup group = TestGroup.behind(relays, base, 3, HASTY)) {
+            group.register("w1");
+            group.awaitEqualStates();
+            RatisNode old = group.leader();
+            long before = old.lastIndex();
+            AtomicBoolean isCut = new AtomicBoolean();
+            CodeInjectionForTesting.put(APPENDED, (follower, leader, none) -> {
+                if (group.node(follower.toString()).lastIndex() > before && !isCut.getAndSet(true)) {
+                    relays.cut(follower.toString());
+                }
+                return false;
+            });
+            try {
+                group.crash(old.leadership().self());
+
+                group.register("w2");
+            } finally {
+                CodeInjectionForTesting.remove(APPENDED);
+            }
+            assertThat(isCut).isTrue();
+            group.awaitEqualStates();
+        }
+    }
+
+    /**
+     * Masters connect when they have something to say, so those that never led or stood for election may have no connection
+     * yet, and a new one works.
+     */
+    private static void connectEachToEach(TestGroup group, Relays relays) {
+        for (MasterAddress master : group.masters) {
+            await().atMost(TestGroup.TIMEOUT).ignoreExceptions().until(() -> {
+                group.leader().transferLeadership(master.id()).get(10, TimeUnit.SECONDS);
+                return group.node(master.id()).leadership().leaderReady();
+            });
+        }
+        group.awaitEqualStates();
+        assertThat(group.masters)
+                .allSatisfy(master -> assertThat(relays.accepted(master.id())).isGreaterThanOrEqualTo(2));
+    }
+}

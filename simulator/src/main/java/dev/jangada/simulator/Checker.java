@@ -1,0 +1,365 @@
+package dev.jangada.simulator;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.AttemptId;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.decide.Decision;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Invariants;
+import dev.jangada.core.state.Job;
+import dev.jangada.master.replication.AppliedCore;
+import dev.jangada.protocol.v1.WorkerToken;
+import dev.jangada.simulator.SimStorage.Published;
+import dev.jangada.simulator.SimStorage.Winner;
+import dev.jangada.simulator.check.Coverage;
+import dev.jangada.simulator.check.SimCheck;
+import dev.jangada.simulator.check.Violation;
+import dev.jangada.simulator.event.SimProcess;
+import dev.jangada.simulator.model.DataPlane;
+import dev.jangada.simulator.model.DataPlane.Pair;
+import dev.jangada.simulator.model.RaftEntry;
+import dev.jangada.simulator.schedule.SimJobPlan;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Holds everything that happens against what must hold. Each entry is looked at on every replica that applies it. */
+final class Checker {
+    private static final int STRIDE = 4;
+
+    private final Simulation sim;
+    private final ShadowState shadow;
+    private final JournalAndUsageChecker operators;
+    private final List<RaftEntry> log = new ArrayList<>();
+    private final List<Long> hashes = new ArrayList<>();
+    private final Map<Long, Integer> leaders = new HashMap<>();
+    private final Map<String, Published> seen = new HashMap<>();
+    private boolean wasRestored;
+    private int format;
+
+    Checker(Simulation sim) {
+        this.sim = sim;
+        this.shadow = new ShadowState(sim);
+        this.operators = new JournalAndUsageChecker(sim);
+    }
+
+    /** The log format of the latest entry. */
+    int format() {
+        return format;
+    }
+
+    ShadowState shadow() {
+        return shadow;
+    }
+
+    /** How many entries are known to be committed. */
+    long committed() {
+        return log.size();
+    }
+
+    void elected(long term, int master) {
+        Integer before = leaders.putIfAbsent(term, master);
+        ShadowState.require(
+                before == null || before == master,
+                SimCheck.MODEL_LOG_IS_SAFE,
+                "m" + before + " and m" + master + " lead term " + term);
+    }
+
+    void leading(SimMaster master, long term) {
+        for (SimMaster other : sim.masters()) {
+            if (other != master && other.isAlive() && other.leadingTerm() > 0) {
+                sim.cover(Coverage.TWO_LEADERS);
+            }
+        }
+        sim.events().addToTrace("leader acts", term);
+    }
+
+    void truncated(int master, long to, long commit) {
+        ShadowState.require(to >= commit, SimCheck.MODEL_LOG_IS_SAFE, "m" + master + " truncates what is committed");
+        sim.cover(Coverage.UNCOMMITTED_SUFFIX_LOST);
+    }
+
+    /** An entry of the library was passed. */
+    void passed(SimMaster master, RaftEntry entry) {
+        boolean isFirst = isFirst(entry);
+        compare(master, entry.index(), isFirst);
+    }
+
+    /** Whether this replica is the first to apply the entry; all must apply the same. */
+    private boolean isFirst(RaftEntry entry) {
+        int at = (int) entry.index() - 1;
+        if (at == log.size()) {
+            log.add(entry);
+            return true;
+        }
+        boolean isSame = at < log.size() && log.get(at).equals(entry);
+        ShadowState.require(isSame, SimCheck.MODEL_LOG_IS_SAFE, "two entries are committed at " + entry.index());
+        return false;
+    }
+
+    /** A replica applied an entry of the product. */
+    void applied(SimMaster master, RaftEntry entry, AppliedCore.Outcome outcome) {
+        boolean isFirst = isFirst(entry);
+        if (isFirst) {
+            format = master.core().read(ClusterState::format);
+            enter(entry, outcome, master.core().read(ClusterState::timeMillis));
+            master.core().read(state -> {
+                operators.record(outcome.decisions(), state);
+                return state;
+            });
+        }
+        if (isFirst || isInspected(entry.index())) {
+            List<String> broken = master.core().read(Invariants::violations);
+            ShadowState.require(
+                    broken.isEmpty(), SimCheck.INVARIANTS, master.id() + " at " + entry.index() + ": " + broken);
+        }
+        compare(master, entry.index(), isFirst);
+    }
+
+    private void enter(RaftEntry entry, AppliedCore.Outcome outcome, long millis) {
+        List<Command> commands = entry.batch().commands();
+        List<Decision> decisions = outcome.decisions();
+        for (int i = 0; i < commands.size(); i++) {
+            if (sim.events().isVerbose()) {
+                sim.events()
+                        .log("  [" + entry.index() + "] " + commands.get(i) + " -> "
+                                + decisions.get(i).reply());
+            }
+            shadow.record(entry, commands.get(i), decisions.get(i), millis);
+        }
+        String leader = entry.batch().proposer();
+        boolean isOrphan = sim.masters().stream()
+                .noneMatch(other -> other.id().equals(leader) && other.isAlive() && other.readyTerm() == entry.term());
+        if (isOrphan) {
+            sim.cover(Coverage.UNCOMMITTED_SUFFIX_KEPT);
+        }
+    }
+
+    /**
+     * Whether a replica that is not the first to apply an entry is looked at as closely as the first. What differs stays
+     * different, so a few entries later is soon enough; thorough runs look at every entry.
+     */
+    private boolean isInspected(long index) {
+        return sim.isThorough() || index % STRIDE == 0;
+    }
+
+    private void compare(SimMaster master, long index, boolean isFirst) {
+        if (isFirst) {
+            long hash = master.core().digest().hash();
+            hashes.add(hash);
+            sim.events().addToTrace("committed", hash);
+        } else if (isInspected(index)) {
+            ShadowState.require(
+                    hashes.get((int) index - 1) == master.core().digest().hash(),
+                    SimCheck.REPLICAS_EQUAL,
+                    master.id() + " has another state than others after entry " + index);
+        }
+    }
+
+    /** A master took its state from a snapshot. */
+    void restored(SimMaster master, long index) {
+        wasRestored = true;
+        long hash = master.core().digest().hash();
+        ShadowState.require(
+                hashes.get((int) index - 1) == hash,
+                SimCheck.SNAPSHOT_EQUALS_REPLAY,
+                master.id() + " has another state than it had when it wrote down the snapshot at " + index);
+    }
+
+    /** A job has reached its last state. */
+    void ended(JobId id, ShadowState.ShadowJob account) {
+        SimJobPlan plan = account.plan();
+        switch (account.state()) {
+            case SUCCEEDED -> {
+                ShadowState.require(
+                        plan.canSucceed(), SimCheck.OUTCOME_IS_POSSIBLE, id + " succeeded, and is " + plan.kind());
+                if (plan.publishes()) {
+                    Optional<Published> output = sim.storage().at("/out/" + plan.number());
+                    ShadowState.require(
+                            output.isPresent(), SimCheck.OUTPUT_IS_RIGHT, id + " succeeded without an output");
+                }
+            }
+            case CANCELLED -> {
+                ShadowState.require(
+                        plan.cancelAt() > 0, SimCheck.OUTCOME_IS_POSSIBLE, id + " was cancelled, and nobody asked");
+                unpublished(id, account);
+            }
+            default -> unpublished(id, account);
+        }
+    }
+
+    private void unpublished(JobId id, ShadowState.ShadowJob account) {
+        SimJobPlan plan = account.plan();
+        Optional<Published> output = sim.storage().at("/out/" + plan.number());
+        boolean isThere = output.filter(found -> found.job().equals(id.value())).isPresent();
+        ShadowState.require(
+                !isThere || account.admitsOutput(),
+                SimCheck.NO_EFFECT_BEFORE_COMMIT,
+                id + " did not succeed, and has an output");
+    }
+
+    /** A PLAN attempt makes the place for a job's output, which may have been cleaned up already. */
+    void prepared(String job, WorkerToken planner, boolean isCleaned) {
+        WorkerRef worker = new WorkerRef(new WorkerId(planner.getWorker()), planner.getEpoch());
+        ShadowState.require(
+                !isCleaned || !shadow.isTrusted(worker) || shadow.wasDrained(worker),
+                SimCheck.CLEANED_STAYS_CLEAN,
+                worker + " makes the staging directory of " + job + " after that was cleaned up");
+    }
+
+    /** An output is about to be made visible. */
+    void published(String job, String output, List<Winner> winners, Published now) {
+        JobId id = new JobId(job);
+        ShadowState.ShadowJob account = shadow.job(id);
+        if (account == null) {
+            throw new Violation(SimCheck.NO_EFFECT_BEFORE_COMMIT, job + " publishes and is unknown");
+        }
+        SimJobPlan plan = account.plan();
+        boolean isAllowed = switch (account.state()) {
+            case PUBLISHING, SUCCEEDED, FAILING, CANCELLING -> isComplete(id, account);
+            case FAILED -> account.admitsOutput() && isComplete(id, account);
+            default -> false;
+        };
+        ShadowState.require(
+                isAllowed, SimCheck.NO_EFFECT_BEFORE_COMMIT, job + " publishes while it is " + account.state());
+        TaskKind kind = plan.reduces() == 0 ? TaskKind.MAP : TaskKind.REDUCE;
+        JobId last = shadow.steps().last(id);
+        int maps = last.equals(id) ? plan.maps() : shadow.steps().maps(last);
+        int count = plan.reduces() == 0 ? maps : plan.reduces();
+        ShadowState.ShadowJob made = shadow.job(last);
+        ShadowState.require(winners.size() == count, SimCheck.PUBLISHED_ARE_WINNERS, job + " publishes " + winners);
+        for (Winner winner : winners) {
+            int index = Integer.parseInt(winner.name().substring("part-m-".length()));
+            AttemptId won = made == null ? null : made.winner(new TaskId(last, kind, index));
+            ShadowState.require(
+                    won != null
+                            && won.number() == winner.attempt()
+                            && winner.step().equals(last.value()),
+                    SimCheck.PUBLISHED_ARE_WINNERS,
+                    job + " publishes " + winner + ", and " + won + " is committed");
+        }
+        compareWithReference(plan, now);
+        Published before = seen.put(output, now);
+        ShadowState.require(before == null, SimCheck.PUBLISHED_IS_FINAL, output + " was published twice");
+    }
+
+    private static boolean isComplete(JobId id, ShadowState.ShadowJob account) {
+        for (int i = 0; i < account.plan().maps(); i++) {
+            if (account.winner(new TaskId(id, TaskKind.MAP, i)) == null) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static void compareWithReference(SimJobPlan plan, Published output) {
+        List<Pair> records = new ArrayList<>();
+        output.parts().values().forEach(records::addAll);
+        records.sort(null);
+        List<Pair> right = DataPlane.reference(plan).output();
+        ShadowState.require(
+                records.equals(right),
+                SimCheck.OUTPUT_IS_RIGHT,
+                plan.name() + " (" + plan.kind() + ") published " + records + " and not " + right);
+    }
+
+    /** The end of a run: looks at all that only then must hold. */
+    void finish(boolean mustHaveEnded) {
+        if (log.isEmpty()) {
+            return;
+        }
+        replay();
+        SimMaster ahead = sim.masters().stream()
+                .filter(SimProcess::isAlive)
+                .max((one, other) ->
+                        Long.compare(one.core().appliedIndex(), other.core().appliedIndex()))
+                .orElse(null);
+        if (ahead == null || ahead.core().appliedIndex() < log.size()) {
+            return;
+        }
+        ahead.core().read(state -> {
+            state.jobs().forEach(this::checkCounters);
+            return state;
+        });
+        if (mustHaveEnded) {
+            ShadowState.require(
+                    isFormatAgreed(),
+                    SimCheck.FORMAT_IS_AGREED,
+                    "the log still has format " + ahead.core().read(ClusterState::format));
+            leak().ifPresent(what -> {
+                throw new Violation(SimCheck.NOTHING_LEAKS, what);
+            });
+        }
+    }
+
+    /** Whether all masters have the latest log format, and a name for the life of the cluster. */
+    boolean isFormatAgreed() {
+        return sim.masters().stream()
+                .filter(master -> !master.isPermanentlyDown())
+                .allMatch(master -> master.core()
+                        .read(state -> state.format() == LogFormat.LATEST
+                                && !state.incarnation().name().isEmpty()));
+    }
+
+    private void checkCounters(Job job) {
+        if (job.state() == JobState.SUCCEEDED && !job.steps().isLaterStep()) {
+            SimJobPlan plan = sim.plan(job.spec().name());
+            long counted = job.counters().values().getOrDefault("records", 0L);
+            ShadowState.require(
+                    counted == DataPlane.records(plan),
+                    SimCheck.COUNTERS_ARE_RIGHT,
+                    job + " counted " + counted + " records, and there are " + DataPlane.records(plan));
+            long read = job.counters().values().getOrDefault("read", 0L);
+            ShadowState.require(
+                    plan.steps() == 1 || read == DataPlane.reference(plan).read(),
+                    SimCheck.UNDONE_COUNTS_NOTHING,
+                    job + " counted " + read + " records of results");
+        }
+    }
+
+    /** What a worker still has although every job has ended; empty if nothing. */
+    Optional<String> leak() {
+        for (SimWorker worker : sim.workers()) {
+            SimSession session = worker.session();
+            if (session == null || worker.isPermanentlyDown()) {
+                continue;
+            }
+            SimExecutor executor = session.executor();
+            int busy = executor == null ? 0 : executor.busy();
+            if (busy > 0 || !session.core().isIdle() || worker.outputs() > 0) {
+                return Optional.of(worker.id() + " has " + busy + " attempts and " + worker.outputs()
+                        + " outputs, idle=" + session.core().isIdle());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Applies the whole log to an empty core. */
+    private void replay() {
+        if (!wasRestored) {
+            return; // replicas that began with the first entry have been compared at every entry
+        }
+        AppliedCore fresh = new AppliedCore(Simulation.CLUSTER);
+        for (RaftEntry entry : log) {
+            if (entry.isOfLibrary()) {
+                fresh.passed(new AppliedCore.LogPosition(entry.term(), entry.index()));
+            } else {
+                fresh.apply(
+                        new AppliedCore.LogPosition(entry.term(), entry.index()),
+                        entry.bytes().asReadOnlyByteBuffer());
+            }
+        }
+        ShadowState.require(
+                fresh.digest().hash() == hashes.get(hashes.size() - 1),
+                SimCheck.SNAPSHOT_EQUALS_REPLAY,
+                "replaying all entries gives another state");
+    }
+}

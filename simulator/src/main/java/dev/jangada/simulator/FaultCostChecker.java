@@ -1,0 +1,67 @@
+package dev.jangada.simulator;
+
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.event.Event;
+import dev.jangada.simulator.check.SimCheck;
+import dev.jangada.simulator.event.EventQueue;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Checks what faults cost: a worker is fenced, and its finished tasks run again, only if a fault has touched it.
+ *
+ * <p>A fault touches a worker if it hits the worker's process, its disk or one of its links. No fault of a master does.
+ * A worker stays touched for the rest of the run.
+ */
+final class FaultCostChecker {
+    private static final long CUT_FOUND_WITHIN = 40 * EventQueue.SECOND;
+
+    private final Simulation sim;
+    private final Set<String> touched = new HashSet<>();
+
+    FaultCostChecker(Simulation sim) {
+        this.sim = sim;
+    }
+
+    /** Records a fault of a worker. */
+    void touch(SimWorker worker) {
+        touched.add(worker.id());
+    }
+
+    /** Records a fault of the link between two nodes of the network. */
+    void touchLink(int from, int to) {
+        for (SimWorker worker : sim.workers()) {
+            if (worker.node() == from || worker.node() == to) {
+                touch(worker);
+            }
+        }
+    }
+
+    /** Checks that tasks stop reading across a lasting cut, once the leader has had time to find it. */
+    void fetchMeetsCut(SimWorker reader, SimWorker holder) {
+        ShadowState.require(
+                sim.events().now() - sim.schedule().healAt() < CUT_FOUND_WITHIN,
+                SimCheck.CUT_IS_AVOIDED,
+                reader.id() + " still reads from " + holder.id() + ", which it cannot reach");
+    }
+
+    void onEvent(Event event) {
+        if (event instanceof Event.WorkerFenced fenced) {
+            require(fenced.worker(), SimCheck.HEALTHY_IS_NOT_FENCED, "is fenced: " + fenced.reason());
+        } else if (event instanceof Event.MapOutputsLost lost) {
+            require(lost.holder(), SimCheck.FINISHED_WORK_IS_KEPT, "loses map outputs: " + lost.cause());
+        } else if (event instanceof Event.ReduceOutputsLost lost) {
+            require(lost.holder(), SimCheck.FINISHED_WORK_IS_KEPT, "loses reduce outputs: " + lost.cause());
+        } else if (event instanceof Event.StepsUndone undone) {
+            ShadowState.require(
+                    !touched.isEmpty(),
+                    SimCheck.FINISHED_WORK_IS_KEPT,
+                    "no fault touched a worker, and steps of " + undone.job() + " are undone: " + undone.cause());
+        }
+    }
+
+    private void require(WorkerRef worker, SimCheck check, String what) {
+        ShadowState.require(
+                touched.contains(worker.worker().value()), check, "no fault touched " + worker + ", and it " + what);
+    }
+}

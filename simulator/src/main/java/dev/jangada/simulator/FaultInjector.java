@@ -1,0 +1,236 @@
+package dev.jangada.simulator;
+
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.command.ClusterEvent;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.EventKind;
+import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.simulator.event.EventQueue;
+import dev.jangada.simulator.event.SimProcess;
+import dev.jangada.simulator.schedule.SimFault;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Makes the faults of a schedule happen, and undoes them. */
+final class FaultInjector {
+    private static final long REPLACE = 2 * EventQueue.SECOND;
+    private static final long FOR_GOOD = Long.MAX_VALUE / 4;
+    private static final long FLAP = 80 * EventQueue.MILLI;
+
+    private final Simulation sim;
+
+    FaultInjector(Simulation sim) {
+        this.sim = sim;
+    }
+
+    void plan() {
+        long healAt = sim.schedule().healAt();
+        for (SimFault fault : sim.schedule().faults()) {
+            if (fault.at() < healAt) {
+                long length = Math.min(fault.length(), healAt - fault.at());
+                sim.events().schedule(fault.at(), "fault", () -> {
+                    sim.events().addToTrace(fault.kind().name(), fault.target());
+                    inject(fault, length);
+                });
+            }
+        }
+        if (healAt != Long.MAX_VALUE) {
+            sim.events().schedule(healAt, "heal", this::heal);
+        }
+    }
+
+    /**
+     * A healthy core remains: somebody starts new processes where none is left, and ends the patience with those that
+     * drain, since a job may wait for other workers while they wait for the job.
+     */
+    private void heal() {
+        sim.events().schedule(REPLACE, "heal", this::heal);
+        for (SimWorker worker : sim.firstWorkers()) {
+            if (isDraining(worker)) {
+                worker.leave("drained no longer");
+            }
+            if (worker.isGone()) {
+                worker.revive();
+            }
+        }
+    }
+
+    /**
+     * Whether it thinks so, or the masters do: a process that came back does not know that its incarnation drains, or that it was
+     * retired meanwhile, and waits for work until somebody starts another.
+     */
+    private boolean isDraining(SimWorker worker) {
+        SimSession session = worker.session();
+        if (session != null && session.isDraining()) {
+            return true;
+        }
+        boolean isAttached = session != null && session.core().isAttached();
+        return sim.masters().stream()
+                .filter(SimProcess::isAlive)
+                .max((one, other) ->
+                        Long.compare(one.core().appliedIndex(), other.core().appliedIndex()))
+                .map(ahead -> ahead.core()
+                        .read(state -> state.worker(new WorkerId(worker.id()))
+                                .filter(known -> known.state() == WorkerState.DRAINING
+                                        || (known.state() == WorkerState.GONE && isAttached))
+                                .isPresent()))
+                .orElse(false);
+    }
+
+    private void inject(SimFault fault, long length) {
+        switch (fault.kind()) {
+            case CRASH_MASTER -> master(fault).crash(length);
+            case UPGRADE_MASTER -> master(fault).upgrade(length);
+            case CRASH_ALL_MASTERS -> sim.masters().forEach(master -> master.crash(length));
+            case PAUSE_MASTER -> pause(master(fault), length);
+            case ELECT -> {
+                SimMaster master = master(fault);
+                if (master.isAlive() && !master.isPaused()) {
+                    master.raft().startElection();
+                }
+            }
+            case JUMP_CLOCK -> master(fault).jumpClock(fault.length());
+            case CRASH_WORKER -> worker(fault).crash(length, false);
+            case FORGET_WORKER -> worker(fault).crash(length, true);
+            case KILL_WORKER -> worker(fault).leave("killed");
+            case PAUSE_WORKER -> pause(touched(fault), length);
+            case DOUBLE_WORKER -> sim.startDuplicateWorker(touched(fault));
+            case DRAIN_WORKER -> {
+                SimSession session = touched(fault).session();
+                if (session != null) {
+                    session.drain();
+                }
+            }
+            case REST_WORKER -> drainAndResume(new WorkerId(touched(fault).id()), length);
+            case CUT, ISOLATE, SPLIT_MASTERS, FLAP -> breakNetwork(fault, length);
+            case FREEZE_LEADER -> leader(fault).freeze();
+            case UNPLUG_LEADER -> {
+                SimMaster leader = leader(fault);
+                leader.markPermanentlyDown();
+                isolate(leader.node(), FOR_GOOD);
+            }
+            case CUT_LEADER_FROM_WORKERS -> {
+                int leader = leader(fault).node();
+                for (int node = sim.masters().size(); node < sim.network().nodes(); node++) {
+                    if (node != sim.masters().size() + sim.firstWorkers().size()) { // not the clients
+                        cut(leader, node, FOR_GOOD);
+                        cut(node, leader, FOR_GOOD);
+                    }
+                }
+            }
+            case FREEZE_WORKER -> touched(fault).freeze();
+            case SPLIT_WORKERS -> splitWorkers(fault.target());
+        }
+    }
+
+    private void splitWorkers(int firstMachine) {
+        List<SimWorker> workers = sim.firstWorkers();
+        int machines = sim.schedule().machines();
+        for (int from = 0; from < workers.size(); from++) {
+            for (int to = 0; to < workers.size(); to++) {
+                if ((from % machines < firstMachine) != (to % machines < firstMachine)) {
+                    sim.costs().touch(workers.get(from));
+                    cut(workers.get(from).node(), workers.get(to).node(), FOR_GOOD);
+                }
+            }
+        }
+    }
+
+    private void isolate(int target, long length) {
+        for (int node = 0; node < sim.network().nodes(); node++) {
+            cut(target, node, length);
+            cut(node, target, length);
+        }
+    }
+
+    private SimMaster leader(SimFault fault) {
+        return sim.masters().stream()
+                .filter(master -> master.leadingTerm() > 0)
+                .max(Comparator.comparingLong(SimMaster::leadingTerm))
+                .orElse(master(fault));
+    }
+
+    private SimWorker touched(SimFault fault) {
+        sim.costs().touch(worker(fault));
+        return worker(fault);
+    }
+
+    private void breakNetwork(SimFault fault, long length) {
+        if (fault.kind() != SimFault.Kind.SPLIT_MASTERS) {
+            sim.costs()
+                    .touchLink(fault.target(), fault.kind() == SimFault.Kind.ISOLATE ? fault.target() : fault.other());
+        }
+        switch (fault.kind()) {
+            case CUT -> cut(fault.target(), fault.other(), length);
+            case ISOLATE -> isolate(fault.target(), length);
+            case SPLIT_MASTERS -> split(fault.target(), length);
+            case FLAP -> {
+                for (long at = 0; at < length; at += 2 * FLAP) {
+                    sim.events().schedule(at, "flap", () -> {
+                        cut(fault.target(), fault.other(), FLAP);
+                        cut(fault.other(), fault.target(), FLAP);
+                    });
+                }
+            }
+            default -> throw new IllegalArgumentException(fault + " is no fault of the network");
+        }
+    }
+
+    private void split(int first, long length) {
+        List<SimMaster> masters = sim.masters();
+        List<int[]> links = new ArrayList<>();
+        for (int one = 0; one < Math.min(first, masters.size()); one++) {
+            for (int other = first; other < masters.size(); other++) {
+                links.add(new int[] {one, other});
+            }
+        }
+        links.forEach(link -> {
+            cut(link[0], link[1], length);
+            cut(link[1], link[0], length);
+        });
+    }
+
+    private void cut(int from, int to, long length) {
+        sim.network().cut(from, to, true);
+        sim.events().schedule(length, "mend", () -> sim.network().cut(from, to, false));
+    }
+
+    private void pause(SimProcess process, long length) {
+        if (process.isAlive()) {
+            long life = process.generation();
+            process.pause();
+            sim.events().schedule(length, "resume", () -> {
+                if (process.generation() == life) {
+                    process.resume();
+                }
+            });
+        }
+    }
+
+    private SimMaster master(SimFault fault) {
+        return sim.masters().get(fault.target() % sim.masters().size());
+    }
+
+    private SimWorker worker(SimFault fault) {
+        List<SimWorker> workers = sim.firstWorkers();
+        return workers.get(fault.target() % workers.size());
+    }
+
+    private void drainAndResume(WorkerId worker, long length) {
+        operate(new Command.DrainWorker(worker), worker);
+        sim.events().schedule(length, "operator", () -> operate(new Command.ResumeWorker(worker), worker));
+    }
+
+    /** Asks all that think they lead, and does not wait for an answer. */
+    private void operate(Command command, WorkerId worker) {
+        ClusterEvent event = new ClusterEvent(EventKind.OPERATION, "worker/" + worker, "An operator asked.", false);
+        for (SimMaster master : sim.masters()) {
+            if (master.leadingTerm() > 0) {
+                for (Command each : List.of(new Command.RecordEvent(event), command)) {
+                    var unused = master.submit(each);
+                }
+            }
+        }
+    }
+}

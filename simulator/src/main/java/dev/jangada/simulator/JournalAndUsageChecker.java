@@ -1,0 +1,156 @@
+package dev.jangada.simulator;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.AttemptId;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.command.EventKind;
+import dev.jangada.core.command.Reply;
+import dev.jangada.core.decide.Decision;
+import dev.jangada.core.event.Event;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.core.state.Journal;
+import dev.jangada.core.value.Step;
+import dev.jangada.simulator.check.Coverage;
+import dev.jangada.simulator.check.SimCheck;
+import dev.jangada.simulator.check.Violation;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** A second book of what is kept for operators, made from the events: the journal, slot times, and who is drained. */
+final class JournalAndUsageChecker {
+    private static final Set<EventKind> COMPARED = EnumSet.of(
+            EventKind.ELECTION,
+            EventKind.WORKER_LOST,
+            EventKind.JOB_SUCCEEDED,
+            EventKind.JOB_FAILED,
+            EventKind.JOB_CANCELLED,
+            EventKind.OPERATION);
+
+    private final Simulation sim;
+    private final Map<JobId, String> submitters = new HashMap<>();
+    private final Map<AttemptId, Long> started = new HashMap<>();
+    private final Map<String, Long> slotMillis = new HashMap<>();
+    private final Map<WorkerId, String> unfencedProcesses = new HashMap<>();
+    private final Set<WorkerId> drained = new HashSet<>();
+    /** Jobs that have had a PUBLISH attempt. */
+    private final Set<JobId> publishers = new HashSet<>();
+
+    private long sequence;
+    private long now;
+    private boolean isKept;
+
+    JournalAndUsageChecker(Simulation sim) {
+        this.sim = sim;
+    }
+
+    /** Takes the decisions of one entry, and compares with the state after it. */
+    void record(List<Decision> decisions, ClusterState state) {
+        now = state.timeMillis();
+        isKept = state.format() >= LogFormat.V7;
+        List<String> due = new ArrayList<>();
+        for (Decision decision : decisions) {
+            for (Event event : decision.events()) {
+                if (isKept) {
+                    expectJournalEntry(event, due);
+                }
+                if (event instanceof Event.AttemptAssigned assigned
+                        && assigned.attempt().task().kind() == TaskKind.PUBLISH) {
+                    publishers.add(assigned.attempt().task().job());
+                }
+                charge(event);
+                watchWorkers(event);
+            }
+            if (decision.reply() instanceof Reply.WorkerAccepted accepted
+                    && drained.contains(accepted.worker().worker())) {
+                sim.cover(Coverage.DRAINED_REGISTERED_AGAIN);
+            }
+        }
+        List<String> told = state.journal().entries().tailMap(sequence, false).values().stream()
+                .map(Journal.Entry::event)
+                .filter(event -> !isKept || COMPARED.contains(event.kind()))
+                .map(event -> event.kind() + " " + event.subject())
+                .toList();
+        sequence = state.journal().lastSequence();
+        if (!told.equals(due)) {
+            throw new Violation(SimCheck.JOURNAL_RECORDS_ONCE, "the journal got " + told + ", and not " + due);
+        }
+        Map<String, Long> charged = new HashMap<>();
+        state.usage().rows().forEach(row -> charged.merge(row.account().submitter(), row.slotMillis(), Long::sum));
+        if (!charged.equals(slotMillis)) {
+            throw new Violation(SimCheck.SLOT_TIME_ADDS_UP, charged + " are charged, and not " + slotMillis);
+        }
+    }
+
+    private void expectJournalEntry(Event event, List<String> due) {
+        if (event instanceof Event.TermBegan term) {
+            due.add("ELECTION master/" + term.leader());
+        } else if (event instanceof Event.WorkerFenced fenced) {
+            due.add("WORKER_LOST worker/" + fenced.worker().worker());
+        } else if (event instanceof Event.EventRecorded recorded) {
+            due.add("OPERATION " + recorded.event().subject());
+            sim.cover(Coverage.EVENT_RECORDED);
+        } else if (event instanceof Event.JobStateChanged moved && submitters.containsKey(moved.job())) {
+            boolean waitsForEnd = sim.checker().format() >= LogFormat.V8 && publishers.contains(moved.job());
+            if (moved.to() == JobState.SUCCEEDED) {
+                due.add("JOB_SUCCEEDED job/" + moved.job());
+            } else if (moved.to() == (waitsForEnd ? JobState.FAILED : JobState.FAILING)) {
+                due.add("JOB_FAILED job/" + moved.job());
+            } else if (moved.to() == (waitsForEnd ? JobState.CANCELLED : JobState.CANCELLING)) {
+                due.add("JOB_CANCELLED job/" + moved.job());
+            }
+        }
+    }
+
+    private void charge(Event event) {
+        if (event instanceof Event.JobSubmitted submitted) {
+            submitters.put(
+                    submitted.job(),
+                    isKept ? sim.plan(submitted.spec().name()).spec().origin().submitter() : "");
+        } else if (event instanceof Event.AttemptStarted start) {
+            started.put(start.attempt(), now);
+        } else if (event instanceof Event.AttemptCommitted end) {
+            ended(end.attempt(), end.statistics().runMillis());
+        } else if (event instanceof Event.AttemptFailed end) {
+            ended(end.attempt(), 0);
+        } else if (event instanceof Event.AttemptLost end) {
+            ended(end.attempt(), 0);
+        } else if (event instanceof Event.AttemptSuspected end) {
+            ended(end.attempt(), 0);
+        } else if (event instanceof Event.AttemptStopped end) {
+            ended(end.attempt(), 0);
+        }
+    }
+
+    private void ended(AttemptId attempt, long measuredMillis) {
+        long millis = measuredMillis > 0 ? measuredMillis : now - started.getOrDefault(attempt, now);
+        if (isKept && millis > 0) {
+            slotMillis.merge(submitters.getOrDefault(Step.first(attempt.task().job()), ""), millis, Long::sum);
+        }
+    }
+
+    private void watchWorkers(Event event) {
+        if (event instanceof Event.WorkerRegistered joined) {
+            WorkerId id = joined.worker().worker();
+            boolean isSame = joined.incarnation().equals(unfencedProcesses.put(id, joined.incarnation()));
+            boolean wasDrained = drained.remove(id);
+            ShadowState.require(
+                    !wasDrained || !isSame, SimCheck.DRAINED_STAYS_DRAINED, id + " works again, and was not resumed");
+        } else if (event instanceof Event.WorkerFenced fenced) {
+            unfencedProcesses.remove(fenced.worker().worker());
+        } else if (event instanceof Event.WorkerRetired gone
+                && isKept
+                && unfencedProcesses.containsKey(gone.worker())) {
+            drained.add(gone.worker());
+        } else if (event instanceof Event.WorkerResumed resumed && drained.remove(resumed.worker())) {
+            sim.cover(Coverage.DRAINED_RESUMED);
+        }
+    }
+}

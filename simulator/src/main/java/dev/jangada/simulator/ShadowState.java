@@ -1,0 +1,462 @@
+package dev.jangada.simulator;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.AttemptId;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.command.AttemptResult;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.Failure;
+import dev.jangada.core.command.Refusal;
+import dev.jangada.core.command.Reply;
+import dev.jangada.core.decide.Decision;
+import dev.jangada.core.event.Event;
+import dev.jangada.core.event.StopCause;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.value.FailureCause;
+import dev.jangada.core.value.Step;
+import dev.jangada.simulator.check.Coverage;
+import dev.jangada.simulator.check.SimCheck;
+import dev.jangada.simulator.check.Violation;
+import dev.jangada.simulator.model.RaftEntry;
+import dev.jangada.simulator.schedule.SimJobPlan;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A second book of what the log has decided, kept from the events alone and by other code than the core's; what the core
+ * decides is held against it.
+ */
+final class ShadowState {
+    private final Simulation sim;
+    private final Map<WorkerId, WorkerRef> trusted = new LinkedHashMap<>();
+    private final Map<JobId, ShadowJob> jobs = new LinkedHashMap<>();
+    private final Map<String, JobId> tokens = new HashMap<>();
+
+    /** The last epoch of each worker that was retired without a fence, and may go on. */
+    private final Map<WorkerId, WorkerRef> drained = new HashMap<>();
+
+    private final EventHandler entries = new EventHandler();
+    private final StepChecker steps;
+    private final CheckpointChecker checkpoints;
+
+    ShadowState(Simulation sim) {
+        this.sim = sim;
+        this.steps = new StepChecker(sim, this);
+        this.checkpoints = new CheckpointChecker(sim);
+    }
+
+    StepChecker steps() {
+        return steps;
+    }
+
+    /** A later step is entered like a job; only its first one ends anything. */
+    void open(Step step) {
+        jobs.put(step.id(), new ShadowJob(of(step.first()).plan, true));
+    }
+
+    /** Who runs a live attempt. */
+    @Nullable
+    WorkerRef holder(AttemptId attempt) {
+        return of(attempt).live.get(attempt);
+    }
+
+    /** Records the observations of a job. */
+    static final class ShadowJob {
+        private final SimJobPlan plan;
+        private final Map<TaskId, AttemptId> winners = new LinkedHashMap<>();
+        private final Map<AttemptId, WorkerRef> live = new LinkedHashMap<>();
+        private final Set<AttemptId> backups = new HashSet<>();
+        private final Map<TaskId, Integer> failures = new HashMap<>();
+        private final boolean isLater;
+        private JobState state = JobState.SUBMITTED;
+        private boolean admitsOutput;
+        private long version;
+
+        private ShadowJob(SimJobPlan plan, boolean isLater) {
+            this.plan = plan;
+            this.isLater = isLater;
+        }
+
+        /** Whether it is a later step of another job. */
+        boolean isLater() {
+            return isLater;
+        }
+
+        /** Whether an attempt of it is live. */
+        boolean runs() {
+            return !live.isEmpty();
+        }
+
+        SimJobPlan plan() {
+            return plan;
+        }
+
+        /** Whether the job has failed without the promise that nothing is published. */
+        boolean admitsOutput() {
+            return admitsOutput;
+        }
+
+        JobState state() {
+            return state;
+        }
+
+        @Nullable
+        AttemptId winner(TaskId task) {
+            return winners.get(task);
+        }
+
+        private boolean runs(TaskKind kind) {
+            return live.keySet().stream().anyMatch(attempt -> attempt.task().kind() == kind);
+        }
+    }
+
+    @Nullable
+    ShadowJob job(JobId job) {
+        return jobs.get(job);
+    }
+
+    /** Whether nothing has voided a worker's epoch. */
+    boolean isTrusted(WorkerRef worker) {
+        return worker.equals(trusted.get(worker.worker()));
+    }
+
+    boolean wasDrained(WorkerRef worker) {
+        return worker.equals(drained.get(worker.worker()));
+    }
+
+    /** All jobs, by id. */
+    Map<JobId, ShadowJob> jobsById() {
+        return jobs;
+    }
+
+    /** Enters what became of one command, at a time of the log. */
+    void record(RaftEntry entry, Command command, Decision decision, long millis) {
+        boolean isStale = entry.batch().leaderTerm() != entry.term();
+        if (isStale) {
+            sim.cover(Coverage.STALE_LEADER_REFUSED);
+            boolean isRefused = decision.reply() instanceof Reply.Refused
+                    && decision.events().isEmpty();
+            require(
+                    isRefused,
+                    SimCheck.STALE_TERM_REFUSED,
+                    command + " of term " + entry.batch().leaderTerm() + " was accepted in term " + entry.term());
+            return;
+        }
+        @Nullable WorkerRef sender = sender(command);
+        if (sender != null && !decision.events().isEmpty()) {
+            boolean isTrusted = sender.equals(trusted.get(sender.worker()));
+            require(isTrusted, SimCheck.STALE_EPOCH_REFUSED, command + " was accepted");
+        }
+        count(command, decision, sender);
+        for (Event event : decision.events()) {
+            sim.costs().onEvent(event);
+            steps.onEvent(event);
+            entries.onEvent(event);
+            checkpoints.onEvent(event, millis);
+        }
+        steps.checkResults();
+        checkpoints.checkFiles();
+        checkFences();
+    }
+
+    static void require(boolean holds, SimCheck check, String message) {
+        if (!holds) {
+            throw new Violation(check, message);
+        }
+    }
+
+    /** The worker epoch in whose name a command is given; null if it is given in none. */
+    static @Nullable WorkerRef sender(Command command) {
+        if (command instanceof Command.CommitAttempt commit) {
+            return commit.worker();
+        }
+        if (command instanceof Command.FailAttempt fail) {
+            return fail.worker();
+        }
+        if (command instanceof Command.StartAttempt start) {
+            return start.worker();
+        }
+        if (command instanceof Command.ReleaseAttempt release) {
+            return release.worker();
+        }
+        if (command instanceof Command.AddSplits splits) {
+            return splits.worker();
+        }
+        if (command instanceof Command.AssignAttempt assign) {
+            return assign.worker();
+        }
+        return command instanceof Command.ReportOutputLost lost ? lost.worker() : null;
+    }
+
+    private void count(Command command, Decision decision, @Nullable WorkerRef sender) {
+        if (decision.reply() instanceof Reply.Refused refused) {
+            boolean isCommit = command instanceof Command.CommitAttempt;
+            if (refused.code() == Refusal.STALE_EPOCH) {
+                sim.cover(Coverage.STALE_EPOCH_REFUSED);
+            } else if (refused.code() == Refusal.NOT_LIVE && isCommit) {
+                sim.cover(Coverage.COMMIT_TOO_LATE);
+            } else if (refused.code() == Refusal.TOKEN_CONFLICT) {
+                sim.cover(Coverage.TOKEN_CONFLICT);
+            } else if (refused.code() == Refusal.WRONG_STATE && command instanceof Command.CancelJob) {
+                sim.cover(Coverage.CANCEL_TOO_LATE);
+            }
+        } else if (decision.events().isEmpty()) {
+            if (command instanceof Command.CommitAttempt && sender != null) {
+                boolean isOfOldEpoch = !sender.equals(trusted.get(sender.worker()));
+                sim.cover(isOfOldEpoch ? Coverage.COMMIT_REPEATED_AFTER_FENCE : Coverage.COMMIT_REPEATED);
+            } else if (command instanceof Command.SubmitJob) {
+                sim.cover(Coverage.SUBMIT_REPEATED);
+            }
+        }
+    }
+
+    private void checkFences() {
+        for (ShadowJob job : jobs.values()) {
+            job.live.forEach((attempt, owner) -> require(
+                    owner.equals(trusted.get(owner.worker())),
+                    SimCheck.FENCED_OWNS_NOTHING,
+                    attempt + " is live on " + owner + ", which is fenced or replaced"));
+        }
+    }
+
+    private ShadowJob of(JobId job) {
+        ShadowJob account = jobs.get(job);
+        if (account == null) {
+            throw new Violation(SimCheck.ACKNOWLEDGED_IS_KEPT, "an event tells of " + job + ", which is unknown");
+        }
+        return account;
+    }
+
+    private ShadowJob of(AttemptId attempt) {
+        return of(attempt.task().job());
+    }
+
+    /** Takes in the events that the book is about; the others follow from them. */
+    private final class EventHandler {
+        void onEvent(Event event) {
+            if (event instanceof Event.AttemptAssigned assigned) {
+                attemptAssigned(assigned);
+            } else if (event instanceof Event.AttemptCommitted committed) {
+                attemptCommitted(committed);
+            } else if (event instanceof Event.AttemptFailed failed) {
+                attemptFailed(failed);
+            } else if (event instanceof Event.AttemptLost lost) {
+                attemptLost(lost);
+            } else if (event instanceof Event.AttemptSuspected suspected) {
+                of(suspected.attempt()).live.remove(suspected.attempt());
+                sim.cover(Coverage.ATTEMPT_SUSPECTED);
+            } else if (event instanceof Event.AttemptStopped stopped) {
+                attemptStopped(stopped);
+            } else if (event instanceof Event.MapOutputsLost lost) {
+                mapOutputsLost(lost);
+            } else if (event instanceof Event.ReduceOutputsLost lost) {
+                ShadowJob job = of(lost.job());
+                lost.reduces().forEach(reduce -> job.winners.remove(new TaskId(lost.job(), TaskKind.REDUCE, reduce)));
+            } else if (event instanceof Event.ReduceVoided voided) {
+                reduceVoided(voided);
+            } else {
+                onOtherEvent(event);
+            }
+        }
+
+        private void onOtherEvent(Event event) {
+            if (event instanceof Event.JobSubmitted submitted) {
+                jobSubmitted(submitted);
+            } else if (event instanceof Event.FormatRaised && sim.schedule().hasUpgrades()) {
+                sim.cover(Coverage.FORMAT_RAISED);
+            } else if (event instanceof Event.JobStateChanged moved) {
+                jobStateChanged(moved);
+            } else if (event instanceof Event.JobForgotten forgotten) {
+                jobForgotten(forgotten);
+            } else if (event instanceof Event.WorkerRegistered registered) {
+                trusted.put(registered.worker().worker(), registered.worker());
+            } else if (event instanceof Event.WorkerFenced fenced) {
+                trusted.remove(fenced.worker().worker(), fenced.worker());
+                sim.cover(Coverage.WORKER_FENCED);
+            } else if (event instanceof Event.WorkerRetired retired) {
+                drained.compute(retired.worker(), (id, before) -> trusted.remove(id));
+                sim.cover(Coverage.WORKER_RETIRED);
+            } else if (event instanceof Event.WorkerResumed resumed) {
+                trusted.computeIfAbsent(resumed.worker(), drained::get);
+            } else if (event instanceof Event.RecordSkipped skipped) {
+                of(skipped.task().job()).failures.merge(skipped.task(), -skipped.forgiven(), Integer::sum);
+                sim.cover(Coverage.RECORD_SKIPPED);
+            } else if (event instanceof Event.HolderUnreachable) {
+                sim.cover(Coverage.HOLDER_UNREACHED);
+            } else if (event instanceof Event.CleanupSkipped) {
+                sim.cover(Coverage.CLEANUP_SKIPPED);
+            } else if (event instanceof Event.TermBegan
+                    && jobs.values().stream().anyMatch(job -> !job.live.isEmpty())) {
+                sim.cover(Coverage.FAILOVER_IN_JOB);
+            }
+        }
+
+        private void jobSubmitted(Event.JobSubmitted event) {
+            JobId before = tokens.putIfAbsent(event.token(), event.job());
+            require(
+                    before == null,
+                    SimCheck.ONE_JOB_PER_TOKEN,
+                    event.token() + " gave " + before + " and " + event.job());
+            jobs.put(event.job(), new ShadowJob(sim.plan(event.spec().name()), false));
+        }
+
+        private void jobStateChanged(Event.JobStateChanged event) {
+            ShadowJob job = of(event.job());
+            require(
+                    !job.state.isEnded(),
+                    SimCheck.TERMINAL_IS_FINAL,
+                    event.job() + " was " + job.state + " and is " + event.to());
+            if (job.isLater) {
+                job.state = event.to();
+                return;
+            }
+            event.failureCause().ifPresent(failureCause -> checkFailureCause(job, failureCause, event));
+            if (event.to() == JobState.CANCELLING && job.state == JobState.RUNNING) {
+                sim.cover(Coverage.CANCELLED_RUNNING);
+            }
+            job.state = event.to();
+            if (event.to() == JobState.PUBLISHING) {
+                checkComplete(event.job(), job);
+            }
+            boolean warns = event.failureCause()
+                    .filter(failureCause -> failureCause.kind() == FailureCause.Kind.OUTCOME_UNKNOWN)
+                    .isPresent();
+            job.admitsOutput =
+                    event.to() == JobState.FAILED && (warns || sim.checker().format() < LogFormat.V8);
+            if (event.to().isEnded()) {
+                sim.checker().ended(event.job(), job);
+            }
+        }
+
+        private void checkFailureCause(ShadowJob job, FailureCause failureCause, Event.JobStateChanged event) {
+            switch (failureCause.kind()) {
+                case FAILURE_BUDGET_SPENT -> {
+                    TaskId task = failureCause.attempt().orElseThrow().task();
+                    int spent = of(task.job()).failures.getOrDefault(task, 0);
+                    sim.cover(Coverage.FAILURE_BUDGET_SPENT);
+                    require(
+                            spent >= job.plan.limits().failureBudget(),
+                            SimCheck.LOSS_SPARES_FAILURE_BUDGET,
+                            event.job() + " fails with " + spent + " failures of " + task);
+                }
+                case LOSS_BUDGET_SPENT -> sim.cover(Coverage.LOSS_BUDGET_SPENT);
+                case RESULTS_LOST -> sim.cover(Coverage.RESULTS_LOST_TOO_OFTEN);
+                case DEADLINE_PASSED -> sim.cover(Coverage.DEADLINE_PASSED);
+                case PERMANENT_FAILURE -> sim.cover(Coverage.PERMANENT_FAILURE);
+                case CANCELLED, OUTCOME_UNKNOWN -> {
+                    // no budget was spent
+                }
+            }
+        }
+
+        private void checkComplete(JobId id, ShadowJob job) {
+            for (int i = 0; i < job.plan.reduces(); i++) {
+                TaskId task = new TaskId(id, TaskKind.REDUCE, i);
+                require(job.winners.containsKey(task), SimCheck.SUCCESS_IS_COMPLETE, task + " has no winner");
+            }
+            for (int i = 0; i < job.plan.maps(); i++) {
+                TaskId task = new TaskId(id, TaskKind.MAP, i);
+                require(job.winners.containsKey(task), SimCheck.SUCCESS_IS_COMPLETE, task + " has no winner");
+            }
+        }
+
+        private void attemptAssigned(Event.AttemptAssigned event) {
+            ShadowJob job = of(event.attempt());
+            job.live.put(event.attempt(), event.worker());
+            if (event.isSpeculative()) {
+                job.backups.add(event.attempt());
+                sim.cover(Coverage.SPECULATION_STARTED);
+            }
+        }
+
+        private void attemptCommitted(Event.AttemptCommitted event) {
+            ShadowJob job = of(event.attempt());
+            TaskId task = event.attempt().task();
+            require(
+                    job.live.remove(event.attempt()) != null,
+                    SimCheck.ONE_COMMIT_PER_TASK,
+                    event.attempt() + " is committed, and was not live");
+            AttemptId before = job.winners.putIfAbsent(task, event.attempt());
+            require(
+                    before == null,
+                    SimCheck.ONE_COMMIT_PER_TASK,
+                    before + " and " + event.attempt() + " are committed");
+            if (job.backups.contains(event.attempt())) {
+                sim.cover(Coverage.SPECULATION_WON);
+            }
+            if (event.result() instanceof AttemptResult.Reduced reduced) {
+                checkVersion(event, job, reduced.consumedVersion());
+            } else if (event.result() instanceof AttemptResult.Kept kept) {
+                checkVersion(event, job, kept.consumedVersion());
+            }
+            if (task.kind() == TaskKind.MAP && job.plan.reduces() > 0) {
+                job.version++;
+            }
+        }
+
+        private void checkVersion(Event.AttemptCommitted event, ShadowJob job, long consumed) {
+            require(
+                    job.plan.isDeterministic() || consumed == job.version,
+                    SimCheck.NO_MIXED_OUTPUTS,
+                    event.attempt() + " read version " + consumed + " of " + job.version);
+        }
+
+        private void attemptFailed(Event.AttemptFailed event) {
+            ShadowJob job = of(event.attempt());
+            job.live.remove(event.attempt());
+            if (event.failure().kind() == Failure.Kind.TIMED_OUT) {
+                sim.cover(Coverage.ATTEMPT_TIMED_OUT);
+            }
+            if (event.failure().kind() != Failure.Kind.FETCH) {
+                job.failures.merge(event.attempt().task(), 1, Integer::sum);
+            }
+        }
+
+        private void attemptLost(Event.AttemptLost event) {
+            of(event.attempt()).live.remove(event.attempt());
+            sim.cover(Coverage.ATTEMPT_LOST);
+        }
+
+        private void attemptStopped(Event.AttemptStopped event) {
+            of(event.attempt()).live.remove(event.attempt());
+            if (event.cause() == StopCause.RELEASED) {
+                sim.cover(Coverage.ATTEMPT_RELEASED);
+            } else if (event.cause() == StopCause.CONSUMED_LOST_OUTPUT) {
+                sim.cover(Coverage.REDUCE_RESET);
+            } else if (event.cause() == StopCause.LOST_THE_RACE) {
+                sim.cover(Coverage.LOST_THE_RACE);
+            }
+        }
+
+        private void mapOutputsLost(Event.MapOutputsLost event) {
+            ShadowJob job = of(event.job());
+            for (int map : event.maps()) {
+                job.winners.remove(new TaskId(event.job(), TaskKind.MAP, map));
+                job.version++;
+            }
+            if (job.runs(TaskKind.REDUCE)) {
+                sim.cover(Coverage.OUTPUT_LOST_WHILE_REDUCE_RUNS);
+            }
+            if (job.winners.keySet().stream().anyMatch(task -> task.kind() == TaskKind.REDUCE)) {
+                sim.cover(Coverage.OUTPUT_LOST_AFTER_REDUCE_COMMITTED);
+            }
+        }
+
+        private void reduceVoided(Event.ReduceVoided event) {
+            of(event.attempt()).winners.remove(event.attempt().task());
+            sim.cover(Coverage.REDUCE_VOIDED);
+        }
+
+        private void jobForgotten(Event.JobForgotten event) {
+            require(of(event.job()).state.isEnded(), SimCheck.ACKNOWLEDGED_IS_KEPT, event.job() + " was forgotten");
+        }
+    }
+}

@@ -1,0 +1,180 @@
+package dev.jangada.simulator;
+
+import dev.jangada.api.internal.JobId;
+import dev.jangada.core.AttemptId;
+import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.event.Event;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.value.Step;
+import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.WorkerToken;
+import dev.jangada.simulator.check.Coverage;
+import dev.jangada.simulator.check.SimCheck;
+import dev.jangada.simulator.event.EventQueue;
+import dev.jangada.worker.shuffle.MapOutputTable;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Records for the {@link ShadowState} which steps jobs take, what the live ones may read, and who keeps that. */
+final class StepChecker {
+    private static final long DELETED_WITHIN = 200 * EventQueue.MILLI;
+
+    private final Simulation sim;
+    private final ShadowState shadow;
+
+    /** By the job that was submitted. */
+    private final Map<JobId, Step> live = new LinkedHashMap<>();
+
+    private final Map<JobId, Integer> numbers = new HashMap<>();
+
+    /** By step. */
+    private final Map<JobId, Integer> maps = new HashMap<>();
+
+    private final Map<JobId, Result> results = new HashMap<>();
+    private final Map<String, Long> releasedAt = new HashMap<>();
+
+    StepChecker(Simulation sim, ShadowState shadow) {
+        this.sim = sim;
+        this.shadow = shadow;
+    }
+
+    private record Part(int attempt, WorkerRef holder) {}
+
+    private record Result(TaskKind madeBy, int size, Map<Integer, Part> parts) {}
+
+    /** Takes in an event before the rest of the ledger does. */
+    void onEvent(Event event) {
+        if (event instanceof Event.JobPlanned planned) {
+            planned(planned);
+        } else if (event instanceof Event.AttemptCommitted committed) {
+            committed(committed.attempt());
+        } else if (event instanceof Event.MapOutputsLost lost) {
+            lost.maps().forEach(map -> lose(new TaskId(lost.job(), TaskKind.MAP, map)));
+        } else if (event instanceof Event.ReduceOutputsLost lost) {
+            lost.reduces().forEach(reduce -> lose(new TaskId(lost.job(), TaskKind.REDUCE, reduce)));
+            sim.cover(Coverage.RESULT_RECOMPUTED);
+        } else if (event instanceof Event.ReduceVoided voided) {
+            lose(voided.attempt().task());
+        } else if (event instanceof Event.StepBegan began) {
+            began(began.step());
+        } else if (event instanceof Event.StepsUndone undone) {
+            live.remove(undone.job());
+            sim.cover(Coverage.STEPS_UNDONE);
+            ShadowState.require(
+                    !sim.schedule().isFaultFree(),
+                    SimCheck.RESULTS_ARE_KEPT,
+                    "nothing went wrong, and " + undone + " happened");
+        } else if (event instanceof Event.ResultReleased released) {
+            results.remove(released.step());
+            releasedAt.put(released.step().value(), sim.events().now());
+        } else if (event instanceof Event.JobStateChanged moved && moved.to() != JobState.STEPPING) {
+            live.remove(moved.job());
+        }
+    }
+
+    private void planned(Event.JobPlanned event) {
+        int reduces = event.plan().reduces();
+        maps.put(event.job(), event.plan().maps());
+        if (event.next().isPresent()) {
+            TaskKind madeBy = reduces > 0 ? TaskKind.REDUCE : TaskKind.MAP;
+            int size = reduces > 0 ? reduces : event.plan().maps();
+            results.put(event.job(), new Result(madeBy, size, new HashMap<>()));
+        }
+    }
+
+    private void committed(AttemptId attempt) {
+        Result result = results.get(attempt.task().job());
+        WorkerRef holder = shadow.holder(attempt);
+        if (result != null && holder != null && result.madeBy == attempt.task().kind()) {
+            result.parts.put(attempt.task().index(), new Part(attempt.number(), holder));
+        }
+    }
+
+    private void lose(TaskId task) {
+        Result result = results.get(task.job());
+        if (result != null && result.madeBy == task.kind()) {
+            result.parts.remove(task.index());
+        }
+    }
+
+    private void began(Step step) {
+        sim.cover(Coverage.STEP_BEGAN);
+        int last = numbers.getOrDefault(step.first(), 1);
+        ShadowState.require(step.number() > last, SimCheck.ONE_LIVE_STEP, step.id() + " begins after step " + last);
+        JobId before = last == 1 ? step.first() : new JobId(step.first() + "-" + last);
+        ShadowState.ShadowJob account = shadow.job(before);
+        boolean isOver = account != null && !account.state().isWorking() && !account.runs();
+        ShadowState.require(isOver, SimCheck.ONE_LIVE_STEP, step.id() + " begins, and " + before + " goes on");
+        for (JobId read : step.reads()) {
+            boolean isOwn = read.equals(step.first()) || read.value().startsWith(step.first() + "-");
+            ShadowState.require(isOwn, SimCheck.RESULTS_ARE_OF_ONE_JOB, step.id() + " reads the result of " + read);
+        }
+        numbers.put(step.first(), step.number());
+        live.put(step.first(), step);
+        shadow.open(step);
+    }
+
+    /** All that live steps may read is there, on workers that nobody has given up. */
+    void checkResults() {
+        for (Step step : live.values()) {
+            for (JobId read : step.reads()) {
+                Result result = results.get(read);
+                boolean isWhole = result != null
+                        && result.parts.size() == result.size
+                        && result.parts.values().stream().allMatch(part -> shadow.isTrusted(part.holder));
+                ShadowState.require(
+                        isWhole, SimCheck.STEPS_READ_WHOLE_RESULTS, step.id() + " may read " + read + ": " + result);
+            }
+        }
+    }
+
+    /** A worker is told to read {@code place} in a step; that is where the log says it is, as long as the step is live. */
+    void checkReadLocation(String step, MapOutputTable.Location place) {
+        boolean isLive =
+                live.values().stream().anyMatch(other -> other.id().value().equals(step));
+        AttemptRef part = place.attempt();
+        Result result = results.get(new JobId(part.getJob()));
+        if (isLive && result != null) {
+            @Nullable Part known = result.parts.get(part.getIndex());
+            WorkerToken holder = place.holder().getWorker();
+            boolean isRight = known != null
+                    && known.attempt == part.getNumber()
+                    && known.holder.worker().value().equals(holder.getWorker())
+                    && known.holder.epoch() == holder.getEpoch();
+            ShadowState.require(
+                    isRight, SimCheck.RESULTS_ARE_OF_ONE_JOB, step + " is told to read " + place + " for " + known);
+        }
+    }
+
+    /** Where nothing goes wrong, workers soon delete what nobody reads any more. */
+    void checkReleased() {
+        if (!sim.schedule().isFaultFree()) {
+            return;
+        }
+        for (SimWorker worker : sim.workers()) {
+            for (String job : worker.jobsKept()) {
+                long since = sim.events().now()
+                        - releasedAt.getOrDefault(job, sim.events().now());
+                ShadowState.require(
+                        since < DELETED_WITHIN,
+                        SimCheck.RESULTS_ARE_RELEASED,
+                        worker.id() + " still keeps the result of " + job);
+            }
+        }
+    }
+
+    /** The step that has made the output of a job. */
+    JobId last(JobId job) {
+        int last = numbers.getOrDefault(job, 1);
+        return last == 1 ? job : new JobId(job + "-" + last);
+    }
+
+    /** How many maps a step was planned with. */
+    int maps(JobId step) {
+        return maps.getOrDefault(step, 0);
+    }
+}

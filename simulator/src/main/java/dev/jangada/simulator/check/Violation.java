@@ -1,0 +1,23 @@
+package dev.jangada.simulator.check;
+
+/** A check does not hold. */
+public final class Violation extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final SimCheck check;
+
+    public Violation(SimCheck check, String message) {
+        super(check + ": " + message);
+        this.check = check;
+    }
+
+    public Violation(SimCheck check, String message, Throwable cause) {
+        super(check + ": " + message, cause);
+        this.check = check;
+    }
+
+    /** The check that does not hold. */
+    public SimCheck check() {
+        return check;
+    }
+}

@@ -1,0 +1,253 @@
+package dev.jangada.simulator.schedule;
+
+import dev.jangada.simulator.event.EventQueue;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/**
+ * Draws a schedule from a seed. Each run has a random few of all kinds of faults (swarm testing: Groce et al., ISSTA
+ * 2012), since faults that are always on hide each other.
+ */
+public final class ScheduleGenerator {
+    private static final long FAULTS_UNTIL = 7 * EventQueue.SECOND;
+    private static final double FAULT_FREE_SHARE = 0.08;
+
+    private final SplittableRandom random;
+
+    private ScheduleGenerator(long seed) {
+        this.random = new SplittableRandom(seed);
+    }
+
+    /** The schedule of {@code seed}. */
+    public static Schedule generate(long seed, Schedule.Mode mode) {
+        return new ScheduleGenerator(seed).schedule(seed, mode);
+    }
+
+    private Schedule schedule(long seed, Schedule.Mode mode) {
+        int masters = any(1, 3, 3, 3, 3, 5);
+        List<Integer> slots = new ArrayList<>();
+        int workers = 1 + random.nextInt(4);
+        for (int i = 0; i < workers; i++) {
+            slots.add(1 + random.nextInt(2));
+        }
+        int machines = 1 + random.nextInt(workers);
+        int snapshotEvery = any(0, 0, 7, 20);
+        List<SimJobPlan> jobs = new ArrayList<>();
+        int count = any(1, 1, 2, 2, 3);
+        for (int i = 0; i < count; i++) {
+            jobs.add(job(i));
+        }
+        jobs.replaceAll(withSteps(new SplittableRandom(seed + 0x57E9)));
+        jobs.replaceAll(withCheckpoints(new SplittableRandom(seed + 0xC4EC)));
+        boolean isFaultFree = random.nextDouble() < FAULT_FREE_SHARE;
+        List<SimFault> faults = isFaultFree ? List.of() : faults(masters, workers);
+        Map<RandomFault, Double> rates = isFaultFree ? Map.of() : rates();
+        faults = new ScheduleGenerator(seed + 0x4E57).withDrainAndResume(faults, workers);
+        faults = withUpgrade(faults, masters, new SplittableRandom(~seed));
+        faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0x511E).withLastingFault(faults, masters, workers);
+        faults = isFaultFree ? faults : new ScheduleGenerator(seed + 0x5B11).withSplitWorkers(faults, machines);
+        return new Schedule(seed, mode, masters, slots, machines, snapshotEvery, jobs, faults, rates, Map.of(), false);
+    }
+
+    /** One job in ten takes two to five steps. */
+    private static UnaryOperator<SimJobPlan> withSteps(SplittableRandom random) {
+        return job -> random.nextInt(10) == 0 ? job.withSteps(2 + random.nextInt(4)) : job;
+    }
+
+    /** Another one in ten takes three to eight, and writes a checkpoint after each of them or after a few. */
+    private static UnaryOperator<SimJobPlan> withCheckpoints(SplittableRandom random) {
+        return job -> job.steps() == 1 && random.nextInt(9) == 0
+                ? job.withSteps(3 + random.nextInt(6)).checkpointEvery(1 + 400L * random.nextInt(3))
+                : job;
+    }
+
+    private SimJobPlan job(int number) {
+        SimJobPlan.Kind kind = pick(
+                SimJobPlan.Kind.COUNT,
+                SimJobPlan.Kind.COUNT,
+                SimJobPlan.Kind.COLLECT,
+                SimJobPlan.Kind.COLLECT,
+                SimJobPlan.Kind.MAP_ONLY,
+                SimJobPlan.Kind.SHUFFLE,
+                SimJobPlan.Kind.SHUFFLE,
+                SimJobPlan.Kind.POISONED,
+                SimJobPlan.Kind.HOPELESS);
+        boolean hasReduces = kind != SimJobPlan.Kind.MAP_ONLY;
+        int maps = random.nextInt(12) == 0 ? 0 : 1 + random.nextInt(4);
+        long submitAt = random.nextLong(2 * EventQueue.SECOND);
+        long cancelAt = random.nextInt(7) == 0 ? submitAt + random.nextLong(4 * EventQueue.SECOND) : 0;
+        return new SimJobPlan(
+                number,
+                kind,
+                maps,
+                hasReduces ? 1 + random.nextInt(3) : 0,
+                submitAt,
+                cancelAt,
+                random.nextInt(10) > 0,
+                limits(),
+                1,
+                0);
+    }
+
+    private SimJobPlan.Limits limits() {
+        return new SimJobPlan.Limits(
+                any(1, 2, 4, 4),
+                any(1, 2, 5, 100, 100, 100),
+                random.nextInt(4) > 0,
+                any(0, 0, 1_500, 4_000),
+                random.nextInt(8) == 0 ? 500 + random.nextInt(8_000) : 0,
+                any(0, 0, 1, 3));
+    }
+
+    private List<SimFault> faults(int masters, int workers) {
+        List<SimFault.Kind> kinds = new ArrayList<>();
+        for (SimFault.Kind kind : SimFault.Kind.values()) {
+            if (kind != SimFault.Kind.UPGRADE_MASTER
+                    && kind != SimFault.Kind.REST_WORKER
+                    && !kind.isLasting()
+                    && random.nextInt(3) == 0) {
+                kinds.add(kind);
+            }
+        }
+        List<SimFault> faults = new ArrayList<>();
+        int count = kinds.isEmpty() ? 0 : random.nextInt(9);
+        for (int i = 0; i < count; i++) {
+            faults.add(fault(kinds.get(random.nextInt(kinds.size())), masters, workers));
+        }
+        faults.sort(Comparator.comparingLong(SimFault::at));
+        return faults;
+    }
+
+    /** One run in four begins with some masters of the version before, all of which are upgraded in the end. */
+    private static List<SimFault> withUpgrade(List<SimFault> faults, int masters, SplittableRandom random) {
+        if (random.nextInt(4) > 0) {
+            return faults;
+        }
+        List<SimFault> all = new ArrayList<>(faults);
+        long at = 0;
+        for (int master = random.nextInt(masters); master < masters; master++) {
+            long down = random.nextLong(EventQueue.SECOND);
+            at += random.nextLong(FAULTS_UNTIL / masters);
+            if (random.nextBoolean()) { // it comes back as it was, while others may be upgraded already
+                all.add(new SimFault(at, SimFault.Kind.CRASH_MASTER, master, 0, down));
+                at += 2 * down;
+            }
+            at = Math.min(at, FAULTS_UNTIL);
+            all.add(new SimFault(at, SimFault.Kind.UPGRADE_MASTER, master, 0, down));
+        }
+        all.sort(Comparator.comparingLong(SimFault::at));
+        return all;
+    }
+
+    /** Of a maker of its own, so that the rest of a seed's schedule is what it was before workers could be resumed. */
+    private List<SimFault> withDrainAndResume(List<SimFault> faults, int workers) {
+        if (faults.isEmpty() || random.nextInt(4) > 0) {
+            return faults;
+        }
+        List<SimFault> all = new ArrayList<>(faults);
+        all.add(fault(SimFault.Kind.REST_WORKER, 1, workers));
+        all.sort(Comparator.comparingLong(SimFault::at));
+        return all;
+    }
+
+    /** In one run in four, one host stays silent or cut off to the end. Upgrades need all masters, so they get no such fault. */
+    private List<SimFault> withLastingFault(List<SimFault> faults, int masters, int workers) {
+        SimFault.Kind kind = pick(
+                SimFault.Kind.FREEZE_LEADER,
+                SimFault.Kind.UNPLUG_LEADER,
+                SimFault.Kind.CUT_LEADER_FROM_WORKERS,
+                SimFault.Kind.FREEZE_WORKER);
+        boolean hasSpare = kind == SimFault.Kind.FREEZE_WORKER ? workers > 1 : masters > 2;
+        boolean hasUpgrade = faults.stream().anyMatch(fault -> fault.kind() == SimFault.Kind.UPGRADE_MASTER);
+        if (!hasSpare || hasUpgrade || random.nextInt(4) > 0) {
+            return faults;
+        }
+        List<SimFault> all = new ArrayList<>(faults);
+        all.add(fault(kind, masters, workers));
+        all.sort(Comparator.comparingLong(SimFault::at));
+        return all;
+    }
+
+    /** In one run in eight that has several machines, the workers split into two sides that never reach each other again. */
+    private List<SimFault> withSplitWorkers(List<SimFault> faults, int machines) {
+        if (machines < 2 || random.nextInt(8) > 0) {
+            return faults;
+        }
+        List<SimFault> all = new ArrayList<>(faults);
+        all.add(fault(SimFault.Kind.SPLIT_WORKERS, 1, machines));
+        all.sort(Comparator.comparingLong(SimFault::at));
+        return all;
+    }
+
+    private SimFault fault(SimFault.Kind kind, int masters, int workers) {
+        long at = random.nextLong(FAULTS_UNTIL);
+        long length = any(50, 300, 1_500, 3_000, 7_000) * EventQueue.MILLI;
+        int master = random.nextInt(masters);
+        int worker = random.nextInt(workers);
+        int nodes = masters + workers + 1;
+        return switch (kind) {
+            case CRASH_MASTER, UPGRADE_MASTER, PAUSE_MASTER, ELECT -> new SimFault(at, kind, master, 0, length);
+            case SPLIT_MASTERS -> new SimFault(at, kind, 1 + random.nextInt(masters), 0, length);
+            case JUMP_CLOCK -> new SimFault(at, kind, master, 0, any(-3_600, -5, 5, 3_600) * EventQueue.SECOND);
+            case CRASH_ALL_MASTERS -> new SimFault(at, kind, 0, 0, length);
+            case CRASH_WORKER, FORGET_WORKER, KILL_WORKER, PAUSE_WORKER, DOUBLE_WORKER, DRAIN_WORKER, REST_WORKER ->
+                new SimFault(at, kind, worker, 0, length);
+            case FREEZE_LEADER, UNPLUG_LEADER, CUT_LEADER_FROM_WORKERS -> new SimFault(at, kind, master, 0, 0);
+            case FREEZE_WORKER -> new SimFault(at, kind, worker, 0, 0);
+            case SPLIT_WORKERS -> new SimFault(at / 4, kind, Math.max(1, worker), 0, 0);
+            case ISOLATE -> new SimFault(at, kind, random.nextInt(nodes), 0, length);
+            case CUT, FLAP -> {
+                int from = random.nextInt(nodes);
+                yield new SimFault(at, kind, from, (from + 1 + random.nextInt(nodes - 1)) % nodes, length);
+            }
+        };
+    }
+
+    private Map<RandomFault, Double> rates() {
+        Map<RandomFault, Double> rates = new TreeMap<>();
+        for (RandomFault choice : RandomFault.values()) {
+            if (random.nextInt(4) == 0) {
+                rates.put(choice, baseRate(choice) * any(1, 1, 3));
+            }
+        }
+        return rates;
+    }
+
+    /** A rate at which a run still gets somewhere. */
+    private static double baseRate(RandomFault choice) {
+        return switch (choice) {
+            case DROP_RAFT, DELAY_RAFT, DUPLICATE_RAFT -> 0.03;
+            case RESET_STREAM -> 0.01;
+            case DELAY_STREAM -> 0.02;
+            case DROP_REQUEST, DUPLICATE_REQUEST, DROP_ANSWER -> 0.1;
+            case DROP_FETCH -> 0.1;
+            case FAIL_USER, FAIL_ENVIRONMENT, CRASH_EXECUTOR -> 0.05;
+            case SLOW_ATTEMPT -> 0.2;
+            case HANG_ATTEMPT -> 0.08;
+            case LOSE_OUTPUT, CORRUPT_OUTPUT -> 0.06;
+            case KILL_AFTER_REPORT, KILL_BEFORE_REPORT -> 0.03;
+            case SNAPSHOT -> 0.05;
+            case KILL_AFTER_PROPOSE, KILL_AFTER_APPLY, REGAIN_LEADERSHIP -> 0.01;
+            case LATE_OVER -> 0.3;
+            case KEEP_UNSYNCED -> 0.5;
+            case BREAK_PUBLISH -> 0.2;
+            case FAIL_CHECKPOINT -> 0.25;
+            case LOSE_CHECKPOINT, CORRUPT_CHECKPOINT -> 0.1;
+            case LATE_CHECKPOINT -> 0.3;
+        };
+    }
+
+    @SafeVarargs
+    private <T> T pick(T... all) {
+        return all[random.nextInt(all.length)];
+    }
+
+    private int any(int... all) {
+        return all[random.nextInt(all.length)];
+    }
+}

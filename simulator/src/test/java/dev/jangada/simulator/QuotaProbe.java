@@ -1,0 +1,58 @@
+package dev.jangada.simulator;
+
+import dev.jangada.core.EntryPosition;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.command.JobOrigin;
+import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.Reply;
+import dev.jangada.core.decide.Coordinator;
+import dev.jangada.core.state.ClusterState;
+import dev.jangada.simulator.check.SimCheck;
+import dev.jangada.simulator.check.Violation;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Submits small jobs, and large ones, until the core refuses: the limits of a person are beyond the reach of random commands. */
+final class QuotaProbe {
+    private static final JobSpec.Argument LARGE = new JobSpec.Argument("text", "x".repeat(65_000));
+
+    private final Coordinator core = new Coordinator(new ClusterState());
+    private final int arguments;
+    private long index;
+
+    private QuotaProbe(int arguments) {
+        this.arguments = arguments;
+    }
+
+    /** Throws {@link Violation} unless the share of a person is what the documents say. */
+    static void run() {
+        new QuotaProbe(0).expect(500);
+        new QuotaProbe(16).expect(32); // of a MiB each
+    }
+
+    private void expect(int share) {
+        for (int i = 0; i <= share; i++) {
+            ShadowState.require(
+                    submit("ana") == (i < share), SimCheck.QUOTAS_ARE_KEPT, "ana has " + i + " of " + share + " jobs");
+        }
+        ShadowState.require(submit("bob"), SimCheck.QUOTAS_ARE_KEPT, "bob is refused for the jobs of ana");
+    }
+
+    private boolean submit(String person) {
+        JobSpec spec = new JobSpec(
+                "job",
+                "d",
+                List.of(),
+                Collections.nCopies(arguments, LARGE),
+                List.of(),
+                Optional.empty(),
+                new JobSpec.Options(2, false, 2, 3, true, 1_000, 0, 0, 0),
+                new JobOrigin(person, new TreeMap<>()));
+        index++;
+        return core.apply(new EntryPosition(1, index, 1_000), new Command.SubmitJob("token-" + index, spec))
+                        .reply()
+                instanceof Reply.JobAccepted;
+    }
+}

@@ -1,0 +1,41 @@
+package dev.jangada.simulator;
+
+import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.command.AttemptResult;
+import dev.jangada.core.command.Command;
+import dev.jangada.core.event.Event;
+import dev.jangada.core.lifecycle.JobState;
+import dev.jangada.core.lifecycle.TaskState;
+import dev.jangada.core.state.Job;
+import dev.jangada.core.value.FailureCause;
+import dev.jangada.simulator.check.SimCheck;
+import dev.jangada.simulator.check.Violation;
+
+/** The rules of {@link CommandRules} for the final state of a job that was stopped. */
+final class TerminationRules {
+    private TerminationRules() {}
+
+    /** Throws {@link Violation} if {@code command} has ended the job in a state that the evidence does not support. */
+    static void check(Event.JobStateChanged moved, Command command, Job job) {
+        if (!moved.to().isEnded() || job.stage(TaskKind.ABORT).isEmpty()) {
+            return;
+        }
+        boolean isForced = command instanceof Command.CancelJob cancel && cancel.isForced();
+        ShadowState.require(
+                isForced || job.stage(TaskKind.ABORT).orElseThrow().state(0) != TaskState.DROPPED,
+                SimCheck.CLEANUP_IS_TRIED,
+                job + " has skipped its cleanup at " + command);
+        boolean mayHavePublished =
+                job.task(new TaskId(job.id(), TaskKind.PUBLISH, 0)).isPresent();
+        boolean warns = job.failureCause()
+                .filter(cause -> cause.kind() == FailureCause.Kind.OUTCOME_UNKNOWN)
+                .isPresent();
+        boolean succeeded = moved.to() == JobState.SUCCEEDED;
+        boolean isTrue = command instanceof Command.CommitAttempt commit
+                        && commit.result() instanceof AttemptResult.Cleaned found
+                ? !warns && succeeded == (mayHavePublished && found.isPublished())
+                : !succeeded && warns == mayHavePublished;
+        ShadowState.require(isTrue, SimCheck.OUTCOME_IS_TRUE, job + " is " + moved.to() + " after " + command);
+    }
+}

@@ -1,0 +1,146 @@
+package dev.jangada.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class VerificationPageTest {
+    private static final Path SCENARIOS = Path.of("src/test/resources/scenarios.txt");
+    private static final String BEGIN = "<!-- scenarios: generated";
+    private static final String END = "<!-- end of scenarios -->";
+
+    @Test
+    void tableOfScenariosIsUpToDate() throws IOException {
+        Path project = SourceFile.project();
+        ScenarioTable table = new ScenarioTable(
+                Scenario.parse(Files.readAllLines(SCENARIOS)), CoveringTest.in(SourceFile.ofAllModules()));
+        assertThat(table.unknownTags())
+                .as("tags that name no scenario of scenarios.txt")
+                .isEmpty();
+        assertThat(table.coveredByNightOnly())
+                .as("scenarios that no build covers")
+                .isEmpty();
+
+        Path page = project.resolve("docs/internals/verification.md");
+        List<String> lines = Files.readAllLines(page);
+        int begin = indexOf(lines, BEGIN);
+        int end = indexOf(lines, END);
+        if (Boolean.getBoolean("verification.update")) {
+            List<String> updated = new java.util.ArrayList<>(lines.subList(0, begin + 1));
+            updated.addAll(table.lines(new TestReports(project)::resultOf));
+            updated.addAll(lines.subList(end, lines.size()));
+            Files.write(page, updated);
+            lines = updated;
+            end = indexOf(lines, END);
+        }
+        assertThat(withoutResults(lines.subList(begin + 1, end)))
+                .as(
+                        "the scenarios in docs/internals/verification.md are old; after a run of all tests write them again with"
+                                + " mvn -pl tests/architecture test -Dtest=VerificationPageTest -Dverification.update=true")
+                .isEqualTo(withoutResults(table.lines(test -> "")));
+    }
+
+    /** Tests that people wait for stay short only if everybody sees which are long. */
+    @AfterAll
+    static void tellTheSlowestTests() throws IOException {
+        List<String> slowest = new TestReports(SourceFile.project()).slowest(20);
+        System.out.println("The " + slowest.size() + " slowest classes of tests:\n" + String.join("\n", slowest));
+    }
+
+    @Test
+    void slowestTestsOfAllModulesComeFirst(@TempDir Path project) throws IOException {
+        report(project, "lib/core/target/surefire-reports/TEST-p.AtOnceTest.xml", "p.AtOnceTest", "0.02");
+        report(project, "cli/target/failsafe-reports/TEST-p.LongIT.xml", "p.LongIT", "1,234.5");
+        report(project, "lib/core/target/surefire-reports/TEST-p.ShortTest.xml", "p.ShortTest", "3.14");
+        report(project, "lib/core/target/other/TEST-p.NoReport.xml", "p.NoReport", "9");
+
+        assertThat(new TestReports(project).slowest(2))
+                .containsExactly(" 1234.5 s  p.LongIT", "    3.1 s  p.ShortTest");
+    }
+
+    private static void report(Path project, String file, String name, String seconds) throws IOException {
+        Path path = project.resolve(file);
+        Files.createDirectories(path.resolveSibling("."));
+        Files.writeString(path, "<testsuite name=\"" + name + "\" time=\"" + seconds + "\"/>");
+    }
+
+    /** What became of a test differs from machine to machine; which tests there are does not. */
+    private static List<String> withoutResults(List<String> lines) {
+        return lines.stream()
+                .map(line -> line.startsWith("|") ? line.replaceFirst("\\|[^|]*\\|$", "|") : line)
+                .toList();
+    }
+
+    private static int indexOf(List<String> lines, String marker) {
+        for (int i = 0; i < lines.size(); i++) {
+            if (lines.get(i).startsWith(marker)) {
+                return i;
+            }
+        }
+        throw new AssertionError("docs/internals/verification.md lacks the line that begins with " + marker);
+    }
+
+    @Test
+    void testsAreFoundByTheirTags() {
+        String text = """
+                package p;
+                @Tag("processes")
+                class BreakIT {
+                    @Test
+                    @Tag("scenario:worker-slow")
+                    @Tag("scenario:worker-all-gone")
+                    void slowAndGone() {}
+                    @Test
+                    void other() {}
+                }
+                """;
+        List<CoveringTest> found = CoveringTest.in(List.of(new SourceFile("chaos/src/test/java/p/BreakIT.java", text)));
+
+        assertThat(found)
+                .containsExactly(
+                        new CoveringTest("worker-slow", "chaos", "p.BreakIT", "slowAndGone", true, false),
+                        new CoveringTest("worker-all-gone", "chaos", "p.BreakIT", "slowAndGone", true, false));
+        assertThat(found.get(0).where()).isEqualTo("processes");
+    }
+
+    /** What only runs at night would break unnoticed by day. */
+    @Test
+    void scenariosOfNightlyAndOfContainerTestsAreTold() {
+        List<Scenario> scenarios = Scenario.parse(List.of("ROW Worker", "a | a dies", "b | b dies"));
+        ScenarioTable table = new ScenarioTable(
+                scenarios,
+                List.of(
+                        new CoveringTest("a", "chaos", "p.BreakIT", "dies", true, true),
+                        new CoveringTest("b", "chaos", "p.docker.ContainersIT", "dies", true, false)));
+
+        assertThat(table.coveredByNightOnly()).containsExactly("a");
+        assertThat(table.lines(each -> "passed"))
+                .contains(
+                        "0 of 2 scenarios are covered with every build, 0 of them by tests that start real processes."
+                                + " Only in containers, which need a Docker engine: a dies; b dies.",
+                        "| a dies | `BreakIT.dies` (chaos) | processes, nightly | passed |");
+    }
+
+    @Test
+    void tableSaysWhatIsNotCoveredAndWhy() {
+        List<Scenario> scenarios =
+                Scenario.parse(List.of("ROW Worker", "a | a dies", "b | b dies | no machine has it", "c | c dies"));
+        CoveringTest test = new CoveringTest("c", "chaos", "p.BreakIT", "dies", true, false);
+        CoveringTest unknown = new CoveringTest("d", "m", "T", "x", false, false);
+        ScenarioTable table = new ScenarioTable(scenarios, List.of(test, unknown));
+
+        assertThat(table.unknownTags()).containsExactly("T.x: scenario:d");
+        assertThat(table.lines(each -> "passed"))
+                .contains(
+                        "1 of 3 scenarios are covered with every build, 1 of them by tests that start real processes.",
+                        "| a dies | *no test yet* | | |",
+                        "| b dies | *no machine has it* | | |",
+                        "| c dies | `BreakIT.dies` (chaos) | processes | passed |");
+    }
+}

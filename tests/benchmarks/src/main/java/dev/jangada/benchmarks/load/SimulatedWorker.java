@@ -1,0 +1,221 @@
+package dev.jangada.benchmarks.load;
+
+import dev.jangada.protocol.Errors;
+import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.ErrorCode;
+import dev.jangada.protocol.v1.JobDescription;
+import dev.jangada.protocol.v1.LeaderMessage;
+import dev.jangada.protocol.v1.Outcome;
+import dev.jangada.protocol.v1.TaskStage;
+import dev.jangada.protocol.v1.WorkerMessage;
+import dev.jangada.worker.session.Instruction;
+import dev.jangada.worker.session.WorkerCore;
+import io.grpc.stub.ClientCallStreamObserver;
+import io.grpc.stub.ClientResponseObserver;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A worker with the protocol of a real one and nothing behind it: what it is given to do is done at once, or when the
+ * fleet lets it. Thread-safe; called by gRPC's threads and by the fleet's clock.
+ */
+final class SimulatedWorker {
+    private final WorkerCore core;
+    private final Fleet fleet;
+    private final Carrier carrier = new Carrier();
+    private final Map<String, JobDescription> jobs = new HashMap<>();
+    private final Map<String, Long> versions = new HashMap<>();
+    private final List<AttemptRef> held = new ArrayList<>();
+    private @Nullable Stream stream;
+    private boolean isAttached;
+
+    SimulatedWorker(WorkerCore.Identity self, Fleet fleet) {
+        this.core = new WorkerCore(self, "");
+        this.fleet = fleet;
+    }
+
+    /** Says Hello to a master; what was said to another one before does not count any more. */
+    synchronized void connect(Fleet.Master master) {
+        leave();
+        Stream next = new Stream();
+        stream = next;
+        WorkerMessage hello = core.hello();
+        master.open(next);
+        next.send(hello);
+    }
+
+    synchronized void beat() {
+        core.heartbeat().ifPresent(this::send);
+    }
+
+    /** Ends the reduce attempts that were held back. */
+    synchronized void finishHeld() {
+        List<AttemptRef> all = List.copyOf(held);
+        held.clear();
+        all.forEach(this::finish);
+        report();
+    }
+
+    synchronized void leave() {
+        Stream old = stream;
+        stream = null;
+        if (old != null) {
+            old.cancel();
+        }
+        core.streamLost();
+        setAttached(false);
+    }
+
+    private void setAttached(boolean now) {
+        if (now != isAttached) {
+            isAttached = now;
+            fleet.attached(now);
+        }
+    }
+
+    private synchronized void received(Stream from, LeaderMessage message) {
+        if (from.equals(stream)) {
+            core.receive(message).forEach(instruction -> instruction.accept(carrier));
+            report();
+        }
+    }
+
+    private synchronized void closed(Stream from, Throwable why) {
+        if (from.equals(stream)) {
+            leave();
+            fleet.connectAgain(
+                    this,
+                    Errors.detailOf(why)
+                            .map(detail -> detail.getLeaderAddress())
+                            .orElse(""));
+        }
+    }
+
+    private void report() {
+        while (core.hasUpdates()) {
+            core.nextReport().ifPresent(this::send);
+        }
+    }
+
+    private void send(WorkerMessage message) {
+        Stream current = stream;
+        if (current != null) {
+            current.send(message);
+        }
+    }
+
+    private void finish(AttemptRef attempt) {
+        JobDescription job = jobs.get(attempt.getJob());
+        if (job == null) {
+            return; // the job is over
+        }
+        if (attempt.getStage() == TaskStage.PLAN) {
+            SimulatedWork.splits(attempt, job).forEach(core::planned);
+        }
+        core.finished(SimulatedWork.outcome(attempt, job, versions.getOrDefault(attempt.getJob(), 0L)))
+                .forEach(next -> finish(next.getAttempt()));
+    }
+
+    /** Does what the core says, without executors. */
+    private final class Carrier implements Instruction.Visitor {
+        @Override
+        public void attach(Instruction.Attach attach) {
+            setAttached(true);
+        }
+
+        @Override
+        public void describe(Instruction.Describe describe) {
+            jobs.put(describe.job().getJob(), describe.job());
+        }
+
+        @Override
+        public void updateMapOutputs(Instruction.UpdateMapOutputs learn) {
+            versions.put(learn.changes().getJob(), learn.changes().getToVersion());
+        }
+
+        @Override
+        public void start(Instruction.Start start) {
+            AttemptRef attempt = start.assignment().getAttempt();
+            core.started(attempt);
+            fleet.started(attempt);
+            if (attempt.getStage() == TaskStage.REDUCE && fleet.holdsReduces()) {
+                held.add(attempt);
+            } else {
+                finish(attempt);
+            }
+        }
+
+        @Override
+        public void stop(Instruction.Stop stop) {
+            held.remove(stop.attempt());
+            core.finished(Outcome.newBuilder()
+                    .setAttempt(stop.attempt())
+                    .setReleased("stopped")
+                    .build());
+        }
+
+        @Override
+        public void forget(Instruction.Forget forget) {
+            jobs.remove(forget.job());
+            versions.remove(forget.job());
+        }
+
+        @Override
+        public void abandon(Instruction.Abandon abandon) {
+            jobs.clear();
+            versions.clear();
+            held.clear();
+        }
+
+        @Override
+        public void reconnect(Instruction.Reconnect reconnect) {
+            leave();
+            fleet.connectAgain(SimulatedWorker.this, reconnect.why().getLeaderAddress());
+        }
+
+        @Override
+        public void end(Instruction.End end) {
+            throw new IllegalStateException(
+                    "the masters turn a simulated worker away: " + end.why().getMessage());
+        }
+    }
+
+    private final class Stream implements ClientResponseObserver<WorkerMessage, LeaderMessage> {
+        private @Nullable ClientCallStreamObserver<WorkerMessage> requests;
+
+        @Override
+        public void beforeStart(ClientCallStreamObserver<WorkerMessage> call) {
+            requests = call;
+        }
+
+        private void send(WorkerMessage message) {
+            if (requests != null) {
+                requests.onNext(message);
+            }
+        }
+
+        private void cancel() {
+            if (requests != null) {
+                requests.cancel("the worker turns elsewhere", null);
+            }
+        }
+
+        @Override
+        public void onNext(LeaderMessage message) {
+            received(this, message);
+        }
+
+        @Override
+        public void onError(Throwable why) {
+            closed(this, why);
+        }
+
+        @Override
+        public void onCompleted() {
+            closed(this, Errors.exception(ErrorCode.NOT_READY, "it ended the session"));
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package dev.jangada.benchmarks.suite;
+
+import dev.jangada.benchmarks.support.DataGenerator;
+import dev.jangada.benchmarks.support.TableGenerator;
+import dev.jangada.worker.local.Trees;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/**
+ * Generates the input files: as many megabytes of text in four files, the same size of records of 100 bytes in one, and
+ * of documents of a megabyte each; and for each megabyte 10,000 visits, as many links, half as many points, and 40 documents of about
+ * 1,000 words.
+ */
+final class Inputs {
+    static final long SEED = 1;
+    /** How often loops compute something from what the round before has made. */
+    static final int ROUNDS = 10;
+
+    private static final int TEXT_FILES = 4;
+    private static final int RECORD_BYTES = 100;
+    private static final long MEGABYTE = 1_000_000;
+    private static final long LINES_PER_MEGABYTE = 10_000;
+    private static final long ARTICLES_PER_MEGABYTE = 40;
+    private static final long ARTICLE_BYTES = 6_000;
+
+    private final Path directory;
+    private final long megabytes;
+
+    /** Keeps them in a directory. */
+    Inputs(Path directory, long megabytes) {
+        this.directory = directory;
+        this.megabytes = megabytes;
+    }
+
+    /** A word that few lines of the text have. */
+    static String rareWord() {
+        return DataGenerator.rareWord(SEED);
+    }
+
+    /** Where they are; makes them if they are not there yet. */
+    Path path(Workload.Input kind) throws IOException {
+        Path path = directory.resolve(kind.name().toLowerCase(Locale.ROOT));
+        if (!Files.exists(path)) {
+            Path unfinished = directory.resolve("unfinished");
+            Trees.delete(unfinished);
+            make(kind, Files.createDirectories(unfinished));
+            Files.move(unfinished, path);
+        }
+        return path;
+    }
+
+    /**
+     * Reads all of it, so that it is in the page cache: kernels drop pages that nobody has touched for a while (DAMON after a minute), and
+     * the next command would pay for what the one before it did not.
+     */
+    static void warm(Path input) throws IOException {
+        try (Stream<Path> files = Files.walk(input)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Files.copy(file, OutputStream.nullOutputStream());
+            }
+        }
+    }
+
+    private void make(Workload.Input kind, Path at) throws IOException {
+        DataGenerator.Texts texts = new DataGenerator.Texts(SEED);
+        switch (kind) {
+            case TEXT -> {
+                for (int i = 0; i < TEXT_FILES; i++) {
+                    texts.write(at.resolve("text-" + i), megabytes * MEGABYTE / TEXT_FILES, i);
+                }
+            }
+            case RECORDS -> DataGenerator.records(at.resolve("records"), megabytes * MEGABYTE / RECORD_BYTES, SEED);
+            case VISITS -> TableGenerator.visits(at, megabytes * LINES_PER_MEGABYTE, SEED);
+            case LINKS -> TableGenerator.links(at, megabytes * LINES_PER_MEGABYTE, SEED);
+            case POINTS -> TableGenerator.points(at, megabytes * LINES_PER_MEGABYTE / 2, SEED);
+            case ARTICLES -> {
+                for (int i = 0; i < megabytes * ARTICLES_PER_MEGABYTE; i++) {
+                    texts.write(at.resolve(String.format("%06d", i)), ARTICLE_BYTES, i);
+                }
+            }
+            case DOCUMENTS -> {
+                for (int i = 0; i < megabytes; i++) {
+                    texts.write(at.resolve(String.format("doc-%05d", i)), MEGABYTE, TEXT_FILES + i);
+                }
+            }
+        }
+    }
+}

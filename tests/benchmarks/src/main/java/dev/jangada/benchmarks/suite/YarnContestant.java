@@ -1,0 +1,154 @@
+package dev.jangada.benchmarks.suite;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Hadoop's own word count on YARN: a resource manager and a node manager that stand before the first command, and a JVM for the
+ * job and for each of its tasks, of which as many run at once as there are cores.
+ */
+final class YarnContestant implements Contestant {
+    private static final String SERVER = "org.apache.hadoop.yarn.server.";
+    /** Where a resource manager tells how many nodes it has, unless it is told otherwise. */
+    private static final URI METRICS = URI.create("http://localhost:8088/ws/v1/cluster/metrics");
+
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration START_POLL = Duration.ofMillis(200);
+    private static final int STOP_TIMEOUT_SECONDS = 20;
+
+    private static final int JOB_MEGABYTES = 2048;
+    private static final int TASK_MEGABYTES = 3072;
+    private static final String TASK_JVM = "-Xmx2400m -XX:+UseParallelGC";
+    /** More than a file of the text has, so that each is one task: a JVM for each 32 MB would take longer. */
+    private static final long SPLIT_BYTES = 256L << 20;
+
+    private final Programs programs;
+    private final Path at;
+    private final int cores = Runtime.getRuntime().availableProcessors();
+    private final List<Process> daemons = new ArrayList<>();
+
+    /** Its daemons keep what they write in a directory. */
+    YarnContestant(Programs programs, Path at) {
+        this.programs = programs;
+        this.at = at.toAbsolutePath();
+    }
+
+    @Override
+    public String name() {
+        return "Hadoop 3.4.2 on YARN";
+    }
+
+    @Override
+    public void open(Workload workload) throws IOException, InterruptedException {
+        if (workload != Workload.WORD_COUNT_STRINGS) {
+            return;
+        }
+        Files.createDirectories(at);
+        start(
+                "resourcemanager.ResourceManager",
+                "yarn.scheduler.capacity.root.queues=default",
+                "yarn.scheduler.capacity.root.default.capacity=100",
+                "yarn.scheduler.capacity.maximum-am-resource-percent=1");
+        start(
+                "nodemanager.NodeManager",
+                "yarn.nodemanager.aux-services=mapreduce_shuffle",
+                "yarn.nodemanager.log-dirs=" + at.resolve("containers"),
+                "yarn.nodemanager.resource.memory-mb=" + (JOB_MEGABYTES + cores * TASK_MEGABYTES),
+                "yarn.nodemanager.vmem-check-enabled=false",
+                "yarn.nodemanager.disk-health-checker.max-disk-utilization-per-disk-percentage=100");
+        awaitNode();
+    }
+
+    @Override
+    public Optional<List<String>> command(Workload workload, Path input, Path output) {
+        if (workload != Workload.WORD_COUNT_STRINGS) {
+            return Optional.empty();
+        }
+        return Optional.of(hadoop(
+                "org.apache.hadoop.examples.ExampleDriver",
+                List.of("wordcount"),
+                List.of(
+                        "mapreduce.framework.name=yarn",
+                        "mapreduce.application.classpath=" + programs.yarnClassPath(),
+                        "yarn.app.mapreduce.am.staging-dir=" + at.resolve("staging"),
+                        "yarn.app.mapreduce.am.resource.mb=" + JOB_MEGABYTES,
+                        "mapreduce.job.ubertask.enable=false",
+                        "mapreduce.map.memory.mb=" + TASK_MEGABYTES,
+                        "mapreduce.map.java.opts=" + TASK_JVM,
+                        "mapreduce.reduce.memory.mb=" + TASK_MEGABYTES,
+                        "mapreduce.reduce.java.opts=" + TASK_JVM,
+                        "mapreduce.job.reduces=" + cores,
+                        // A reduce task that waits for maps would take a core from them.
+                        "mapreduce.job.reduce.slowstart.completedmaps=1",
+                        "fs.local.block.size=" + SPLIT_BYTES),
+                List.of(input.toString(), output.toString())));
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        for (Process daemon : daemons) {
+            daemon.destroy();
+        }
+        for (Process daemon : daemons) {
+            if (!daemon.waitFor(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                daemon.destroyForcibly();
+            }
+        }
+        daemons.clear();
+    }
+
+    private void start(String daemon, String... settings) throws IOException {
+        ProcessBuilder process = new ProcessBuilder(hadoop(SERVER + daemon, List.of(), List.of(settings), List.of()))
+                .redirectErrorStream(true)
+                .redirectOutput(at.resolve(daemon + ".log").toFile());
+        process.environment().put("JAVA_HOME", System.getProperty("java.home")); // also of the tasks
+        daemons.add(process.start());
+    }
+
+    private List<String> hadoop(String program, List<String> before, List<String> settings, List<String> after) {
+        List<String> command = new ArrayList<>(List.of(Programs.java(), "-Xmx1g"));
+        command.add("--add-opens=java.base/java.lang=ALL-UNNAMED");
+        command.add("-Dlog4j.configuration=" + programs.yarnLogging().toUri());
+        command.addAll(List.of("-cp", programs.yarnClassPath(), program));
+        command.addAll(before);
+        // Where files on this disk are said to be: a node by another name would first be passed over.
+        command.addAll(List.of("-D", "yarn.resourcemanager.hostname=localhost"));
+        command.addAll(List.of("-D", "yarn.nodemanager.hostname=localhost"));
+        command.addAll(List.of("-D", "hadoop.tmp.dir=" + at));
+        settings.forEach(setting -> command.addAll(List.of("-D", setting)));
+        command.addAll(after);
+        return command;
+    }
+
+    private void awaitNode() throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
+        while (!hasNode()) {
+            if (System.nanoTime() > deadline || !daemons.stream().allMatch(Process::isAlive)) {
+                throw new IOException("YARN did not start; " + at + " has its logs");
+            }
+            Thread.sleep(START_POLL.toMillis());
+        }
+    }
+
+    private static boolean hasNode() throws InterruptedException {
+        try {
+            HttpRequest request = HttpRequest.newBuilder(METRICS).build();
+            return HttpClient.newHttpClient()
+                    .send(request, BodyHandlers.ofString())
+                    .body()
+                    .contains("\"activeNodes\":1");
+        } catch (IOException e) {
+            return false; // it does not listen yet
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package dev.jangada.benchmarks.support;
+
+import java.util.List;
+import java.util.Locale;
+
+/** Median and extremes of some measurements, in their unit. */
+public record Summary(double median, double minimum, double maximum) {
+    /** Of at least one. */
+    public static Summary of(List<? extends Number> values) {
+        double[] sorted =
+                values.stream().mapToDouble(Number::doubleValue).sorted().toArray();
+        if (sorted.length == 0) {
+            throw new IllegalArgumentException("there is nothing to summarise");
+        }
+        int middle = sorted.length / 2;
+        double median = sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
+        return new Summary(median, sorted[0], sorted[sorted.length - 1]);
+    }
+
+    /** Such as {@code 1.20 s (1.10 to 1.45)}. */
+    public String in(String unit) {
+        return String.format(Locale.ROOT, "%.2f %s (%.2f to %.2f)", median, unit, minimum, maximum);
+    }
+}

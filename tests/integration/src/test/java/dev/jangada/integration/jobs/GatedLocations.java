@@ -1,0 +1,44 @@
+package dev.jangada.integration.jobs;
+
+import dev.jangada.api.JobBuilder;
+import dev.jangada.api.JobDefinition;
+import dev.jangada.api.KeyedDataSet;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Joins visits with users, counts them by country and URL, and sorts by how many there are. There is a {@link Gate} before the last of
+ * these steps, where the argument {@code gate} says.
+ */
+public final class GatedLocations implements JobDefinition {
+
+    /** Would take records from steps that run again in the same JVM. */
+    private static final Set<Object> SEEN = ConcurrentHashMap.newKeySet();
+
+    record User(String name, String country) {}
+
+    record Visit(String user, String url) {}
+
+    record Place(String country, String url) {}
+
+    record Hits(long count, Place place) {}
+
+    @Override
+    public void define(JobBuilder job) {
+        Gate gate = new Gate(Path.of(job.arguments().string("gate")));
+        KeyedDataSet<String, User> users = job.readTsv(User.class, "users").keyBy(User::name);
+        job.readTsv(Visit.class, "visits")
+                .keyBy(Visit::user)
+                .join(users, (visit, user) -> new Place(user.country(), visit.url()))
+                .values()
+                .count()
+                .filter((place, count) -> SEEN.add(place))
+                .map((place, count) -> {
+                    gate.pass();
+                    return new Hits(count, place);
+                })
+                .sortedBy(Hits::count)
+                .writeText();
+    }
+}

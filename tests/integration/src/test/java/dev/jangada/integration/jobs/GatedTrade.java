@@ -1,0 +1,80 @@
+package dev.jangada.integration.jobs;
+
+import dev.jangada.api.Broadcast;
+import dev.jangada.api.Counter;
+import dev.jangada.api.JobBuilder;
+import dev.jangada.api.JobDefinition;
+import dev.jangada.api.KeyedDataSet;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * Passes coins along links until a counter says that four rounds are over, and uses all that a checkpoint has to keep: a join of data
+ * sets that stay where they are, a shared value, an output that each round writes to, and pairs that are sorted before the loop for a
+ * grouping after it. Each round has a {@link Gate}. With {@code random=true} coins go anywhere, and only their sum is known.
+ */
+public final class GatedTrade implements JobDefinition {
+
+    private static final int LAST_ROUND = 4;
+
+    record Link(String from, String to) {}
+
+    record Page(String name, List<String> links) {
+        List<Coins> deal(long coins, boolean isRandom) {
+            long given = isRandom ? ThreadLocalRandom.current().nextLong(coins + 1) : coins / 2;
+            return List.of(new Coins(name, coins - given), new Coins(links.get((int) (given % links.size())), given));
+        }
+    }
+
+    record Coins(String owner, long count) {}
+
+    @Override
+    public void define(JobBuilder job) {
+        Gate gates = new Gate(Path.of(job.arguments().string("gate")));
+        boolean isRandom = job.arguments().string("random").equals("true");
+        if (isRandom) {
+            job.nonDeterministic();
+        }
+        Counter early = job.counter("early");
+        KeyedDataSet<String, Long> popular = job.readTsv(Link.class)
+                .keyBy(Link::to)
+                .count()
+                .map((page, links) -> new Coins("links " + links, 0))
+                .keyBy(Coins::owner)
+                .mapValues(Coins::count);
+        KeyedDataSet<String, Page> pages = job.readTsv(Link.class)
+                .keyBy(Link::from)
+                .mapGroups((name, links) -> {
+                    List<String> all = new ArrayList<>();
+                    links.forEach(link -> all.add(link.to()));
+                    return new Page(name, all);
+                });
+        Broadcast<List<String>> names = pages.keys().toList();
+        pages.mapValues(page -> 1_000L)
+                .iterate(2 * LAST_ROUND, (coins, round) -> {
+                    round.until(early, n -> n == 0);
+                    KeyedDataSet<String, Long> next = pages.flatJoin(coins, (page, own) -> {
+                                gates.number(round.number().get()).pass();
+                                return page.deal(own, isRandom);
+                            })
+                            .values()
+                            .keyBy(Coins::owner)
+                            .mapValues(Coins::count)
+                            .sum()
+                            .mapValues(sum -> {
+                                early.add(
+                                        round.number().get() < LAST_ROUND
+                                                ? names.get().size()
+                                                : 0);
+                                return sum;
+                            });
+                    next.writeText("rounds");
+                    return next;
+                })
+                .union(popular)
+                .sum()
+                .writeText("end");
+    }
+}

@@ -1,0 +1,69 @@
+package dev.jangada.integration.master;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.jangada.client.Jangada;
+import dev.jangada.client.Job;
+import dev.jangada.client.RefusedException;
+import dev.jangada.integration.support.ServerGroup;
+import dev.jangada.master.replication.FatalErrorHandler;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Clients submit more than a master's memory holds. */
+@Timeout(300)
+@Tag("processes")
+@Tag("nightly")
+class MasterMemoryIT {
+    private static final int JOBS = 312;
+    private static final int INPUTS = 75;
+    private static final String LONG_NAME = "/in".repeat(1_300);
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory;
+
+    private static List<String> heapOf(int mebibytes) {
+        return List.of("env", "JDK_JAVA_OPTIONS=-Xmx" + mebibytes + "m");
+    }
+
+    private Job large(int number) {
+        Job job = Job.builtIn("wordcount").output(directory.resolve("out-" + number));
+        for (int i = 0; i < INPUTS; i++) {
+            job = job.input(LONG_NAME + i);
+        }
+        return job;
+    }
+
+    private void submitAll(Jangada jangada) {
+        for (int i = 0; i < JOBS; i++) {
+            jangada.submit(large(i));
+        }
+    }
+
+    @Test
+    void largeJobsAreRefusedBeforeTheyEndAMasterForGood() {
+        try (ServerGroup group = new ServerGroup(directory.resolve("servers"), 1, 0)) {
+            group.startUnder(heapOf(100), "m1", "--bootstrap");
+            assertThat(group.exitCode("m1")).isEqualTo(FatalErrorHandler.OUT_OF_MEMORY);
+            assertThat(group.log("m1")).contains("JANGADA_JAVA_OPTS=-Xmx256m");
+
+            group.startUnder(heapOf(256), "m1", "--bootstrap");
+            group.leader();
+            try (Jangada jangada = Jangada.connect(group.api())) {
+                assertThatThrownBy(() -> submitAll(jangada))
+                        .isInstanceOf(RefusedException.class)
+                        .hasMessageContaining("that one person may have");
+            }
+            group.kill("m1");
+            group.startUnder(heapOf(256), "m1");
+            group.leader();
+            assertThat(group.runs("m1")).isTrue();
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package dev.jangada.integration.master;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.jangada.cli.terminal.ExitCode;
+import dev.jangada.client.Jangada;
+import dev.jangada.client.Job;
+import dev.jangada.client.JobHandle;
+import dev.jangada.client.JobState;
+import dev.jangada.client.JobStatus;
+import dev.jangada.client.Stage;
+import dev.jangada.core.LogFormat;
+import dev.jangada.integration.jobs.GatedWordCount;
+import dev.jangada.integration.support.Outputs;
+import dev.jangada.integration.support.ServerGroup;
+import dev.jangada.protocol.v1.MasterInfo;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Upgrades masters one after the other while a job runs. What stands for the version before is this one that keeps to its
+ * log format; recorded logs show that what it decides is the same.
+ */
+@Timeout(300)
+@Tag("processes")
+class UpgradeIT {
+    private static final List<String> MASTERS = List.of("m1", "m2", "m3");
+    private static final String[] AS_BEFORE = {"--log-format", String.valueOf(LogFormat.LATEST - 1)};
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory;
+
+    private static boolean holds(ServerGroup group, int format) {
+        List<MasterInfo> seen = group.seenBy("m1");
+        return seen.size() == MASTERS.size() && seen.stream().allMatch(master -> master.getAgreedFormat() == format);
+    }
+
+    @Test
+    @Tag("scenario:master-rolling-restart")
+    void jobGoesOnWhileMastersAreUpgradedOneAfterTheOther() throws Exception {
+        Path text = Files.writeString(directory.resolve("text"), "a b a\n".repeat(1 << 19) + "@gate\n");
+        Path gate = directory.resolve("gate");
+        try (ServerGroup group = new ServerGroup(directory.resolve("servers"), MASTERS.size(), 0)) {
+            for (String master : MASTERS) {
+                group.start(master, "--bootstrap", AS_BEFORE[0], AS_BEFORE[1]);
+            }
+            group.leader();
+            group.startWorker("w1");
+            try (Jangada jangada = Jangada.connect(group.api())) {
+                JobHandle job = jangada.submit(Job.of(GatedWordCount.class)
+                        .input(text)
+                        .output(directory.resolve("out"))
+                        .reducers(2)
+                        .arg("gate", gate.toString()));
+                await().atMost(ServerGroup.TIMEOUT)
+                        .until(() -> job.status().stages().stream()
+                                .anyMatch(stage -> stage.stage() == Stage.MAP
+                                        && stage.running() == 1
+                                        && stage.committed() == stage.tasks() - 1));
+                for (String master : MASTERS) {
+                    // One look may find a master silent. A format that has risen too early never comes back.
+                    await().atMost(ServerGroup.TIMEOUT).until(() -> holds(group, LogFormat.LATEST - 1));
+                    group.signal(master, "TERM");
+                    group.exitCode(master);
+                    group.start(master);
+                    group.awaitEqual("m1", "m2", "m3");
+                }
+                await().atMost(ServerGroup.TIMEOUT).until(() -> holds(group, LogFormat.LATEST));
+                Files.createFile(gate);
+                JobStatus status = job.await(ServerGroup.TIMEOUT);
+                assertThat(status.state()).isEqualTo(JobState.SUCCEEDED);
+                assertThat(status.attempts().started()).as("nothing ran again").isEqualTo(status.tasks());
+            }
+            assertThat(Outputs.counts(directory.resolve("out"))).isEqualTo(Outputs.countsOf(Files.readAllBytes(text)));
+
+            group.kill("m3");
+            group.start("m3", AS_BEFORE);
+            assertThat(group.exitCode("m3")).isEqualTo(ExitCode.FAILED);
+            assertThat(group.log("m3")).contains("has gone over to log format " + LogFormat.LATEST);
+        }
+    }
+}

@@ -1,0 +1,233 @@
+package dev.jangada.integration.program;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.chaos.hook.Hook;
+import dev.jangada.chaos.hook.Hook.Position;
+import dev.jangada.chaos.junit.JangadaCluster;
+import dev.jangada.client.Jangada;
+import dev.jangada.client.Job;
+import dev.jangada.client.JobHandle;
+import dev.jangada.client.JobStatus;
+import dev.jangada.client.WorkerStatus;
+import dev.jangada.integration.support.Parts;
+import dev.jangada.integration.support.WebSite;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Runs each built-in job on a cluster whose leader and one worker are killed in its midst, and embedded, where nothing happens: both write
+ * the same parts, with the lines that the references of the examples say.
+ */
+@Tag("processes")
+@Tag("nightly")
+class ProgramsIT {
+    private static final Path EXAMPLES =
+            Path.of("../../examples").toAbsolutePath().normalize();
+    private static final String DATA = EXAMPLES.resolve("data") + "/";
+    private static final int PAGES = 200;
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    /** The leader stands still when a step has begun, and nobody has a task of it. */
+    private static final Hook STEP_BEGINS = Hook.pause("dev.jangada.core.state.EventApplier#stepBegan", Position.EXIT);
+
+    private static final Hook MAP = Hook.pause("dev.jangada.worker.task.MapAttempt#run", Position.ENTRY);
+    private static final Hook REDUCE = Hook.pause("dev.jangada.worker.task.ReduceAttempt#run", Position.ENTRY);
+
+    /**
+     * Says when to kill.
+     *
+     * @param step in which step
+     * @param round in which round of a loop that is; 0 for none
+     * @param tasks at the begin of which tasks
+     */
+    private record Moment(int step, int round, List<Hook> tasks) {
+        static final Moment IN_MAPS = new Moment(1, 0, List.of(MAP));
+        static final Moment IN_REDUCES = new Moment(1, 0, List.of(REDUCE));
+        static final Moment IN_SECOND_STEP = new Moment(2, 0, List.of(MAP, REDUCE));
+        static final Moment IN_SECOND_ROUND = new Moment(5, 2, List.of(MAP, REDUCE));
+    }
+
+    /** All others have a single step with reduces. */
+    private static final Map<String, Moment> MOMENTS = Map.of(
+            "grep", Moment.IN_MAPS,
+            "by-country", Moment.IN_MAPS,
+            "top-urls", Moment.IN_SECOND_STEP,
+            "visits-by-country", Moment.IN_SECOND_STEP,
+            "term-vector", Moment.IN_SECOND_STEP,
+            "tf-idf", Moment.IN_SECOND_STEP,
+            "pagerank", Moment.IN_SECOND_ROUND,
+            "kmeans", Moment.IN_SECOND_ROUND);
+
+    @RegisterExtension
+    static final JangadaCluster cluster = JangadaCluster.of(3, 2).inProcess();
+
+    private static Jangada embedded;
+
+    @BeforeAll
+    static void startEmbedded() {
+        embedded = Jangada.embedded();
+    }
+
+    @AfterAll
+    static void stopEmbedded() {
+        embedded.close();
+    }
+
+    static List<String> programs() throws IOException {
+        return Files.readAllLines(EXAMPLES.resolve("reference/cases.txt"));
+    }
+
+    /** A line as {@code jangada run} takes it where the data lie; so little input makes one task unless one asks for more. */
+    private static Job job(String line) {
+        List<String> words = Arrays.asList(line.replace("--arg ", "--arg:").split(" "));
+        Job job = Job.builtIn(words.get(0)).reducers(2).withoutSpeculation();
+        for (String word : words.subList(1, words.size())) {
+            String[] pair = word.substring(word.indexOf(':') + 1).split("=", 2);
+            if (word.startsWith("--arg:")) {
+                job = job.arg(pair[0], pair[1]);
+            } else {
+                job = pair.length == 1 ? job.input(DATA + word) : job.input(pair[0], DATA + pair[1]);
+            }
+        }
+        return job;
+    }
+
+    @ParameterizedTest
+    @MethodSource("programs")
+    void jobsWriteWhatTheirReferencesSayWhateverIsKilled(String line) throws IOException {
+        Job job = job(line);
+        Path undisturbed = cluster.data().resolve(job.name() + "-undisturbed");
+        embedded.run(job.output(undisturbed));
+        Path output = cluster.data().resolve(job.name());
+
+        Moment moment = MOMENTS.getOrDefault(job.name(), Moment.IN_REDUCES);
+        JobHandle disturbed = submitAndHold(job.output(output), moment);
+        JobStatus held = disturbed.status();
+        assertThat(held.steps().map(JobStatus.Steps::number).orElse(1)).isEqualTo(moment.step());
+        assertThat(round(held)).isEqualTo(moment.round());
+        killAndRestart(holding(moment).get(0));
+
+        assertWasDisturbed(disturbed.await(PATIENCE));
+        assertThat(Parts.of(output)).isEqualTo(Parts.of(undisturbed));
+        assertThat(lines(Parts.of(output).values()))
+                .isEqualTo(lines(List.of(
+                        Files.readString(EXAMPLES.resolve("reference/expected").resolve(job.name())))));
+    }
+
+    /** Returns when a task is about to begin at that moment. */
+    private static JobHandle submitAndHold(Job job, Moment moment) {
+        JobHandle submitted;
+        if (moment.step() == 1) {
+            hold(moment);
+            submitted = cluster.submit(job);
+        } else {
+            String leader = cluster.leader();
+            Hook begins = STEP_BEGINS.onTime(moment.step() - 1);
+            cluster.hook(leader, begins);
+            submitted = cluster.submit(job);
+            cluster.awaitReached(leader, begins);
+            hold(moment);
+            cluster.release(leader, begins);
+        }
+        cluster.awaitThat("a task is about to begin", () -> !holding(moment).isEmpty());
+        return submitted;
+    }
+
+    private static void hold(Moment moment) {
+        cluster.workers().forEach(worker -> moment.tasks().forEach(task -> cluster.hook(worker, task)));
+    }
+
+    /** The workers that have reached the moment. */
+    private static List<String> holding(Moment moment) {
+        return cluster.workers().stream()
+                .filter(worker -> moment.tasks().stream()
+                        .anyMatch(task -> cluster.cluster().hooks(worker).timesReached(task) > 0))
+                .toList();
+    }
+
+    private static int round(JobStatus job) {
+        return job.steps()
+                .flatMap(JobStatus.Steps::round)
+                .map(JobStatus.Round::number)
+                .orElse(0);
+    }
+
+    /** Kills a worker together with the leader; who else was held goes on. */
+    private static void killAndRestart(String worker) {
+        String leader = cluster.leader();
+        cluster.kill(leader);
+        cluster.kill(worker);
+        cluster.cluster().nodes().forEach(cluster::unhook);
+        cluster.start(leader);
+        cluster.start(worker);
+    }
+
+    private static void assertWasDisturbed(JobStatus job) {
+        assertThat(job.failovers()).isPositive();
+        // A step may be undone for what the worker held before the worker itself is missed.
+        assertThat(job.attempts().lost()
+                        + job.steps().map(JobStatus.Steps::restarts).orElse(0))
+                .isPositive();
+    }
+
+    /** Sorted, with inputs named as in the references, and fractions as this JVM writes them. */
+    private static List<String> lines(Collection<String> parts) {
+        return parts.stream()
+                .flatMap(String::lines)
+                .map(line -> Arrays.stream(line.replace(DATA, "").split("\t", -1))
+                        .map(column -> column.matches("-?[0-9]+[.][0-9]+(E-?[0-9]+)?")
+                                ? Double.toString(Double.parseDouble(column))
+                                : column)
+                        .collect(Collectors.joining("\t")))
+                .sorted()
+                .toList();
+    }
+
+    /** The server has not answered when the worker dies that has asked: of that page alone nobody can know, so it is asked for again. */
+    @Test
+    void crawlersFetchEachPageOnceWhateverIsKilled() throws Exception {
+        try (WebSite site = new WebSite(PAGES, PAGES / 2)) {
+            Path begin = Files.writeString(cluster.data().resolve("begin"), site.url(0));
+            Path output = cluster.data().resolve("crawl");
+            JobHandle crawl = cluster.submit(Job.builtIn("crawl")
+                    .input(begin)
+                    .output(output)
+                    .arg("depth", String.valueOf(PAGES))
+                    .arg("delay", "0")
+                    .reducers(2)
+                    .withoutSpeculation());
+            cluster.awaitThat(
+                    "the page is asked for, and nothing else runs", () -> site.isHolding() && busy().size() == 1);
+            assertThat(round(crawl.status())).isGreaterThan(1);
+            killAndRestart(busy().get(0));
+
+            assertWasDisturbed(crawl.await(PATIENCE));
+            assertThat(lines(Parts.of(output.resolve("urls")).values()))
+                    .isEqualTo(site.urls().map(url -> url + "\t200").sorted().toList());
+            assertThat(lines(Parts.of(output.resolve("pages")).values())).hasSize(PAGES);
+            assertThat(site.requests()).hasSize(PAGES + 2).doesNotHaveDuplicates();
+        }
+    }
+
+    private static List<String> busy() {
+        return cluster.client().workers().stream()
+                .filter(worker -> worker.liveAttempts() > 0)
+                .map(WorkerStatus::id)
+                .toList();
+    }
+}

@@ -1,0 +1,193 @@
+package dev.jangada.integration.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.jangada.api.JobBuilder;
+import dev.jangada.api.JobDefinition;
+import dev.jangada.api.type.Type;
+import dev.jangada.chaos.junit.JangadaCluster;
+import dev.jangada.client.Jangada;
+import dev.jangada.client.Job;
+import dev.jangada.client.JobStatus;
+import dev.jangada.client.address.MasterAddresses;
+import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.client.internal.shipping.JobSubmission;
+import dev.jangada.data.Warehouse;
+import dev.jangada.integration.support.ExternalCommand;
+import dev.jangada.integration.support.OperatorSession;
+import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.security.CertificateAuthority;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Two users with the role {@code submit} share a cluster with certificates and the sandbox. */
+@Tag("processes")
+class IsolationIT {
+    @RegisterExtension
+    static final JangadaCluster cluster =
+            JangadaCluster.of(1, 2).secured().launchedWith(options -> options.withVariable("JANGADA_SANDBOX", "auto"));
+
+    private static final OperatorSession OPERATOR = new OperatorSession(cluster);
+    private static final Map<String, Path> PROFILES = new HashMap<>();
+
+    /** Prints a secret in each task, and shuffles between the workers. */
+    public static final class Printing implements JobDefinition {
+        @Override
+        public void define(JobBuilder job) {
+            job.inMemory();
+            job.generate(8)
+                    .map(Type.STRING, Type.LONG, (task, out) -> {
+                        System.out.println("ana's secret");
+                        out.emit("tasks", 1);
+                    })
+                    .sum()
+                    .writeText();
+        }
+    }
+
+    private static String masters(String user) {
+        Path profile = PROFILES.computeIfAbsent(
+                user,
+                name -> new CertificateAuthority(cluster.cluster().directory().resolve("security"))
+                        .issue(
+                                "user/" + name + "/submit",
+                                List.of(),
+                                Duration.ofDays(1),
+                                cluster.data().resolve("profile-" + name)));
+        return profile + "@" + cluster.cluster().master("m1").api();
+    }
+
+    private static JobStatus run(String user, Job job) {
+        try (Jangada jangada = Jangada.connect(masters(user))) {
+            return jangada.run(job);
+        }
+    }
+
+    private static Job count() throws IOException {
+        return Job.builtIn("wordcount").input(Files.writeString(cluster.data().resolve("words"), "a b a\n"));
+    }
+
+    private static Warehouse home() {
+        return Warehouse.at(cluster.data().resolve("home").toString());
+    }
+
+    @Test
+    void onlyTheOwnerOrAnOperatorReplacesAnOutput() throws IOException {
+        Path output = cluster.data().resolve("replaced");
+        Job job = count().output(output).overwrite();
+        run("ana", job);
+
+        assertThatThrownBy(() -> run("bob", job)).hasMessageContaining("belongs to ana");
+        assertThatThrownBy(() -> run("bob", count().output(output.resolve("inside"))))
+                .hasMessageContaining("belongs to ana");
+        run("ana", job);
+        cluster.client().run(job);
+    }
+
+    @Test
+    void whatAClientClaimsAboutItselfIsIgnored() throws IOException {
+        Job job = count().output(cluster.data().resolve("claimed")).overwrite();
+        run("ana", job);
+        JobRequest forged = JobSubmission.of(job, false, IsolationIT::home).request().toBuilder()
+                .setSubmitter("ana")
+                .setPrincipal("")
+                .setOperator(true)
+                .build();
+
+        try (MasterClient bob = new MasterClient(MasterAddresses.parse(masters("bob")), Duration.ofMinutes(1))) {
+            String id = bob.submit("forged", forged, Map.of());
+            assertThatThrownBy(() -> cluster.client().job(id).await()).hasMessageContaining("belongs to ana");
+        }
+    }
+
+    @Test
+    void onlyTheOwnerRemovesAnOutput() throws IOException {
+        Path output = cluster.data().resolve("removed");
+        run("ana", count().output(output));
+
+        ExternalCommand ofBob = OPERATOR.jangada("output", "rm", output.toString(), "--masters", masters("bob"));
+        assertThat(ofBob.out()).contains("belongs to ana");
+        assertThat(ofBob.code()).isEqualTo(1);
+        assertThat(output.resolve("_SUCCESS")).exists();
+
+        try (Jangada ana = Jangada.connect(masters("ana"))) {
+            ana.remove(output.toString());
+            assertThat(output).doesNotExist();
+            assertThatThrownBy(() -> ana.remove(output.toString())).hasMessageContaining("no output of a job");
+        }
+    }
+
+    @Test
+    void onlyTheOwnerChangesOrRemovesADataSet() throws IOException {
+        Job job = count().output("data:counts").warehouse(home());
+        run("ana", job);
+
+        assertThatThrownBy(() -> run("bob", job.overwrite())).hasMessageContaining("belongs to ana");
+        assertThatThrownBy(() -> run("bob", job.append())).hasMessageContaining("belongs to ana");
+        assertThat(removeDataSet("bob").out()).contains("belongs to ana");
+        assertThat(home().list()).containsKey("counts");
+        assertThat(removeDataSet("ana").out()).contains("removed the data set 'counts'");
+        assertThat(home().list()).isEmpty();
+    }
+
+    private static ExternalCommand removeDataSet(String user) {
+        return OPERATOR.jangada("data", "rm", "counts", "--home", home().location(), "--masters", masters(user));
+    }
+
+    @Test
+    void stepsOfAJobFindEachOthersResultsInTheirSandboxes() throws IOException {
+        Path links = Files.writeString(cluster.data().resolve("links"), "a\tb\nb\tc\nc\ta\nd\ta\n");
+        JobStatus end = run(
+                "ana",
+                Job.builtIn("pagerank")
+                        .input(links)
+                        .arg("rounds", "2")
+                        .reducers(4)
+                        .output(cluster.data().resolve("ranks")));
+
+        assertThat(end.outputRecords()).isEqualTo(4);
+        assertThat(end.attempts().failed()).isZero();
+    }
+
+    @Test
+    void noInputLeadsIntoTheDirectoryOfAWorker() throws IOException {
+        ExternalCommand.require("bwrap");
+        OperatorSession.soon()
+                .until(() -> OPERATOR.json("m1", "/v1/workers")
+                                .findValues("unsandboxed")
+                                .size()
+                        == 2);
+        assumeTrue(
+                OPERATOR.json("m1", "/v1/status").path("warnings").isEmpty(), "SKIPPED: bubblewrap does not work here");
+        Path counted = cluster.data().resolve("printed");
+        JobStatus ofAna = run("ana", Job.of(Printing.class).reducers(2).output(counted));
+        assertThat(ofAna.outputRecords()).isEqualTo(1);
+        assertThat(ofAna.attempts().failed()).isZero();
+        assertThat(OPERATOR.jangada("logs", ofAna.id(), "--masters", masters("ana"))
+                        .out())
+                .contains("ana's secret");
+
+        for (String worker : cluster.workers()) {
+            Path own = cluster.cluster().home(worker);
+            Path link = Files.createSymbolicLink(cluster.data().resolve("link-" + worker), own.resolve("logs"));
+            for (Path input : List.of(own, own.resolve("logs"), link)) {
+                Job grep = Job.builtIn("grep")
+                        .arg("pattern", "secret")
+                        .input(input)
+                        .attempts(1)
+                        .output(cluster.data().resolve("loot"));
+                assertThatThrownBy(() -> run("bob", grep)).as(input.toString()).hasMessageContaining(input.toString());
+            }
+        }
+    }
+}

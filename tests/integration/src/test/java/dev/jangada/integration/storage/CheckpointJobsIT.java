@@ -1,0 +1,99 @@
+package dev.jangada.integration.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.jangada.cli.cluster.LocalCluster;
+import dev.jangada.client.Jangada;
+import dev.jangada.client.Job;
+import dev.jangada.client.JobHandle;
+import dev.jangada.client.JobStatus;
+import dev.jangada.client.WorkerStatus;
+import dev.jangada.s3server.S3Server;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A loop whose output and checkpoints lie in S3 or HDFS loses one of two workers, which reach each other by the network only. */
+@Timeout(300)
+@Tag("processes")
+@Tag("nightly")
+class CheckpointJobsIT {
+
+    private static final int PAGES = 20_000;
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void jobGoesBackToItsCheckpointInS3() throws Exception {
+        try (S3Server server = S3Server.start(directory.resolve("s3"))) {
+            goBack(server.environment(), "s3://bucket/ranks");
+        }
+    }
+
+    @Test
+    void jobGoesBackToItsCheckpointInHdfs() throws Exception {
+        try (HdfsServer server = HdfsServer.start(directory.resolve("hdfs"))) {
+            goBack(Map.of(), server.root() + "/results/ranks");
+        }
+    }
+
+    private void goBack(Map<String, String> ofStorage, String output) throws Exception {
+        Map<String, String> environment = new HashMap<>(ofStorage);
+        Commands commands = new Commands(directory, environment);
+        String cluster = directory.resolve("cluster").toString();
+        String masters = commands.succeed(
+                "cluster", "start", "--dir", cluster, "--masters", "1", "--workers", "2", "--slots", "2");
+        try (Jangada jangada = Jangada.connect(masters)) {
+            environment.put("JANGADA_MACHINE", "another");
+            commands.succeed("cluster", "kill", "w2", "--dir", cluster);
+            commands.succeed("cluster", "restart", "w2", "--dir", cluster);
+            Job ranks = Job.builtIn("pagerank")
+                    .input(links())
+                    .arg("rounds", "8")
+                    .arg("tolerance", "0")
+                    .reducers(4);
+
+            JobHandle job = jangada.submit(ranks.output(output).checkpointEvery(Duration.ofMillis(1)));
+            await().atMost(Duration.ofMinutes(4))
+                    .until(() -> job.status()
+                            .steps()
+                            .filter(steps -> steps.checkpoints() > 4)
+                            .isPresent());
+            WorkerStatus holder = Collections.max(jangada.workers(), Comparator.comparingInt(WorkerStatus::outputs));
+            LocalCluster.open(Path.of(cluster), line -> {}).kill(holder.id());
+            JobStatus end = job.await(Duration.ofMinutes(4));
+
+            assertThat(end.steps().orElseThrow().restartRound()).isPositive();
+            assertThat(job.explain().history()).noneMatch(event -> event.kind().equals("CHECKPOINT_ABANDONED"));
+            assertThat(end.parts())
+                    .isNotEmpty()
+                    .isEqualTo(
+                            jangada.run(ranks.output(directory.resolve("calm"))).parts());
+            commands.succeed("output", "verify", output);
+        } finally {
+            commands.succeed("cluster", "stop", "--dir", cluster);
+        }
+    }
+
+    private Path links() throws IOException {
+        Random random = new Random(5);
+        return Files.write(
+                directory.resolve("links"),
+                IntStream.range(0, 5 * PAGES)
+                        .mapToObj(link -> "p" + link % PAGES + "\tp" + random.nextInt(PAGES))
+                        .toList());
+    }
+}

@@ -1,0 +1,95 @@
+package dev.jangada.integration.storage;
+
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** Starts HDFS in a process of its own. */
+public final class HdfsServer implements AutoCloseable {
+
+    private static final Path HOME = Path.of(System.getenv("HADOOP_HOME"));
+
+    private final Process process;
+    private final Path directory;
+    private final int port;
+
+    private HdfsServer(Process process, Path directory, int port) {
+        this.directory = directory;
+        this.process = process;
+        this.port = port;
+    }
+
+    /** Starts it with its files in an empty directory, and waits until it can be used. */
+    public static HdfsServer start(Path directory) throws IOException {
+        int port;
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = socket.getLocalPort();
+        }
+        return start(directory, port);
+    }
+
+    private static HdfsServer start(Path directory, int port) throws IOException {
+        Files.createDirectories(directory);
+        Path log = directory.resolve("hdfs.log");
+        Process process = new ProcessBuilder(List.of(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx400m",
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:CompileThresholdScaling=10",
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:-BytecodeVerificationRemote",
+                        "-cp",
+                        HOME + "/share/hadoop/client/*:" + HOME + "/share/hadoop/common/lib/*",
+                        Path.of("src/test/resources/HdfsProcess.java").toString(),
+                        directory.resolve("data").toString(),
+                        String.valueOf(port)))
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        HdfsServer server = new HdfsServer(process, directory, port);
+        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
+        await().atMost(Duration.ofMinutes(3)).until(() -> {
+            String said = Files.readString(log);
+            if (!process.isAlive()) {
+                throw new IOException(said);
+            }
+            return said.contains("ready\n");
+        });
+        return server;
+    }
+
+    /** Starts another process with the files and the port of this one, which was closed. */
+    public HdfsServer startAgain() throws IOException {
+        return start(directory, port);
+    }
+
+    /** Stops the process without closing its connections. Only {@link #close} may follow. */
+    public void freeze() throws IOException {
+        new ProcessBuilder("kill", "-STOP", String.valueOf(process.pid()))
+                .start()
+                .onExit()
+                .join();
+    }
+
+    /** Where the name node listens. */
+    public int port() {
+        return port;
+    }
+
+    /** Begins the path of each file in it, without a slash at the end. */
+    public String root() {
+        return "hdfs://localhost:" + port;
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+    }
+}

@@ -1,0 +1,450 @@
+package dev.jangada.integration.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.cli.TestTerminal;
+import dev.jangada.client.Jangada;
+import dev.jangada.client.JangadaException;
+import dev.jangada.client.Job;
+import dev.jangada.client.JobHandle;
+import dev.jangada.client.JobState;
+import dev.jangada.client.JobStatus;
+import dev.jangada.integration.support.Outputs;
+import dev.jangada.integration.support.ServerGroup;
+import dev.jangada.storage.JobIdentity;
+import dev.jangada.storage.local.KilledRun;
+import dev.jangada.storage.routing.Storages;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Everyday sequences of runs that write to one place: what happened before, times what lies there, times how the place is
+ * written, times the kind of cluster. After each, there is the whole result of the last run, or a sentence and what was
+ * there before.
+ */
+@Timeout(240)
+@Tag("processes")
+class OutputMatrixIT {
+    private static final String OLD = "old old words\nof the first run\n";
+    private static final String EARLIER = "earlier earlier run\n";
+    private static final String LAST = "the last run is the one that counts the last\n";
+    private static final String RIVAL = "two at once are one too many\n";
+    private static final Map<String, Long> KILLED = Map.of("killed", 7L, "run", 1L, "parts", 3L);
+
+    @TempDir
+    private Path directory;
+
+    /** What happened before the last run. */
+    private enum History {
+        FIRST_RUN,
+        SECOND_RUN,
+        TWO_AT_ONCE,
+        KILLED
+    }
+
+    /** What lies at the output, and whether the last run is told to overwrite it. */
+    private enum Target {
+        NEW,
+        EXISTING,
+        OVERWRITTEN,
+        FOREIGN,
+        NESTED;
+
+        boolean overwrites() {
+            return this != NEW && this != EXISTING;
+        }
+
+        boolean hasOldOutput() {
+            return this == EXISTING || this == OVERWRITTEN;
+        }
+
+        boolean isStrange() {
+            return this == FOREIGN || this == NESTED;
+        }
+    }
+
+    private enum Spelling {
+        PLAIN,
+        RELATIVE,
+        LINK,
+        FILE,
+        SLASH
+    }
+
+    /** A run that the masters have accepted. */
+    private record Run(String text, JobHandle job) {}
+
+    /** The clusters that the runs of a sequence go to, which may be one and the same. */
+    private interface Clusters extends AutoCloseable {
+        Jangada earlier();
+
+        /** Called when all earlier runs are done, before the others begin. */
+        void change() throws IOException;
+
+        Jangada last();
+
+        Jangada rival();
+
+        /**
+         * A job of the earlier clusters that was killed.
+         *
+         * @param someOutput an output that they have written
+         * @param next the id of the job that will write to the same place, unless these are its clusters, too
+         */
+        JobIdentity killed(Path someOutput, String next) throws IOException;
+
+        @Override
+        void close();
+    }
+
+    /** As if each run were a command on a laptop. */
+    private static final class Embedded implements Clusters {
+        private final Jangada earlier = Jangada.embedded();
+        private final Jangada last = Jangada.embedded();
+        private final Jangada rival = Jangada.embedded();
+
+        @Override
+        public Jangada earlier() {
+            return earlier;
+        }
+
+        @Override
+        public void change() {
+            earlier.close();
+        }
+
+        @Override
+        public Jangada last() {
+            return last;
+        }
+
+        @Override
+        public Jangada rival() {
+            return rival;
+        }
+
+        @Override
+        public JobIdentity killed(Path someOutput, String next) {
+            return KilledRun.embedded(next);
+        }
+
+        @Override
+        public void close() {
+            earlier.close();
+            last.close();
+            rival.close();
+        }
+    }
+
+    /** What befalls a cluster between runs. After a loss it gives the numbers of its jobs out again. */
+    private enum Loss {
+        NONE,
+        FOUNDED_ANEW,
+        RECOVERED
+    }
+
+    /** A cluster of processes. */
+    private static final class Processes implements Clusters {
+        private final ServerGroup servers;
+        private final Path directory;
+        private final Loss loss;
+        private Jangada jangada;
+
+        Processes(Path directory, Loss loss) throws IOException {
+            this.directory = directory;
+            this.loss = loss;
+            servers = ServerGroup.founded(directory, 1, 0);
+            if (loss == Loss.RECOVERED) {
+                servers.kill("m1");
+                servers.copyHome("m1", directory.resolve("m1-anew"));
+                servers.start("m1");
+                servers.leader();
+            }
+            servers.startWorker("w1");
+            jangada = Jangada.connect(servers.api());
+        }
+
+        @Override
+        public Jangada earlier() {
+            return jangada;
+        }
+
+        @Override
+        public void change() throws IOException {
+            if (loss == Loss.NONE) {
+                return;
+            }
+            jangada.close();
+            servers.kill("w1");
+            servers.kill("m1");
+            Path anew = directory.resolve("m1-anew");
+            servers.home("m1", anew);
+            if (loss == Loss.RECOVERED) {
+                TestTerminal console = new TestTerminal();
+                assertThat(console.run("masters", "recover", "--directory", anew.toString(), "--accept-data-loss"))
+                        .as(console.err())
+                        .isZero();
+                servers.start("m1");
+            } else {
+                servers.home("w1", directory.resolve("w1-anew"));
+                servers.start("m1", "--bootstrap");
+            }
+            servers.leader();
+            servers.startWorker("w1");
+            jangada = Jangada.connect(servers.api());
+        }
+
+        @Override
+        public Jangada last() {
+            return jangada;
+        }
+
+        @Override
+        public Jangada rival() {
+            return jangada;
+        }
+
+        @Override
+        public JobIdentity killed(Path someOutput, String next) throws IOException {
+            return loss == Loss.NONE
+                    ? KilledRun.inTheLifeOf(someOutput, "job-0")
+                    : KilledRun.inAnotherLifeOf(someOutput, next);
+        }
+
+        @Override
+        public void close() {
+            jangada.close();
+            servers.close();
+        }
+    }
+
+    private final class Sequence {
+        private final History history;
+        private final Target target;
+        private final Spelling spelling;
+        private final int killedAt;
+        private final Path home;
+        private final Path output;
+        /** The counts that lie there before the last run; null if none. */
+        private @Nullable SortedMap<String, Long> before;
+
+        private final List<Run> runs = new ArrayList<>();
+        private final List<String> refusals = new ArrayList<>();
+
+        Sequence(int number, History history, int killedAt, Target target) throws IOException {
+            this.history = history;
+            this.killedAt = killedAt;
+            this.target = target;
+            List<Spelling> spellings = List.of(Spelling.values());
+            this.spelling = spellings.get(number % spellings.size());
+            this.home = Files.createDirectory(directory.resolve("s" + number));
+            this.output = home.resolve("out");
+        }
+
+        @Override
+        public String toString() {
+            return history + (history == History.KILLED ? " after step " + killedAt : "") + ", " + target + ", "
+                    + spelling + " in " + home.getFileName();
+        }
+
+        /** Where another job writes its output that is to be in this one's. */
+        private Path elsewhere() {
+            return directory.resolve("elsewhere-" + home.getFileName());
+        }
+
+        private String spelt() throws IOException {
+            return switch (spelling) {
+                case PLAIN -> output.toString();
+                case RELATIVE -> Path.of("").toAbsolutePath().relativize(output).toString();
+                case LINK -> {
+                    Path link = directory.resolve("link-to-" + home.getFileName());
+                    if (!Files.exists(link)) {
+                        Files.createSymbolicLink(link, home);
+                    }
+                    yield link.resolve("out").toString();
+                }
+                case FILE -> "file://" + output;
+                case SLASH -> output + "/";
+            };
+        }
+
+        void leaveWhatAKilledRunLeft(JobIdentity killed) throws IOException {
+            if (history == History.KILLED) {
+                List<String> lines = KILLED.entrySet().stream()
+                        .map(word -> word.getKey() + "\t" + word.getValue())
+                        .toList();
+                if (KilledRun.leave(output, killed, killedAt, lines)) {
+                    before = new TreeMap<>(KILLED);
+                }
+            }
+            if (target == Target.FOREIGN) {
+                Files.createDirectories(output);
+                Files.writeString(output.resolve("photo.jpg"), "precious");
+            }
+            if (target == Target.NESTED) {
+                Files.createDirectories(output);
+                Files.move(elsewhere(), output.resolve("nested"));
+            }
+        }
+
+        void submit(Jangada jangada, String text, String place, boolean overwrites) throws IOException {
+            Path input = directory.resolve("text-" + text.hashCode());
+            if (!Files.exists(input)) {
+                Files.writeString(input, text);
+            }
+            Job job = Job.builtIn("wordcount").input(input).output(place).reducers(text.equals(OLD) ? 4 : 2);
+            try {
+                runs.add(new Run(text, jangada.submit(overwrites ? job.overwrite() : job)));
+            } catch (JangadaException e) {
+                refusals.add(e.getMessage());
+            }
+        }
+
+        /** Waits for all runs, and returns what those have counted that succeeded. */
+        List<SortedMap<String, Long>> awaitRuns() {
+            List<SortedMap<String, Long>> counted = new ArrayList<>();
+            for (Run run : runs) {
+                JobStatus end = run.job().watch(status -> {});
+                if (end.state() == JobState.SUCCEEDED) {
+                    counted.add(countsOf(run.text()));
+                } else {
+                    refusals.add(end.reason());
+                }
+            }
+            runs.clear();
+            return counted;
+        }
+
+        void checkEnd(SoftAssertions softly) throws IOException {
+            boolean isFree = !target.isStrange() && (target.overwrites() || before == null);
+            List<SortedMap<String, Long>> allowed = new ArrayList<>(awaitRuns());
+            softly.assertThat(allowed.isEmpty())
+                    .as("%s is refused: %s", this, refusals)
+                    .isEqualTo(!isFree);
+            softly.assertThat(refusals).as("%s", this).allMatch(refusal -> refusal.contains("out"));
+            if (allowed.isEmpty() && before != null) {
+                allowed.add(before);
+            }
+            if (allowed.isEmpty()) {
+                softly.assertThat(output.resolve("_SUCCESS")).as("%s", this).doesNotExist();
+            } else {
+                softly.assertThat(Outputs.counts(output)).as("%s", this).isIn(allowed);
+                if (target != Target.FOREIGN && target != Target.NESTED) {
+                    softly.assertThat(Storages.forPath("/")
+                                    .verify(output.toString())
+                                    .damages())
+                            .as("%s", this)
+                            .isEmpty();
+                }
+            }
+            if (target == Target.FOREIGN) {
+                softly.assertThat(output.resolve("photo.jpg")).as("%s", this).hasContent("precious");
+            }
+            if (target == Target.NESTED) {
+                softly.assertThat(Outputs.counts(output.resolve("nested")))
+                        .as("%s", this)
+                        .isEqualTo(countsOf(OLD));
+            }
+            try (Stream<Path> names = Files.list(home)) {
+                softly.assertThat(names).as("%s", this).isSubsetOf(List.of(output));
+            }
+        }
+    }
+
+    @Test
+    void commandsOnALaptop() throws IOException {
+        run(new Embedded());
+    }
+
+    @Test
+    void jobsOfOneCluster() throws IOException {
+        run(new Processes(directory.resolve("servers"), Loss.NONE));
+    }
+
+    @Test
+    @Tag("nightly")
+    void clusterThatWasFoundedAnew() throws IOException {
+        run(new Processes(directory.resolve("servers"), Loss.FOUNDED_ANEW));
+    }
+
+    @Test
+    void clusterThatWasRecoveredWithLossOfData() throws IOException {
+        run(new Processes(directory.resolve("servers"), Loss.RECOVERED));
+    }
+
+    private List<Sequence> sequences() throws IOException {
+        List<Sequence> all = new ArrayList<>();
+        for (Target target : Target.values()) {
+            for (History history : History.values()) {
+                for (int step = 0; step < (history == History.KILLED ? KilledRun.STEPS : 1); step++) {
+                    all.add(new Sequence(all.size(), history, step, target));
+                }
+            }
+        }
+        return all;
+    }
+
+    private void run(Clusters kind) throws IOException {
+        List<Sequence> sequences = sequences();
+        SoftAssertions softly = new SoftAssertions();
+        try (Clusters clusters = kind) {
+            runEarlier(clusters.earlier(), sequences);
+            clusters.change();
+            Path someOutput = sequences.get(sequences.size() - 1).elsewhere();
+            for (int i = 0; i < sequences.size(); i++) {
+                sequences.get(i).leaveWhatAKilledRunLeft(clusters.killed(someOutput, "job-" + (i + 1)));
+            }
+            for (Sequence sequence : sequences) {
+                sequence.submit(clusters.last(), LAST, sequence.spelt(), sequence.target.overwrites());
+            }
+            for (Sequence sequence : sequences) {
+                if (sequence.history == History.TWO_AT_ONCE) {
+                    sequence.submit(clusters.rival(), RIVAL, sequence.output.toString(), sequence.target.overwrites());
+                }
+            }
+            for (Sequence sequence : sequences) {
+                sequence.checkEnd(softly);
+            }
+        }
+        softly.assertAll();
+    }
+
+    /** One run for each sequence, so that clusters that count anew give the last run the same number as this one. */
+    private static void runEarlier(Jangada jangada, List<Sequence> sequences) throws IOException {
+        for (Sequence sequence : sequences) {
+            Path place = sequence.target.hasOldOutput() ? sequence.output : sequence.elsewhere();
+            sequence.submit(jangada, OLD, place.toString(), false);
+        }
+        for (Sequence sequence : sequences) {
+            List<SortedMap<String, Long>> counted = sequence.awaitRuns();
+            assertThat(sequence.refusals).isEmpty();
+            if (sequence.target.hasOldOutput()) {
+                sequence.before = counted.get(0);
+            }
+        }
+        for (Sequence sequence : sequences) {
+            if (sequence.history == History.SECOND_RUN && !sequence.target.isStrange()) {
+                sequence.submit(jangada, EARLIER, sequence.output.toString(), true);
+                sequence.before = sequence.awaitRuns().get(0);
+            }
+        }
+    }
+
+    private static SortedMap<String, Long> countsOf(String text) {
+        return Outputs.countsOf(text.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,263 @@
+package dev.jangada.integration.storage;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.jangada.chaos.hook.Hook;
+import dev.jangada.chaos.junit.JangadaCluster;
+import dev.jangada.client.Job;
+import dev.jangada.client.JobHandle;
+import dev.jangada.client.JobState;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What must hold for jobs from and to any storage, on a cluster of processes whose leaders and workers fail. */
+@Tag("nightly")
+@Tag("processes")
+@Timeout(400)
+abstract class StorageFaults {
+
+    static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final int PARTS = 2;
+    private static final int MAX_STEPS = 20;
+
+    abstract JangadaCluster cluster();
+
+    /** A path in the storage, where {@code in} holds {@link Commands#texts}. */
+    abstract String path(String name);
+
+    /** What a command needs to reach the storage. */
+    abstract Map<String, String> environment();
+
+    /** The method that a publisher passes after each step. */
+    abstract String afterStep();
+
+    /** The names in a directory that don't begin with a dot, sorted, as another program sees them in one listing. */
+    abstract List<String> list(String directory) throws IOException;
+
+    abstract String read(String file) throws IOException;
+
+    /** Whether a listing without {@code _SUCCESS} may show anything, by the job guide. */
+    abstract boolean showsUnfinishedOutputs();
+
+    @ParameterizedTest
+    @ValueSource(strings = {"wordcount", "sort"})
+    void jobRunsEmbeddedAndOnTheCluster(String program) throws Exception {
+        commands().succeed("run", program, path("in"), "--output", path(program + "-embedded"));
+        assertOutput(program, program + "-embedded");
+        submit(program, program).await(PATIENCE);
+        assertOutput(program, program);
+    }
+
+    /** Replacing an output takes all steps that a first one does, and more. */
+    @Test
+    void leaderIsKilledAtEachStepOfPublishingWhileAWatcherLists() throws Exception {
+        AtomicBoolean isOver = new AtomicBoolean();
+        FutureTask<Set<List<String>>> watcher = new FutureTask<>(() -> {
+            Set<List<String>> seen = new HashSet<>();
+            await().forever().pollInterval(Duration.ofMillis(20)).until(() -> !seen.add(list("led")) && isOver.get());
+            return seen;
+        });
+        new Thread(watcher).start();
+        List<String> old;
+        try {
+            submit("sort", "led").await(PATIENCE);
+            old = list("led");
+            List<Hook> steps =
+                    IntStream.rangeClosed(1, MAX_STEPS).mapToObj(this::step).toList();
+            steps.forEach(this::hook);
+            JobHandle job = submit("wordcount", "led");
+            assertThat(killLeaders(job, steps)).isBetween(11, MAX_STEPS - 1);
+            job.await(PATIENCE);
+        } finally {
+            isOver.set(true);
+        }
+        assertOutput("wordcount", "led");
+        List<String> fresh = list("led");
+        List<String> allowed = showsUnfinishedOutputs()
+                ? Stream.concat(old.stream(), fresh.stream()).toList()
+                : List.of();
+        for (List<String> seen : watcher.get()) {
+            if (seen.contains("_SUCCESS")) {
+                assertThat(List.of(old, fresh)).contains(seen);
+            } else {
+                assertThat(seen).isSubsetOf(allowed);
+            }
+        }
+    }
+
+    private int killLeaders(JobHandle job, List<Hook> steps) {
+        int kills = 0;
+        for (Hook step : steps) {
+            cluster()
+                    .awaitThat(
+                            "the next step",
+                            () -> heldAt(step).isPresent() || job.status().isTerminal());
+            if (heldAt(step).isPresent()) {
+                cluster().restart(cluster().leader());
+                cluster().awaitHealthy();
+                release(step);
+                kills++;
+            }
+        }
+        return kills;
+    }
+
+    @Test
+    void publisherThatWakesUpAfterALaterJobChangesNothing() throws Exception {
+        submit("sort", "late").await(PATIENCE);
+        Hook step = step(1);
+        hook(step);
+        JobHandle job = submit("sort", "late");
+        String late = awaitHeld(step);
+        Hook end = Hook.note("dev.jangada.worker.task.AttemptRunner#closeLog", Hook.Position.EXIT);
+        cluster().hook(late, end);
+        cluster().pause(late);
+        release(step);
+        job.await(PATIENCE);
+        submit("wordcount", "late").await(PATIENCE);
+        cluster().resume(late);
+        cluster().awaitReached(late, end);
+        assertOutput("wordcount", "late");
+    }
+
+    /** One cluster lets in one job for an output at a time, so the rival has a cluster of its own. */
+    @Test
+    void ofTwoJobsWithOneOutputTheSlowerFails() throws Exception {
+        Hook publish = Hook.pause("dev.jangada.worker.task.AttemptRunner#publish", Hook.Position.ENTRY);
+        hook(publish);
+        JobHandle job = cluster().client().submit(job("sort", "raced"));
+        awaitHeld(publish);
+        commands().succeed("run", "wordcount", path("in"), "--output", path("raced"));
+        release(publish);
+        cluster().awaitThat("the job ends", () -> job.status().isTerminal());
+        assertThat(job.status().state()).isEqualTo(JobState.FAILED);
+        assertThat(job.status().reason()).contains("raced", "run the job again");
+        assertOutput("wordcount", "raced");
+    }
+
+    @Test
+    void crawlFetchesEachPageOnceThoughItsWorkerDies() throws Exception {
+        List<String> requests = Collections.synchronizedList(new ArrayList<>());
+        HttpServer site = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        site.createContext("/", exchange -> {
+            requests.add(exchange.getRequestURI().toString());
+            exchange.getResponseHeaders().add("Content-Type", "text/html");
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write("<a href=/a>a</a> <a href=/b>b</a>".getBytes(UTF_8));
+            exchange.close();
+        });
+        site.start();
+        try {
+            Hook fetched = Hook.pause("dev.jangada.examples.web.WebHost#page", Hook.Position.EXIT);
+            hook(fetched);
+            Path begin = Files.writeString(
+                    cluster().data().resolve("begin"),
+                    "http://localhost:" + site.getAddress().getPort());
+            JobHandle job = cluster()
+                    .client()
+                    .submit(Job.builtIn("crawl")
+                            .input(begin)
+                            .output(path("crawl"))
+                            .arg("delay", "0"));
+            cluster().restart(awaitHeld(fetched));
+            release(fetched);
+            job.await(PATIENCE);
+            assertThat(lines("crawl/pages")).hasSize(3);
+            assertThat(requests).containsExactly("/robots.txt", "/", "/a", "/b");
+        } finally {
+            site.stop(0);
+        }
+    }
+
+    private Commands commands() {
+        return new Commands(cluster().data(), environment());
+    }
+
+    private Job job(String program, String output) {
+        return Job.builtIn(program)
+                .input(path("in"))
+                .output(path(output))
+                .reducers(PARTS)
+                .withoutSpeculation();
+    }
+
+    final JobHandle submit(String program, String output) {
+        return cluster().client().submit(job(program, output).overwrite());
+    }
+
+    final Hook step(int number) {
+        return Hook.pause(afterStep(), Hook.Position.ENTRY).onTime(number);
+    }
+
+    final void hook(Hook hook) {
+        cluster().workers().forEach(worker -> cluster().hook(worker, hook));
+    }
+
+    final void release(Hook hook) {
+        cluster().workers().forEach(worker -> cluster().release(worker, hook));
+    }
+
+    private Optional<String> heldAt(Hook hook) {
+        return cluster().workers().stream()
+                .filter(worker -> cluster().cluster().hooks(worker).timesReached(hook) > 0)
+                .findFirst();
+    }
+
+    final String awaitHeld(Hook hook) {
+        cluster().awaitThat("a worker reaches " + hook, () -> heldAt(hook).isPresent());
+        return heldAt(hook).orElseThrow();
+    }
+
+    /** Compares with what is computed here, without Jangada. */
+    final void assertOutput(String program, String output) throws IOException {
+        Stream<String> expected = Commands.texts().stream().flatMap(text -> new String(text, UTF_8).lines());
+        List<String> lines = lines(output);
+        if (program.equals("wordcount")) {
+            expected = expected
+                    .flatMap(Pattern.compile(" ")::splitAsStream)
+                    .filter(word -> !word.isEmpty())
+                    .collect(Collectors.groupingBy(word -> word, Collectors.counting()))
+                    .entrySet()
+                    .stream()
+                    .map(count -> count.getKey() + "\t" + count.getValue());
+            Collections.sort(lines);
+        }
+        assertThat(lines).isEqualTo(expected.sorted().toList());
+        assertThat(list(output)).contains("_SUCCESS", "_manifest.json");
+    }
+
+    private List<String> lines(String output) throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (String name : list(output)) {
+            if (!name.startsWith("_")) {
+                read(output + "/" + name).lines().forEach(lines::add);
+            }
+        }
+        return lines;
+    }
+}

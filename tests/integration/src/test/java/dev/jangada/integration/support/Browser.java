@@ -1,0 +1,183 @@
+package dev.jangada.integration.support;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.openqa.selenium.By;
+import org.openqa.selenium.OutputType;
+import org.openqa.selenium.WebDriverException;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.chrome.ChromeDriverService;
+import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
+
+/** Drives a headless Chromium, and checks what every page must keep to. */
+public final class Browser implements AutoCloseable {
+    /** {@code -Dscreenshots=DIR} puts them elsewhere, such as into the docs. */
+    private static final Path SCREENSHOTS = Path.of(System.getProperty("screenshots", "target/screenshots"));
+
+    /** Elements that reach beyond their card, or cut their text off. */
+    private static final String OVERFLOWS = """
+        return [...document.querySelectorAll('html, section, td, dd, nav, .attempt > *')]
+            .filter(each => each.scrollWidth > each.clientWidth + 1).map(each => each.tagName + ' ' + each.innerText.slice(0, 80))
+        """;
+
+    private static final String AXE = """
+        axe.run({resultTypes: ['violations']}).then(found => arguments[0](found.violations
+            .filter(each => ['serious', 'critical'].includes(each.impact))
+            .map(each => each.id + ': ' + each.nodes[0].html + each.nodes[0].failureSummary)))
+        """;
+
+    private final ChromeDriver driver;
+    private int clicks;
+
+    public Browser() {
+        ChromeOptions options = new ChromeOptions()
+                .setBinary(ExternalCommand.require("chromium").toFile())
+                .addArguments(
+                        "--headless=new",
+                        "--disable-gpu",
+                        "--disable-quic",
+                        "--disable-dev-shm-usage",
+                        "--disable-background-networking",
+                        "--disable-component-update",
+                        "--hide-scrollbars");
+        if (System.getProperty("user.name").equals("root")) {
+            options.addArguments("--no-sandbox"); // it does not start otherwise
+        }
+        options.setCapability("goog:loggingPrefs", Map.of("browser", "WARNING"));
+        driver = new ChromeDriver(
+                new ChromeDriverService.Builder()
+                        .usingDriverExecutable(
+                                ExternalCommand.require("chromedriver").toFile())
+                        .withEnvironment(Map.of("TZ", "America/Fortaleza"))
+                        .build(),
+                options);
+        driver.manage().timeouts().scriptTimeout(Duration.ofMinutes(2));
+        resize(1280, 800);
+    }
+
+    public void open(String url) {
+        driver.get("about:blank");
+        errors();
+        driver.get(url);
+        clicks = 0;
+        awaitLoaded();
+    }
+
+    /** Goes to {@code #/path} within the page. */
+    public void go(String path) {
+        later("location.hash = '#/" + path + "'; setTimeout(arguments[0], 100)");
+        awaitLoaded();
+    }
+
+    private void awaitLoaded() {
+        OperatorSession.soon()
+                .untilAsserted(() -> assertThat(script(
+                                "return !!document.querySelector('h1') && !document.querySelector('[aria-busy=true]')"))
+                        .as(() -> text("body") + errors())
+                        .isEqualTo("true"));
+    }
+
+    public String script(String code) {
+        return String.valueOf(driver.executeScript(code));
+    }
+
+    /** What {@code code} passes to {@code arguments[0]}. */
+    public String later(String code) {
+        return String.valueOf(driver.executeAsyncScript(code));
+    }
+
+    public String text(String selector) {
+        return script(
+                "return [...document.querySelectorAll('" + selector + "')].map(each => each.innerText).join('\\n')");
+    }
+
+    public void sees(String selector, String... texts) {
+        OperatorSession.soon().untilAsserted(() -> assertThat(text(selector)).contains(texts));
+    }
+
+    /** Clicks the first link or button with this text; one that ends in a slash is only its beginning. */
+    public void click(String text) {
+        clicks++;
+        OperatorSession.soon()
+                .ignoreExceptionsInstanceOf(WebDriverException.class)
+                .untilAsserted(() -> driver.findElement(By.xpath("//*[self::a or self::button]["
+                                + (text.endsWith("/") ? "starts-with(., '" + text + "')]" : ". = '" + text + "']")))
+                        .click());
+    }
+
+    public void confirm(String button) {
+        click(button);
+        driver.switchTo().alert().accept();
+    }
+
+    public void type(CharSequence... keys) {
+        new Actions(driver).sendKeys(keys).perform();
+    }
+
+    /** Since the page was opened. */
+    public int clicks() {
+        return clicks;
+    }
+
+    /** What the browser's console has got since the last call. */
+    public List<String> errors() {
+        return driver.manage().logs().get("browser").getAll().stream()
+                .map(entry -> entry.getMessage())
+                .toList();
+    }
+
+    private void resize(int width, int height) {
+        driver.executeCdpCommand(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+    }
+
+    /** Checks and photographs the page at both widths, dark and light. */
+    public void inspect(String name) throws IOException {
+        if (script("return !window.axe").equals("true")) {
+            try (InputStream axe = Objects.requireNonNull(Browser.class.getResourceAsStream("/axe.min.js"))) {
+                script(new String(axe.readAllBytes(), StandardCharsets.UTF_8));
+            }
+        }
+        for (int width : List.of(360, 1280)) {
+            for (String scheme : List.of("dark", "light")) {
+                photograph(name, width, scheme);
+                if ((width == 360) == scheme.equals("dark")) { // each width and each scheme once
+                    assertThat(later(AXE)).as("axe on " + name + " at " + width).isEqualTo("[]");
+                }
+            }
+        }
+        assertThat(errors()).as(name).isEmpty();
+    }
+
+    public void photograph(String name, int width, String scheme) throws IOException {
+        driver.executeCdpCommand(
+                "Emulation.setEmulatedMedia",
+                Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
+        resize(width, 400);
+        awaitLoaded();
+        resize(width, Math.min(3_000, Integer.parseInt(script("return document.documentElement.scrollHeight"))));
+        later("requestAnimationFrame(() => setTimeout(arguments[0], document.querySelector('canvas') ? 300 : 0))");
+        Files.write(
+                Files.createDirectories(SCREENSHOTS).resolve(name + "-" + width + "-" + scheme + ".png"),
+                driver.getScreenshotAs(OutputType.BYTES));
+        assertThat(script(OVERFLOWS)).as("cut off on " + name + " at " + width).isEqualTo("[]");
+        assertThat(text("body")).doesNotContain("NaN", "undefined", "Infinity", "[object", "1970-");
+        resize(width, 800);
+    }
+
+    @Override
+    public void close() {
+        driver.quit();
+    }
+}

@@ -1,0 +1,99 @@
+package dev.jangada.integration.support;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Serves pages with numbers, on the loopback address. Each links to the two with twice its number and one or two more, so that 0 leads to
+ * all of them, and back. The first request for one of them gets no answer. Thread-safe.
+ */
+public final class WebSite implements AutoCloseable {
+    private final int pages;
+    private final int held;
+    private final HttpServer server;
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final CountDownLatch end = new CountDownLatch(1);
+    /** What was answered, and the request that was not, with a note. */
+    private final List<String> requests = new ArrayList<>();
+
+    public WebSite(int pages, int held) throws IOException {
+        this.pages = pages;
+        this.held = held;
+        this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", this::answer);
+        server.setExecutor(threads);
+        server.start();
+    }
+
+    public String url(int page) {
+        return "http://localhost:" + server.getAddress().getPort() + "/" + page;
+    }
+
+    public Stream<String> urls() {
+        return IntStream.range(0, pages).mapToObj(this::url);
+    }
+
+    /** All requests, among them that for robots.txt; the one without an answer has a note. */
+    public synchronized List<String> requests() {
+        return List.copyOf(requests);
+    }
+
+    private String heldRequest() {
+        return "/" + held + " without answer";
+    }
+
+    /** Whether the page was asked for. */
+    public boolean isHolding() {
+        return requests().contains(heldRequest());
+    }
+
+    private synchronized boolean isAnswered(String path) {
+        boolean isAnswered = !path.equals("/" + held) || requests.contains(heldRequest());
+        requests.add(isAnswered ? path : heldRequest());
+        return isAnswered;
+    }
+
+    private void answer(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            String path = exchange.getRequestURI().toString();
+            if (!isAnswered(path)) {
+                end.await();
+                return;
+            }
+            boolean isPage = path.matches("/[0-9]+");
+            byte[] html = (isPage ? links(Integer.parseInt(path.substring(1))) : "").getBytes(UTF_8);
+            exchange.getResponseHeaders().add("Content-Type", "text/html");
+            exchange.sendResponseHeaders(isPage ? 200 : 404, isPage ? html.length : -1);
+            exchange.getResponseBody().write(html);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private String links(int page) {
+        StringBuilder html = new StringBuilder("<a href=/0>begin</a>");
+        for (int to = 2 * page + 1; to <= 2 * page + 2 && to < pages; to++) {
+            html.append(" <a href=").append(to).append(">on</a>");
+        }
+        return html.toString();
+    }
+
+    @Override
+    public void close() {
+        end.countDown();
+        server.stop(0);
+        threads.shutdownNow();
+    }
+}

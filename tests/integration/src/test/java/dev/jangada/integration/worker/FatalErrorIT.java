@@ -1,0 +1,82 @@
+package dev.jangada.integration.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.jangada.cli.CommandExtension;
+import dev.jangada.cli.JangadaCommand;
+import dev.jangada.cli.terminal.ExitCode;
+import dev.jangada.cli.terminal.Terminal;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** A command that the JVM itself lets down. */
+@Tag("processes")
+class FatalErrorIT {
+    @TempDir
+    private Path directory;
+
+    /** Gets some of the threads that it needs, which then wait for ever, and no more. */
+    public static final class OutOfThreads implements CommandExtension {
+        @Override
+        public String name() {
+            return "out-of-threads";
+        }
+
+        @Override
+        public CommandLine command(Terminal console) {
+            return new CommandLine(new Body());
+        }
+
+        @Command(name = "out-of-threads")
+        private static final class Body implements Callable<Integer> {
+            @Override
+            public Integer call() {
+                new Thread(Body::waitForEver, "holds the process").start();
+                throw new OutOfMemoryError("unable to create native thread: possibly out of memory or process limits");
+            }
+
+            private static void waitForEver() {
+                try {
+                    new CountDownLatch(1).await();
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                }
+            }
+        }
+    }
+
+    @Test
+    void processEndsWithASentenceWhateverThreadsItHas() throws IOException, InterruptedException {
+        Path services = Files.createDirectories(directory.resolve("META-INF").resolve("services"));
+        Files.writeString(services.resolve(CommandExtension.class.getName()), OutOfThreads.class.getName());
+        Path log = directory.resolve("log.txt");
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        directory + File.pathSeparator + System.getProperty("java.class.path"),
+                        JangadaCommand.class.getName(),
+                        "out-of-threads")
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(process.exitValue()).isEqualTo(ExitCode.FAILED);
+            assertThat(Files.readString(log))
+                    .startsWith("jangada: the system lets this process have no more threads: raise the limit")
+                    .hasLineCount(1);
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+}

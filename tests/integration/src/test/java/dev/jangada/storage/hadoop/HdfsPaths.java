@@ -1,0 +1,26 @@
+package dev.jangada.storage.hadoop;
+
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.fs.PathResolver;
+import java.nio.file.Path;
+
+/** Gives tests the paths that the storage works with. */
+public final class HdfsPaths {
+
+    private static final PathResolver PATHS = resolver();
+
+    private HdfsPaths() {}
+
+    private static PathResolver resolver() {
+        try {
+            return HadoopInstallation.of(System.getenv()).paths();
+        } catch (StorageException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** The path of a file in HDFS. */
+    public static Path of(String path) throws StorageException {
+        return PATHS.absolute(path, path);
+    }
+}

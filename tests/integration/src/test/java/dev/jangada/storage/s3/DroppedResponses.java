@@ -1,0 +1,40 @@
+package dev.jangada.storage.s3;
+
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicInteger;
+import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.core.interceptor.Context;
+import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
+import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
+
+/** Lets the store do its work and loses every other answer. */
+public final class DroppedResponses implements ExecutionInterceptor {
+    private final String operation;
+    private final boolean isTriedAgain;
+    private final AtomicInteger answers = new AtomicInteger();
+
+    public DroppedResponses(String operation, boolean isTriedAgain) {
+        this.operation = operation;
+        this.isTriedAgain = isTriedAgain;
+    }
+
+    @Override
+    public void afterTransmission(Context.AfterTransmission context, ExecutionAttributes attributes) {
+        boolean isMeant = context.request().getClass().getSimpleName().equals(operation + "Request");
+        if (isMeant && context.httpResponse().isSuccessful() && answers.getAndIncrement() % 2 == 0) {
+            throw isTriedAgain
+                    ? SdkClientException.create("lost", new IOException("lost"))
+                    : SdkClientException.create("lost");
+        }
+    }
+
+    /** How many answers there were, lost or not. */
+    public int answers() {
+        return answers.get();
+    }
+
+    @Override
+    public String toString() {
+        return operation + (isTriedAgain ? ", tried again" : "");
+    }
+}

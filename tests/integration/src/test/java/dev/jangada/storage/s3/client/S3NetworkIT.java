@@ -1,0 +1,132 @@
+package dev.jangada.storage.s3.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.jangada.s3server.S3Gateway;
+import dev.jangada.storage.JobIdentity;
+import dev.jangada.storage.ReadableFile;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.StorageRetries;
+import dev.jangada.storage.s3.S3Storage;
+import dev.jangada.storage.support.ParallelRequests;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import software.amazon.awssdk.core.SdkGlobalTime;
+import software.amazon.awssdk.services.s3.S3Client;
+
+/** A store that throttles, breaks connections and refuses, over real connections. */
+class S3NetworkIT {
+
+    private static final String TEXT = "0123456789".repeat(1_000);
+    private static final String PATH = TestStore.path("network/text");
+
+    private final S3Gateway gateway = new S3Gateway(TestStore.port());
+    private final S3Client client = TestStore.client(gateway.port(), "secret");
+    private final S3Storage storage = new S3Storage(client);
+    private final List<StorageRetries.Cause> retries = Collections.synchronizedList(new ArrayList<>());
+
+    S3NetworkIT() throws IOException {}
+
+    @BeforeEach
+    void listen() {
+        TestStore.put(TestStore.client(), "network/text", TEXT);
+        StorageRetries.begin((cause, pause) -> retries.add(cause));
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        StorageRetries.end();
+        SdkGlobalTime.setGlobalTimeOffset(0); // which the SDK has learned for all its clients
+        gateway.close();
+    }
+
+    @Test
+    void throttlingIsWaitedOutAndReported() throws IOException {
+        gateway.follow((request, server) ->
+                gateway.requests() == 1 ? S3Gateway.error(request, 503, "SlowDown", "") : server.call());
+        assertThat(ParallelRequests.each(List.of(PATH), 1, storage::list).get(0))
+                .hasSize(1);
+        assertThat(retries).containsExactly(StorageRetries.Cause.THROTTLED);
+    }
+
+    @Test
+    void answerThatBreaksOffIsNeverTakenForAll() throws IOException {
+        gateway.follow((request, server) -> {
+            byte[] answer = server.call();
+            return gateway.requests() % 2 == 1 ? Arrays.copyOf(answer, answer.length - 100) : answer;
+        });
+        byte[] bytes = new byte[TEXT.length()];
+        try (ReadableFile file = storage.open(PATH)) {
+            assertThat(file.read(0, bytes, 0, bytes.length)).isEqualTo(bytes.length);
+        }
+        assertThat(bytes).isEqualTo(TEXT.getBytes(UTF_8));
+        assertThat(new S3Objects(client).get(S3Location.of(PATH)).orElseThrow().length)
+                .isEqualTo(bytes.length);
+        assertThat(storage.list(TestStore.path("network/"))).hasSize(1);
+        assertThat(retries).hasSize(3).containsOnly(StorageRetries.Cause.FAILED);
+    }
+
+    @Test
+    @Tag("nightly")
+    @Timeout(120)
+    void throttlingThatNeverEndsFailsTheAttempt() {
+        gateway.follow((request, server) -> S3Gateway.error(request, 503, "SlowDown", ""));
+        assertThatThrownBy(() -> storage.list(PATH))
+                .hasMessageContainingAll("503", "again and again")
+                .matches(e -> ((StorageException) e).retryable());
+        assertThat(gateway.requests()).isEqualTo(8);
+    }
+
+    @Test
+    void objectThatIsOpenedAheadIsAskedForOnceBeforeItIsRead() throws IOException {
+        try (ReadableFile file = storage.openAhead(PATH, TEXT.length()).orElseThrow()) {
+            await().until(() -> gateway.requests() == 1);
+            assertThat(file.read(0, new byte[20_000], 0, 20_000)).isEqualTo(TEXT.length());
+            assertThat(gateway.requests()).isEqualTo(1);
+        }
+        try (ReadableFile file = storage.openAhead(PATH + "-none", 1).orElseThrow()) {
+            assertThatThrownBy(file::length).hasMessageContaining("not there any more");
+        }
+    }
+
+    @Test
+    void refusalsHaveClearMessages() {
+        assertRefused(403, "AccessDenied", "", "refuses it to the credentials of this process");
+        assertRefused(404, "NoSuchBucket", "", "there is no bucket bucket");
+        assertRefused(
+                301, "PermanentRedirect", "x-amz-bucket-region: eu-west-1\r\n", "region eu-west-1; set AWS_REGION");
+    }
+
+    /** The SDK first tries again with the store's time, which this one does not accept either. */
+    @Test
+    @Tag("nightly")
+    @Timeout(120)
+    void clockSkewHasAClearMessage() {
+        assertRefused(
+                403,
+                "RequestTimeTooSkewed",
+                "Date: Sat, 01 Jan 2000 00:00:00 GMT\r\n",
+                "the clock of this machine is wrong");
+    }
+
+    private void assertRefused(int status, String code, String headers, String words) {
+        gateway.follow((request, server) -> S3Gateway.error(request, status, code, headers));
+        assertThatThrownBy(() -> storage.list(PATH))
+                .hasMessageContaining(words)
+                .matches(e -> !((StorageException) e).retryable());
+        assertThatThrownBy(() -> storage.output(TestStore.path("out"), new JobIdentity("c", "life", "job-1"))
+                        .prepare(false))
+                .hasMessageContaining(words);
+    }
+}

@@ -1,0 +1,123 @@
+package dev.jangada.storage.s3.client;
+
+import dev.jangada.s3server.S3Server;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.core.SdkResponse;
+import software.amazon.awssdk.core.interceptor.Context;
+import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
+import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.S3Object;
+
+/** One server for all tests of a JVM, and clients of it. */
+public final class TestStore {
+
+    private static final S3Server SERVER = start();
+
+    private TestStore() {}
+
+    private static S3Server start() {
+        try {
+            S3Server server = S3Server.start(
+                    Path.of("target", "s3-" + ProcessHandle.current().pid()).toAbsolutePath());
+            Runtime.getRuntime().addShutdownHook(new Thread(server::close));
+            return server;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A client between which and the server something happens. */
+    public static S3Client client(ExecutionInterceptor... between) {
+        return client("secret", between);
+    }
+
+    public static S3Client client(String password, ExecutionInterceptor... between) {
+        return client(SERVER.port(), password, between);
+    }
+
+    static S3Client client(int port, String password, ExecutionInterceptor... between) {
+        return S3Clients.builder()
+                .endpointOverride(URI.create("http://127.0.0.1:" + port))
+                .region(Region.US_EAST_1)
+                .forcePathStyle(true)
+                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create("test", password)))
+                .overrideConfiguration(settings -> {
+                    S3Clients.tryAgain(settings);
+                    settings.addExecutionInterceptor(new WithoutUnfinished());
+                    List.of(between).forEach(settings::addExecutionInterceptor);
+                })
+                .build();
+    }
+
+    /** Leaves out of listings what the server is writing this moment: it shows that under other names, which S3 does not. */
+    private static final class WithoutUnfinished implements ExecutionInterceptor {
+        private static final Pattern UNFINISHED = Pattern.compile(".*-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+
+        @Override
+        public SdkResponse modifyResponse(Context.ModifyResponse context, ExecutionAttributes attributes) {
+            return context.response() instanceof ListObjectsV2Response listing
+                    ? listing.toBuilder()
+                            .contents(listing.contents().stream()
+                                    .filter(object ->
+                                            !UNFINISHED.matcher(object.key()).matches())
+                                    .toList())
+                            .build()
+                    : context.response();
+        }
+    }
+
+    /** Where the server listens. */
+    public static int port() {
+        return SERVER.port();
+    }
+
+    /** The path of a key. */
+    public static String path(String key) {
+        return "s3://" + S3Server.BUCKET + "/" + key;
+    }
+
+    /** Writes an object. */
+    public static void put(S3Client client, String key, String content) {
+        client.putObject(
+                request -> request.bucket(S3Server.BUCKET).key(key),
+                RequestBody.fromString(content, StandardCharsets.UTF_8));
+    }
+
+    /** Reads an object. */
+    public static String get(S3Client client, String key) {
+        return client.getObjectAsBytes(
+                        request -> request.bucket(S3Server.BUCKET).key(key))
+                .asString(StandardCharsets.UTF_8);
+    }
+
+    /** The keys that begin like this, without what they begin with. */
+    public static List<String> keys(S3Client client, String prefix) {
+        return client
+                .listObjectsV2Paginator(
+                        request -> request.bucket(S3Server.BUCKET).prefix(prefix))
+                .contents()
+                .stream()
+                .map(S3Object::key)
+                .map(key -> key.substring(prefix.length()))
+                .toList();
+    }
+
+    /** Removes all objects whose keys begin like this. */
+    public static void clear(S3Client client, String prefix) {
+        keys(client, prefix)
+                .forEach(key -> client.deleteObject(
+                        request -> request.bucket(S3Server.BUCKET).key(prefix + key)));
+    }
+}

@@ -1,0 +1,271 @@
+package org.example.jobs;
+
+import static dev.jangada.api.type.Type.LONG;
+import static dev.jangada.api.type.Type.STRING;
+
+import dev.jangada.api.JobBuilder;
+import dev.jangada.api.JobDefinition;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Proxy;
+import java.net.URL;
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.DriverManager;
+import java.sql.DriverPropertyInfo;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Properties;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.logging.Logger;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Jobs that did not work with similar tools, by public reports. Each is packed into a jar of its own. */
+public final class EverydayJobs {
+    private EverydayJobs() {}
+
+    /** Asks a database, by a driver that registers itself with the JVM. */
+    public static final class AsksDatabase implements JobDefinition {
+        /** A driver for {@code jdbc:fake:}. */
+        public static final class FakeDriver implements Driver {
+            static {
+                try {
+                    DriverManager.registerDriver(new FakeDriver());
+                } catch (SQLException e) {
+                    throw new ExceptionInInitializerError(e);
+                }
+            }
+
+            @Override
+            public @Nullable Connection connect(String url, Properties info) {
+                return acceptsURL(url)
+                        ? (Connection) Proxy.newProxyInstance(
+                                FakeDriver.class.getClassLoader(),
+                                new Class<?>[] {Connection.class},
+                                (proxy, method, arguments) -> null)
+                        : null;
+            }
+
+            @Override
+            public boolean acceptsURL(String url) {
+                return url.startsWith("jdbc:fake:");
+            }
+
+            @Override
+            public DriverPropertyInfo[] getPropertyInfo(String url, Properties info) {
+                return new DriverPropertyInfo[0];
+            }
+
+            @Override
+            public int getMajorVersion() {
+                return 1;
+            }
+
+            @Override
+            public int getMinorVersion() {
+                return 0;
+            }
+
+            @Override
+            public boolean jdbcCompliant() {
+                return false;
+            }
+
+            @Override
+            public Logger getParentLogger() {
+                return Logger.getGlobal();
+            }
+        }
+
+        @Override
+        public void define(JobBuilder job) {
+            job.readText()
+                    .map(STRING, LONG, (line, out) -> {
+                        try (Connection connection = DriverManager.getConnection("jdbc:fake:x")) {
+                            out.emit(connection == null ? "none" : "ok", 1);
+                        }
+                    })
+                    .sum()
+                    .writeText();
+        }
+    }
+
+    /** Registers what a JVM takes only once, as reading HDFS by its addresses does. */
+    public static final class RegistersHandler implements JobDefinition {
+        static {
+            URL.setURLStreamHandlerFactory(protocol -> null);
+        }
+
+        @Override
+        public void define(JobBuilder job) {
+            job.readText().writeText();
+        }
+    }
+
+    /** Keeps much memory for each thread. */
+    public static final class FillsThreads implements JobDefinition {
+        private static final ThreadLocal<byte[]> TABLE = ThreadLocal.withInitial(() -> new byte[300 << 20]);
+
+        @Override
+        public void define(JobBuilder job) {
+            job.readText()
+                    .map(STRING, LONG, (line, out) -> out.emit("size", TABLE.get().length))
+                    .max()
+                    .writeText();
+        }
+    }
+
+    /** Numbers the lines that a thread has met. */
+    public static final class CountsInThreads implements JobDefinition {
+        private static final ThreadLocal<int[]> MET = ThreadLocal.withInitial(() -> new int[1]);
+
+        @Override
+        public void define(JobBuilder job) {
+            job.readText()
+                    .flatMap(STRING, (line, out) -> out.emit(line + " " + ++MET.get()[0]))
+                    .writeText();
+        }
+    }
+
+    /** Finds what it does by services, while it is defined, when it runs, and in threads that all share. */
+    public static final class FindsServices implements JobDefinition {
+        /** Which lines stay. */
+        public interface Rule {
+            /** Whether this one does. */
+            boolean keeps(String line);
+        }
+
+        /** Only short ones. */
+        public static final class ShortLines implements Rule {
+            @Override
+            public boolean keeps(String line) {
+                return line.length() < 3;
+            }
+        }
+
+        private static List<Rule> rules() {
+            List<Rule> rules = new ArrayList<>();
+            ServiceLoader.load(Rule.class).forEach(rules::add);
+            return rules;
+        }
+
+        @Override
+        public void define(JobBuilder job) {
+            List<Rule> rules = rules();
+            job.readText()
+                    .filter(line -> rules.stream().allMatch(rule -> rule.keeps(line.toString())))
+                    .flatMap(STRING, (line, out) -> {
+                        int least = IntStream.range(0, 64)
+                                .parallel()
+                                .map(i -> rules().size())
+                                .min()
+                                .orElse(0);
+                        out.emit(line + " " + rules().size() + " " + least);
+                    })
+                    .writeText();
+        }
+    }
+
+    /** Writes each line once, by a set that all attempts in a JVM share, and fails once at c. */
+    public static final class RemembersLines implements JobDefinition {
+        private static final Set<String> SEEN = new HashSet<>();
+
+        @Override
+        public void define(JobBuilder job) {
+            File flag = new File(job.arguments().string("flag"));
+            job.readText()
+                    .flatMap(STRING, (line, out) -> {
+                        if (SEEN.add(line.toString())) {
+                            out.emit(line.toString());
+                        }
+                        if (line.toString().equals("c") && flag.createNewFile()) {
+                            throw new IllegalStateException("hiccup");
+                        }
+                    })
+                    .writeText();
+        }
+    }
+
+    /** Writes each line once, and looks at a sample first. */
+    public static final class SortsWhatItRemembers implements JobDefinition {
+        private static final Set<String> SEEN = new HashSet<>();
+
+        @Override
+        public void define(JobBuilder job) {
+            job.readText()
+                    .map(STRING, LONG, (line, out) -> {
+                        if (SEEN.add(line.toString())) {
+                            out.emit(line.toString(), 1);
+                        }
+                    })
+                    .totalOrder()
+                    .sum()
+                    .writeText();
+        }
+    }
+
+    /** Starts a process that reads and writes where its parent does. */
+    public static final class StartsProcess implements JobDefinition {
+        @Override
+        public void define(JobBuilder job) {
+            job.readText()
+                    .flatMap(STRING, (line, out) -> {
+                        Process process = new ProcessBuilder("sh", "-c", "cat; echo the process was here")
+                                .inheritIO()
+                                .start();
+                        out.emit(line + " " + process.waitFor());
+                    })
+                    .writeText();
+        }
+    }
+
+    /** Restores the interrupt flag, as one is taught to. */
+    public static final class InterruptsItself implements JobDefinition {
+        @Override
+        public void define(JobBuilder job) {
+            job.readText()
+                    .map(STRING, LONG, (line, out) -> {
+                        out.emit(line.toString(), 1);
+                        Thread.currentThread().interrupt();
+                    })
+                    .reduce(STRING, LONG, (key, values, out) -> {
+                        out.emit(key, 1);
+                        Thread.currentThread().interrupt();
+                    })
+                    .writeText();
+        }
+    }
+
+    /** Needs a class that is not packed with it. */
+    public static final class NeedsLibrary implements JobDefinition {
+        @Override
+        public void define(JobBuilder job) {
+            job.readText()
+                    .flatMap(STRING, (line, out) -> out.emit(Library.shout(line.toString())))
+                    .writeText();
+        }
+    }
+
+    /** Reads what is not there for it, and closes what is not its own. */
+    public static final class ClosesStreams implements JobDefinition {
+        @Override
+        public void define(JobBuilder job) {
+            job.readText()
+                    .flatMap(STRING, (line, out) -> {
+                        try {
+                            out.emit(line + " " + System.in.read());
+                        } catch (IOException e) {
+                            throw new UncheckedIOException(e);
+                        }
+                        System.out.close();
+                        System.err.close();
+                    })
+                    .writeText();
+        }
+    }
+}

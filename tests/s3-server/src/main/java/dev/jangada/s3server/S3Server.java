@@ -1,0 +1,146 @@
+package dev.jangada.s3server;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/** Runs S3Proxy over a directory, in which each bucket is a directory. */
+public final class S3Server implements Closeable {
+
+    /** The bucket that is there from the start. */
+    public static final String BUCKET = "bucket";
+
+    private static final String USER = "test";
+    private static final String PASSWORD = "secret";
+    private static final long START_TIMEOUT_SECONDS = 60;
+    private static final long PAUSE_MILLIS = 50;
+
+    private final Process process;
+    private final int port;
+
+    private S3Server(Process process, int port) {
+        this.process = process;
+        this.port = port;
+    }
+
+    /** Starts a server and waits until it answers. */
+    public static S3Server start(Path directory) throws IOException {
+        Path data = Files.createDirectories(directory.resolve("data"));
+        Files.createDirectories(data.resolve(BUCKET));
+        int port = freePort();
+        Path settings = Files.write(
+                directory.resolve("s3proxy.conf"),
+                List.of(
+                        "s3proxy.endpoint=http://127.0.0.1:" + port,
+                        "s3proxy.authorization=aws-v2-or-v4",
+                        "s3proxy.identity=" + USER,
+                        "s3proxy.credential=" + PASSWORD,
+                        "jclouds.provider=filesystem-nio2",
+                        "jclouds.filesystem.basedir=" + data));
+        Path logging = Files.writeString(
+                directory.resolve("logback.xml"),
+                "<configuration><appender name='out' class='ch.qos.logback.core.ConsoleAppender'><encoder><pattern>%d %p"
+                        + " %m%n</pattern></encoder></appender><root level='WARN'><appender-ref ref='out'/></root></configuration>");
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx256m",
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:-BytecodeVerificationRemote",
+                        "-Dlogback.configurationFile=" + logging,
+                        "-cp",
+                        jars() + "/*",
+                        "org.gaul.s3proxy.Main",
+                        "--properties",
+                        settings.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("s3proxy.log").toFile())
+                .start();
+        S3Server server = new S3Server(process, port);
+        server.await();
+        return server;
+    }
+
+    /** Where the build has put the server, beside the classes of this module or its jar. */
+    private static Path jars() {
+        return Path.of(URI.create(S3Server.class
+                        .getProtectionDomain()
+                        .getCodeSource()
+                        .getLocation()
+                        .toString()))
+                .resolveSibling("server");
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+
+    private void await() throws IOException {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_TIMEOUT_SECONDS);
+        while (true) {
+            try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                return;
+            } catch (IOException e) {
+                if (!process.isAlive() || System.nanoTime() > end) {
+                    close();
+                    throw new IOException("S3Proxy does not answer: see s3proxy.log", e);
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
+            }
+        }
+    }
+
+    /** Where it listens. */
+    public int port() {
+        return port;
+    }
+
+    /** The variables of the environment by which programs for S3 find it. */
+    public Map<String, String> environment() {
+        return environment(port);
+    }
+
+    /** The same for programs that come through another port, such as that of a proxy. */
+    public static Map<String, String> environment(int port) {
+        return Map.of(
+                "AWS_ENDPOINT_URL_S3",
+                "http://127.0.0.1:" + port,
+                "AWS_REGION",
+                "us-east-1",
+                "AWS_ACCESS_KEY_ID",
+                USER,
+                "AWS_SECRET_ACCESS_KEY",
+                PASSWORD);
+    }
+
+    /** Points this JVM to a server, before it first uses {@code s3:} paths. */
+    public static void useInThisProcess(int port) {
+        System.getProperties()
+                .putAll(Map.of(
+                        "aws.endpointUrlS3",
+                        "http://127.0.0.1:" + port,
+                        "aws.region",
+                        "us-east-1",
+                        "aws.accessKeyId",
+                        USER,
+                        "aws.secretAccessKey",
+                        PASSWORD));
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly();
+    }
+}

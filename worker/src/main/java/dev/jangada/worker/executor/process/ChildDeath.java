@@ -1,0 +1,87 @@
+package dev.jangada.worker.executor.process;
+
+import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.ExecutorLastWords;
+import dev.jangada.protocol.v1.ExecutorLastWords.Cause;
+import dev.jangada.worker.attempt.AttemptNames;
+import dev.jangada.worker.executor.child.ExecutorMain;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Classifies the end of a child JVM.
+ *
+ * @param exitCode its exit code; 128 + n for signal n
+ * @param exitReport what it said before; absent if nothing
+ * @param strayOutput the beginning of what it wrote instead of an event, for which its worker killed it; absent if nothing
+ * @param heapBytes its heap
+ * @param slots the attempts that shared it
+ */
+record ChildDeath(
+        int exitCode,
+        @Nullable ExecutorLastWords exitReport,
+        @Nullable String strayOutput,
+        long heapBytes,
+        int slots) {
+
+    private static final int SIGNALLED = 128;
+    private static final Map<Integer, String> SIGNALS =
+            Map.of(4, "SIGILL", 6, "SIGABRT", 7, "SIGBUS", 8, "SIGFPE", 9, "SIGKILL", 11, "SIGSEGV", 15, "SIGTERM");
+
+    /** The attempt by whose doing it ended, as it said itself; null if it did not. */
+    @Nullable
+    AttemptRef namedAttempt() {
+        return exitReport != null && exitReport.hasAttempt() ? exitReport.getAttempt() : null;
+    }
+
+    /** A sentence for one of the attempts that ended with it; {@code hasRunCode} says whether it had run code of the job. */
+    String message(AttemptRef attempt, boolean hasRunCode) {
+        if (exitReport != null
+                && exitReport.hasAttempt()
+                && !exitReport.getAttempt().equals(attempt)) {
+            return "the executor ended under this attempt: "
+                    + cause("attempt " + AttemptNames.text(exitReport.getAttempt()), hasRunCode);
+        }
+        return cause(exitReport != null && exitReport.hasAttempt() ? "the attempt" : "one of its attempts", hasRunCode);
+    }
+
+    private String cause(String who, boolean hasRunCode) {
+        Cause cause = exitReport == null ? Cause.CAUSE_UNSPECIFIED : exitReport.getCause();
+        String where = exitReport == null ? "" : exitReport.getWhere();
+        return switch (cause) {
+            case EXIT_CALLED ->
+                "user code of " + who + " called System.exit(" + exitCode + ") in " + where
+                        + ", which ended the executor: let it throw an exception instead";
+            case OUT_OF_MEMORY -> outOfMemory(who, where);
+            case CAUSE_UNSPECIFIED, UNRECOGNIZED -> unexplained(hasRunCode);
+        };
+    }
+
+    private String outOfMemory(String who, String where) {
+        return who + " ran out of memory (" + where + "): the executor's heap is " + (heapBytes >> 20) + " MiB for "
+                + slots + " slots; give the worker more memory or fewer slots";
+    }
+
+    private String unexplained(boolean hasRunCode) {
+        if (exitCode == ExecutorMain.OUT_OF_MEMORY) {
+            return outOfMemory("one of its attempts", "Java heap space");
+        }
+        if (strayOutput != null) {
+            return "the worker ended the executor, which wrote something to its standard output that is not a message: \""
+                    + strayOutput + "\" (native code, or options of the JVM that print?)";
+        }
+        if (exitCode > SIGNALLED) {
+            int signal = exitCode - SIGNALLED;
+            String name = SIGNALS.getOrDefault(signal, "signal " + signal);
+            String hint = signal == 9
+                    ? "somebody killed it, perhaps the system for want of memory"
+                    : "see the worker's log of the executor";
+            return "the executor was ended by " + name + ": " + hint;
+        }
+        return "the executor ended with exit code " + exitCode
+                + (hasRunCode
+                        ? " and without notice: user code called Runtime.halt, or the JVM crashed"
+                        : " before it ran any of the job's code, and its log says why; if this worker's program was moved,"
+                                + " replaced or removed since it started, restart the worker");
+    }
+}

@@ -1,0 +1,294 @@
+package dev.jangada.worker.executor.process;
+
+import dev.jangada.protocol.v1.Assignment;
+import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.FailureKind;
+import dev.jangada.protocol.v1.JobDescription;
+import dev.jangada.protocol.v1.MapOutputs;
+import dev.jangada.protocol.v1.Outcome;
+import dev.jangada.protocol.v1.TaskStage;
+import dev.jangada.worker.attempt.AttemptListener;
+import dev.jangada.worker.attempt.Outcomes;
+import dev.jangada.worker.executor.DaemonThreads;
+import dev.jangada.worker.executor.Executor;
+import dev.jangada.worker.executor.ForwardingListener;
+import dev.jangada.worker.executor.InProcessExecutor;
+import dev.jangada.worker.job.ArtifactPaths;
+import dev.jangada.worker.job.ExecutorContext;
+import dev.jangada.worker.job.JobRuntime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs user code in child JVMs, one for each job and one more for each attempt that is to run alone; one that has nothing
+ * to do is ended after a while. Publishing and cleaning up, which run no user code, stay in this process unless there is a sandbox.
+ */
+public final class ChildExecutor implements Executor {
+
+    private static final long QUIET_MILLIS = 500;
+    private static final int QUIET_CHECKS = 6;
+
+    private final AttemptListener listener;
+    private final InProcessExecutor own;
+    private final Resources resources;
+    /** How long a child of a job waits for the next step. */
+    private static final long STEP_PAUSE_MILLIS = 3_000;
+
+    /** By the id of the job that a client has submitted. */
+    private final Map<String, JobExecutor> jobs = new ConcurrentHashMap<>();
+    /** The jobs that steps belong to, by the ids of both. */
+    private final Map<String, String> owners = new ConcurrentHashMap<>();
+    /** The children of attempts that are suspected to end the one that they run in. */
+    private final Map<AttemptRef, JobExecutor> isolated = new ConcurrentHashMap<>();
+
+    private int quietChecks; // of the timer's thread
+    private volatile boolean hasWorked;
+
+    /** Holds the resources that jobs share. */
+    record Resources(
+            ExecutorContext context,
+            ArtifactPaths artifacts,
+            ChildCommandBuilder commandBuilder,
+            ExecutorService threads,
+            ScheduledExecutorService timer,
+            IdleChildren idle,
+            long idleMillis,
+            AtomicInteger children,
+            ExecutorPool spares) {
+
+        /** The same for a child with one attempt, which gets the heap of one slot. */
+        Resources forOne() {
+            ChildCommandBuilder smaller = commandBuilder.forOneOf(context.slots());
+            ExecutorPool none = new ExecutorPool(context, smaller, threads, IdlePolicy.NONE);
+            return new Resources(context, artifacts, smaller, threads, timer, idle, idleMillis, children, none);
+        }
+    }
+
+    /**
+     * Bounds the time for which idle children are kept.
+     *
+     * @param maxIdle how many at most that have had something to do
+     * @param time how long each of them
+     * @param whileBusy how long one of a job that has ended, while its worker works for others: they need the memory
+     * @param lastWhileQuiet how long the one that had a job last, while its worker has no work
+     * @param spares how many are started and warmed up before there is a job for them
+     */
+    public record IdlePolicy(int maxIdle, Duration time, Duration whileBusy, Duration lastWhileQuiet, int spares) {
+        /** No child waits for anything. */
+        static final IdlePolicy NONE = new IdlePolicy(0, Duration.ZERO, Duration.ZERO, Duration.ZERO, 0);
+
+        /** What is usual. */
+        public static IdlePolicy defaults(int spares) {
+            return new IdlePolicy(4, Duration.ofSeconds(30), Duration.ofSeconds(5), Duration.ofMinutes(10), spares);
+        }
+    }
+
+    /** An executor whose children have the slots of its site. */
+    public ChildExecutor(
+            JobRuntime.SharedResources sharedResources,
+            ChildCommandBuilder launch,
+            IdlePolicy idlePolicy,
+            AttemptListener listener) {
+        this.listener = listener;
+        this.own = new InProcessExecutor(sharedResources, listener, InProcessExecutor.OutOfMemoryPolicy::failAttempt);
+        ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("executor-launch"));
+        this.resources = new Resources(
+                sharedResources.context(),
+                sharedResources.artifacts(),
+                launch,
+                threads,
+                new ScheduledThreadPoolExecutor(1, DaemonThreads.named("executor-timer")),
+                new IdleChildren(idlePolicy.maxIdle()),
+                idlePolicy.time().toMillis(),
+                new AtomicInteger(),
+                new ExecutorPool(sharedResources.context(), launch, threads, idlePolicy));
+        Future<?> unused = resources
+                .timer()
+                .scheduleWithFixedDelay(this::checkSpares, QUIET_MILLIS, QUIET_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /**
+     * New ones come when nothing has run for a while: to start and to warm up takes from what runs. After a job the while is
+     * longer, since the next one often follows soon, and finds the children of the last.
+     */
+    private void checkSpares() {
+        boolean isQuiet = jobs.values().stream().noneMatch(JobExecutor::isBusy);
+        resources.spares().allowWarmUp(isQuiet);
+        quietChecks = isQuiet ? quietChecks + 1 : 0;
+        if (quietChecks >= (hasWorked ? QUIET_CHECKS : 2)) {
+            resources.spares().refill();
+        }
+        resources.spares().retire(isQuiet);
+    }
+
+    @Override
+    public synchronized void describe(JobDescription job) {
+        own.describe(job);
+        String owner = JobRuntime.owner(job);
+        owners.put(job.getJob(), owner);
+        JobExecutor known = jobs.get(owner);
+        if (known == null) {
+            jobs.put(owner, new JobExecutor(job, resources, listener));
+        } else {
+            known.describe(job);
+            isolatedExecutorsOf(job.getJob()).forEach(one -> one.describe(job));
+        }
+    }
+
+    private @Nullable JobExecutor executor(String step) {
+        String owner = owners.get(step);
+        return owner == null ? null : jobs.get(owner);
+    }
+
+    private List<JobExecutor> isolatedExecutorsOf(String job) {
+        return isolated.entrySet().stream()
+                .filter(one -> one.getKey().getJob().equals(job))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    @Override
+    public void mapOutputs(MapOutputs changes) {
+        JobExecutor job = executor(changes.getJob());
+        if (job != null) {
+            job.mapOutputs(changes);
+            isolatedExecutorsOf(changes.getJob()).forEach(one -> one.mapOutputs(changes));
+        }
+    }
+
+    @Override
+    public void start(Assignment assignment) {
+        AttemptRef attempt = assignment.getAttempt();
+        if (runsInWorker(attempt)) {
+            own.start(assignment);
+            return;
+        }
+        hasWorked = true;
+        resources.spares().allowWarmUp(false);
+        JobExecutor job = executor(attempt.getJob());
+        if (job == null) {
+            listener.finished(Outcomes.failed(
+                    attempt,
+                    FailureKind.ENVIRONMENT,
+                    "the worker was not told what job " + attempt.getJob() + " is",
+                    ""));
+        } else if (assignment.getAlone() || !job.isNewTo(attempt)) {
+            startIsolated(job, assignment);
+        } else {
+            job.start(assignment);
+        }
+    }
+
+    private void startIsolated(JobExecutor job, Assignment assignment) {
+        AttemptRef attempt = assignment.getAttempt();
+        JobExecutor child = job.forOne(attempt, resources.forOne(), new IsolatedAttempt(attempt));
+        if (isolated.putIfAbsent(attempt, child) == null) {
+            child.start(assignment);
+        }
+    }
+
+    /** Closes the child of an attempt that ran alone, once that has ended. */
+    private final class IsolatedAttempt extends ForwardingListener {
+        private final AttemptRef attempt;
+
+        IsolatedAttempt(AttemptRef attempt) {
+            super(listener);
+            this.attempt = attempt;
+        }
+
+        @Override
+        public void finished(Outcome outcome) {
+            super.finished(outcome);
+            JobExecutor child = isolated.remove(attempt);
+            if (child != null) {
+                CompletableFuture<Void> unused = child.close();
+            }
+        }
+    }
+
+    /** Publishing and cleaning up move and delete files where jobs can put links, so they must not see more than a job does. */
+    private boolean runsInWorker(AttemptRef attempt) {
+        return (attempt.getStage() == TaskStage.PUBLISH || attempt.getStage() == TaskStage.ABORT)
+                && !resources.commandBuilder().sandbox().isEnabled();
+    }
+
+    @Override
+    public void stop(AttemptRef attempt) {
+        if (runsInWorker(attempt)) {
+            own.stop(attempt);
+            return;
+        }
+        JobExecutor job = isolated.containsKey(attempt) ? isolated.get(attempt) : executor(attempt.getJob());
+        if (job != null) {
+            job.stop(attempt);
+        }
+    }
+
+    @Override
+    public CompletableFuture<Void> closeJob(String job) {
+        CompletableFuture<Void> ownClosed = own.closeJob(job);
+        List<CompletableFuture<Void>> all = new ArrayList<>(List.of(ownClosed));
+        JobExecutor executor = executor(job);
+        String owner = owners.remove(job);
+        if (owner != null && executor != null) {
+            if (executor.isOneStep() && !owners.containsValue(owner)) {
+                jobs.remove(owner);
+                all.add(executor.close());
+            } else {
+                all.add(executor.forget(job));
+                Future<?> unused = resources
+                        .timer()
+                        .schedule(() -> closeIfUnused(owner), STEP_PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+            }
+        }
+        isolatedExecutorsOf(job).forEach(one -> all.add(one.close()));
+        return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new));
+    }
+
+    private synchronized void closeIfUnused(String owner) {
+        JobExecutor executor = jobs.get(owner);
+        if (executor != null && executor.isWithoutSteps() && jobs.remove(owner, executor)) {
+            CompletableFuture<Void> unused = executor.close();
+        }
+    }
+
+    @Override
+    public void close() {
+        jobs.keySet().forEach(this::closeIfUnused);
+        CompletableFuture<?>[] ends =
+                owners.keySet().stream().map(this::closeJob).toArray(CompletableFuture<?>[]::new);
+        try {
+            CompletableFuture.allOf(ends).get(2 * STOP_GRACE_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            // the timer kills what is left
+        }
+        own.close();
+        resources.spares().close();
+        resources.threads().shutdownNow();
+        resources.timer().shutdown();
+    }
+
+    /** The bytes of heap that the children of this process use, as they have told last. */
+    public static LongSummaryStatistics heapsUsed() {
+        return ChildProcess.HEAPS_USED.values().stream()
+                .mapToLong(Long::longValue)
+                .summaryStatistics();
+    }
+}

@@ -1,0 +1,195 @@
+package dev.jangada.worker.executor.process;
+
+import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.ExecutorSetup;
+import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.protocol.v1.PoisonRecord;
+import dev.jangada.worker.job.ExecutorContext;
+import dev.jangada.worker.job.JobLoader;
+import dev.jangada.worker.local.JobDirectory;
+import dev.jangada.worker.local.SandboxDirectory;
+import dev.jangada.worker.task.CurrentRecordFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gets the child JVMs of one job on one worker. In a sandbox they all share one {@link SandboxDirectory}, which no other job sees. The
+ * first child may be a spare, whose directory the job adopts. Later ones are started for the job, because a spare could not see its files.
+ * Thread-safe.
+ */
+final class JobLauncher {
+    private static final Logger LOG = LoggerFactory.getLogger(JobLauncher.class);
+
+    private final String job;
+    private final ExecutorContext context;
+
+    /** The executors that need the directory: the job's main one, and those of attempts that run alone. */
+    private final Set<JobExecutor> users = ConcurrentHashMap.newKeySet();
+
+    /** Written under the lock. Read without it, because launching holds the lock for long. */
+    private volatile @Nullable SandboxDirectory directory;
+
+    /** A child, and the first message that it needs if it is new. */
+    record Launched(ChildProcess child, ExecutorSetup setup) {}
+
+    JobLauncher(String job, ExecutorContext context) {
+        this.job = job;
+        this.context = context;
+    }
+
+    /** Keeps the job's directory until an executor has closed, even if that never launches a child. Does not block. */
+    void keepFor(JobExecutor user) {
+        users.add(user);
+    }
+
+    /** Takes a spare child or starts one. Blocks while the job's artifacts are fetched. */
+    Launched launch(JobExecutor user, ChildExecutor.Resources resources, JobRequest request, Path log)
+            throws IOException {
+        List<Path> jars = resources.artifacts().paths(request.getArtifactsList());
+        synchronized (this) {
+            users.add(user);
+            ChildProcess child = directory == null ? adoptSpare(resources, request, log) : null;
+            try {
+                if (child == null && directory == null) {
+                    assign(resources.commandBuilder().newDirectory(context));
+                }
+                SandboxDirectory own = directory;
+                ExecutorSetup setup = setup(own, own == null ? jars : own.addJars(jars));
+                return new Launched(
+                        child == null ? resources.commandBuilder().start(context, own, log, List.of()) : child, setup);
+            } catch (IOException e) {
+                if (child != null) {
+                    child.kill();
+                }
+                throw e;
+            }
+        }
+    }
+
+    private @Nullable ChildProcess adoptSpare(ChildExecutor.Resources resources, JobRequest request, Path log)
+            throws IOException {
+        ChildProcess spare =
+                resources.spares().take(JobLoader.isBuiltIn(request), log).orElse(null);
+        SandboxDirectory own = spare == null ? null : spare.directory();
+        if (spare == null || own == null) {
+            return spare;
+        }
+        if (!own.retain()) {
+            return null; // It has just died.
+        }
+        try {
+            assign(own);
+            return spare;
+        } catch (IOException e) {
+            spare.kill();
+            throw e;
+        }
+    }
+
+    /** Takes over the caller's reference. */
+    private void assign(@Nullable SandboxDirectory own) throws IOException {
+        if (own != null) {
+            try {
+                own.assign(job);
+                directory = own;
+            } catch (IOException e) {
+                own.release();
+                throw e;
+            }
+        }
+    }
+
+    private ExecutorSetup setup(@Nullable SandboxDirectory own, List<Path> jars) {
+        String memory = own == null
+                ? context.memory().directory()
+                : own.writableMemory().map(Path::toString).orElse("");
+        return ExecutorSetup.newBuilder()
+                .setWorker(context.worker())
+                .setMachine(context.machine())
+                .setDirectory(root(own).toString())
+                .setSlots(context.slots())
+                .setAttemptMemoryBytes(context.attemptMemoryBytes())
+                .setOutputMemory(memory)
+                .setOutputMemoryForAll(context.memory().isForAll())
+                .setCacheBytes(context.cacheBytes())
+                .addAllArtifacts(jars.stream().map(Path::toString).toList())
+                .build();
+    }
+
+    private Path root(@Nullable SandboxDirectory own) {
+        return own == null ? context.directory() : own.writable();
+    }
+
+    /** Moves the log of an attempt that has ended to the worker's logs. */
+    void keepLog(AttemptRef attempt) {
+        SandboxDirectory own = directory;
+        if (own != null) {
+            own.keepLog(attempt);
+        }
+    }
+
+    /** Moves the report of a JVM that has crashed, if there is one, beside its log. */
+    void keepCrashReport(Path executorLog) {
+        SandboxDirectory own = directory;
+        if (own != null) {
+            own.keepCrashReport(executorLog);
+        }
+    }
+
+    /** Which record user code of an attempt was given last, if the job lets records be skipped. */
+    Optional<PoisonRecord> lastRecord(AttemptRef attempt) {
+        return CurrentRecordFile.read(
+                JobDirectory.of(root(directory), context.worker().getEpoch(), attempt.getJob())
+                        .mark(attempt));
+    }
+
+    /** Deletes the job's files from the sandbox of an executor's child; returns whether that child may now serve another job. */
+    synchronized boolean vacate(JobExecutor user) {
+        SandboxDirectory own = directory;
+        if (own == null) {
+            return true;
+        }
+        if (!users.equals(Set.of(user))) {
+            return false;
+        }
+        try {
+            own.clear();
+            return release(user);
+        } catch (IOException e) {
+            LOG.warn("the executor of {} is not used again: {}", job, e.toString());
+            return false;
+        }
+    }
+
+    /** Returns a future that completes when an executor has closed, and the job's directory is given up if no other needs it. */
+    CompletableFuture<Void> releaseWhen(CompletableFuture<Void> closed, JobExecutor user) {
+        // Not in the thread that completes it, which holds the executor's lock.
+        return closed.thenRunAsync(() -> release(user));
+    }
+
+    private synchronized boolean release(JobExecutor user) {
+        SandboxDirectory own = directory;
+        users.remove(user);
+        if (own == null || !users.isEmpty()) {
+            return true;
+        }
+        directory = null;
+        try {
+            own.unassign(job);
+            return true;
+        } catch (IOException e) {
+            LOG.warn("could not delete the link to the sandbox of {}: {}", job, e.toString());
+            return false;
+        } finally {
+            own.release();
+        }
+    }
+}

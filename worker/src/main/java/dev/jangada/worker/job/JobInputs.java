@@ -1,0 +1,112 @@
+package dev.jangada.worker.job;
+
+import dev.jangada.data.DataSetAddress;
+import dev.jangada.data.Snapshot;
+import dev.jangada.data.Version;
+import dev.jangada.engine.source.InputPattern;
+import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.graph.InputNames;
+import dev.jangada.planner.physical.PlanCursor;
+import dev.jangada.protocol.v1.InputPath;
+import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.storage.InputFile;
+import dev.jangada.storage.Storage;
+import dev.jangada.storage.StorageException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Holds the inputs of a job, and sees to it that all its steps read the same: a named data set in one version, and files that nobody has
+ * changed in between. Within a step, splits say which version of a file is meant.
+ *
+ * @param patterns by the names that the definition has for them
+ */
+public record JobInputs(List<InputPattern> patterns, Storage storage) {
+    /** Those of a job at a position, which says the versions of data sets once the job has begun. */
+    public static JobInputs of(JobRequest request, InputNames names, PlanCursor at, Storage storage) {
+        List<InputPath> given = request.getInputsList();
+        names.check("the job", given.stream().map(InputPath::getDisplayName).toList());
+        List<InputPattern> patterns = new ArrayList<>();
+        for (InputPath each : given) {
+            InputNames.Input input = names.parse(each.getDisplayName());
+            long version = DataSetAddress.parse(each.getPath())
+                    .map(dataSet -> at.versions().get(dataSet.name()))
+                    .orElse(0L);
+            patterns.add(new InputPattern(input.name(), each.getPath(), input.path(), version));
+        }
+        return new JobInputs(patterns, storage);
+    }
+
+    /**
+     * Lists what is there.
+     *
+     * @param dataSets by their names
+     */
+    public record Listing(List<InputFile> files, Map<String, Version> dataSets) {
+        /** How many files, those of data sets included. */
+        public int count() {
+            return files.size()
+                    + dataSets.values().stream().mapToInt(Version::parts).sum();
+        }
+
+        public long bytes() {
+            return files.stream().mapToLong(InputFile::length).sum()
+                    + dataSets.values().stream().mapToLong(Version::bytes).sum();
+        }
+
+        /** The same with each file once, however many inputs lead to it. */
+        public Listing distinct() {
+            Map<String, InputFile> once = new TreeMap<>();
+            files.forEach(file -> once.putIfAbsent(file.identity(), file));
+            return new Listing(List.copyOf(once.values()), dataSets);
+        }
+
+        /** Where a job begins that reads all this. */
+        public PlanCursor start(int reduces, JobGraph graph) {
+            SortedMap<String, Long> versions = new TreeMap<>();
+            dataSets.forEach((name, version) -> versions.put(name, version.id()));
+            return PlanCursor.START
+                    .started(reduces, InputFile.state(files), graph.fingerprint())
+                    .withVersions(versions);
+        }
+    }
+
+    public Listing list() throws StorageException {
+        return new Listing(files(), dataSets());
+    }
+
+    /** The patterns that name files. */
+    List<InputPattern> ofFiles() {
+        return patterns.stream().filter(input -> input.dataSet().isEmpty()).toList();
+    }
+
+    private List<InputFile> files() throws StorageException {
+        List<InputFile> files = new ArrayList<>();
+        for (InputPattern input : ofFiles()) {
+            files.addAll(storage.list(input.pattern(), input.displayName()));
+        }
+        return files;
+    }
+
+    public Map<String, Version> dataSets() throws StorageException {
+        Map<String, Version> versions = new TreeMap<>();
+        for (InputPattern input : patterns) {
+            if (input.dataSet().isPresent()) {
+                Snapshot snapshot = input.snapshot(storage);
+                versions.put(snapshot.name(), snapshot.version());
+            }
+        }
+        return versions;
+    }
+
+    /** Fails if the files are others than those with which the job began. */
+    public void checkUnchanged(PlanCursor at) throws StorageException {
+        if (!InputFile.isSameState(at.inputFingerprint(), InputFile.state(files()))) {
+            throw StorageException.permanent(
+                    "The inputs have changed since the job began, and a step of it reads them again: run it once more when nobody writes there.");
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package dev.jangada.worker.job;
+
+import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.data.DataSetAddress;
+import dev.jangada.data.OutputNesting;
+import dev.jangada.data.Schemas;
+import dev.jangada.data.Transaction;
+import dev.jangada.engine.source.InputPattern;
+import dev.jangada.planner.JobGraph;
+import dev.jangada.protocol.RemovalJob;
+import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.storage.Ancestor;
+import dev.jangada.storage.InputFile;
+import dev.jangada.storage.JobIdentity;
+import dev.jangada.storage.Manifest;
+import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.PartSummary;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.routing.Storages;
+import dev.jangada.storage.upload.UploadedFiles;
+import java.util.List;
+import java.util.Optional;
+
+/** Prepares, publishes and aborts the output of a job, be that a directory or a named data set. Holds nothing but names. */
+public record JobOutput(JobRequest request, JobIdentity job) {
+    private Optional<DataSetAddress> dataSet() {
+        return DataSetAddress.parse(request.getOutput());
+    }
+
+    private Transaction transaction() throws StorageException {
+        return new Transaction(dataSet().orElseThrow().open(Storages.byPath()), job);
+    }
+
+    /** The output as people read it. */
+    String displayName() {
+        return DataSetAddress.displayName(request.getOutput());
+    }
+
+    /** Where tasks write. */
+    public OutputArea area() throws StorageException {
+        if (!request.hasOutput()) {
+            return new NoOutput();
+        }
+        return dataSet().isPresent() ? transaction().area() : Storages.byPath().output(request.getOutput(), job);
+    }
+
+    /** Makes it ready for parts, once for all steps of the job. */
+    public void prepare(JobGraph graph, JobInputs inputs, JobInputs.Listing listing) throws StorageException {
+        if (graph.writes() && !request.hasOutput()) {
+            throw new JobDefinitionException("the job writes output, but was given no place for it: give --output DIR");
+        }
+        if (!graph.writes() && request.hasOutput()) {
+            throw new JobDefinitionException("the job discards its output, so nothing would be written at "
+                    + request.getOutput() + ": leave out --output");
+        }
+        if (request.hasOutput()) {
+            OutputNesting.check(request.getOutput(), job.principal(), Storages.byPath());
+        }
+        // Uploaded inputs lie in no storage, so they cannot overlap the output.
+        List<String> places = inputs.ofFiles().stream()
+                .map(InputPattern::pattern)
+                .filter(pattern -> !UploadedFiles.isUploaded(pattern))
+                .toList();
+        List<InputFile> files = listing.files().stream()
+                .filter(file -> !UploadedFiles.isUploaded(file.path()))
+                .toList();
+        if (dataSet().isPresent()) {
+            transaction().checkDisjoint(places, files);
+            transaction()
+                    .prepare(
+                            mode(dataSet().get(), listing),
+                            Schemas.of(graph.outputTypes().orElseThrow()));
+        } else if (graph.writes()) {
+            inputs.storage().checkDisjoint(places, files, request.getOutput());
+            area().prepare(request.getOptions().getOverwrite());
+        }
+    }
+
+    private Transaction.Mode mode(DataSetAddress target, JobInputs.Listing read) {
+        if (target.appends()) {
+            return read.dataSets().containsKey(target.name()) ? Transaction.Mode.UPDATE : Transaction.Mode.APPEND;
+        }
+        return request.getOptions().getOverwrite() ? Transaction.Mode.REPLACE : Transaction.Mode.CREATE;
+    }
+
+    public void publish(List<PartSummary> winners) throws StorageException {
+        Manifest manifest = new Manifest(job, request.getDefinition(), winners);
+        if (dataSet().isPresent()) {
+            transaction().publish(manifest);
+        } else {
+            area().publish(manifest);
+        }
+    }
+
+    /** Whether the job runs no program, and removes its output. */
+    public boolean isRemoval() {
+        return request.getDefinition().equals(RemovalJob.DEFINITION);
+    }
+
+    /** Checks that there is something to remove, and that the job's user may do so. Deletes nothing. */
+    public void prepareRemoval() throws StorageException {
+        if (!request.hasOutput()) {
+            throw new JobDefinitionException("nothing was named to remove: use jangada output rm or jangada data rm");
+        }
+        if (dataSet().isPresent()) {
+            transaction().prepareRemoval();
+            return;
+        }
+        List<Ancestor> ancestors = Storages.byPath().ancestors(request.getOutput());
+        if (ancestors.get(0).publisher().isEmpty()) {
+            throw StorageException.permanent(ancestors.stream()
+                    .filter(above -> above.publisher().isPresent())
+                    .findFirst()
+                    .map(whole -> request.getOutput() + " is part of the output " + whole.path()
+                            + ", which can only be removed as a whole.")
+                    .orElse("There is no output of a job at " + request.getOutput() + ": name the directory that holds "
+                            + OutputArea.MANIFEST + "."));
+        }
+        area().prepare(true);
+    }
+
+    /**
+     * Removes the output or data set.
+     *
+     * @param isRetry whether an earlier attempt may have finished the removal
+     */
+    public void remove(boolean isRetry) throws StorageException {
+        boolean wasPrepared = dataSet().isPresent() ? transaction().remove() : area().remove();
+        if (!wasPrepared && !isRetry) {
+            throw StorageException.permanent(
+                    "Cannot remove " + DataSetAddress.displayName(request.getOutput())
+                            + ": this worker does not see what the worker that planned the removal sees there; the path must be on storage that all workers share.");
+        }
+    }
+
+    /**
+     * Discards what was not published, and returns whether the output had been published. For a removal it returns false
+     * if the output is still there, and otherwise nothing: a worker that does not see the storage would miss it, too.
+     */
+    public Optional<Boolean> abort() throws StorageException {
+        boolean isPublished = dataSet().isPresent() ? transaction().abort() : area().abort();
+        if (!isRemoval()) {
+            return Optional.of(isPublished);
+        }
+        boolean exists = dataSet().isPresent()
+                ? transaction().dataSetExists()
+                : Storages.byPath()
+                        .ancestors(request.getOutput())
+                        .get(0)
+                        .publisher()
+                        .isPresent();
+        return exists ? Optional.of(false) : Optional.empty();
+    }
+}

@@ -1,0 +1,73 @@
+package dev.jangada.worker.job;
+
+import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.physical.PlanCursor;
+import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.protocol.v1.TaskStage;
+import dev.jangada.storage.Storage;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.routing.Storages;
+import dev.jangada.storage.upload.InputUpload;
+import dev.jangada.storage.upload.UploadedFiles;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Gives the attempts of one step their storage, and checks that its paths mean here what they meant to the planner. A check that
+ * has passed is not repeated in the step. Thread-safe.
+ */
+public final class JobPaths {
+    private final Storage storage;
+    private volatile boolean isOutputChecked;
+    private volatile boolean areInputsChecked;
+
+    JobPaths(JobRequest request, ArtifactPaths artifacts) {
+        int jars = jarCount(request);
+        UploadedFiles.Artifacts upload = () -> {
+            List<Path> all = artifacts.paths(request.getArtifactsList());
+            return all.subList(jars, all.size());
+        };
+        this.storage =
+                jars == request.getArtifactsCount() ? Storages.byPath() : new UploadedFiles(upload, Storages.byPath());
+    }
+
+    /** Returns how many of a job's artifacts are jars. The others, at the end, hold its uploaded inputs. */
+    static int jarCount(JobRequest request) {
+        boolean hasUpload = request.getArtifactsCount() >= InputUpload.ARTIFACTS
+                && request.getInputsList().stream().anyMatch(input -> UploadedFiles.isUploaded(input.getPath()));
+        return request.getArtifactsCount() - (hasUpload ? InputUpload.ARTIFACTS : 0);
+    }
+
+    public Storage storage() {
+        return storage;
+    }
+
+    /** Fails if this worker does not share the job's output with the planner. */
+    public void checkOutput(JobRuntime job) throws StorageException {
+        Optional<PathFingerprints> planner = isOutputChecked ? Optional.empty() : elsewhere(job);
+        if (planner.isPresent()) {
+            planner.get().checkOutput(job.context(), job.output());
+            isOutputChecked = true;
+        }
+    }
+
+    /** Fails if this worker does not share the job's inputs with the planner. For steps that read them. */
+    public void checkInputs(JobRuntime job, JobGraph graph, TaskStage stage) throws StorageException {
+        Optional<PathFingerprints> planner = areInputsChecked ? Optional.empty() : elsewhere(job);
+        // A reduce does not need the inputs any more. But if the planner found no files, there is no map to check them.
+        if (planner.isPresent()
+                && (stage != TaskStage.REDUCE
+                        || planner.get().hasNoFiles()
+                        || job.stepPlan().isWhole())) {
+            planner.get()
+                    .checkInputs(
+                            job.context(), JobInputs.of(job.request(), graph.inputNames(), PlanCursor.START, storage));
+            areInputsChecked = true;
+        }
+    }
+
+    private static Optional<PathFingerprints> elsewhere(JobRuntime job) {
+        return PathFingerprints.in(job.description()).filter(view -> !view.isOfMachine(job.context()));
+    }
+}

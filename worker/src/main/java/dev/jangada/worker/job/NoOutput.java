@@ -1,0 +1,62 @@
+package dev.jangada.worker.job;
+
+import dev.jangada.storage.CheckpointFiles;
+import dev.jangada.storage.Manifest;
+import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.PartFiles;
+import dev.jangada.storage.PartWriter;
+import dev.jangada.storage.StorageException;
+import java.util.Optional;
+
+/** The output of a job that has none. */
+public final class NoOutput implements OutputArea {
+
+    @Override
+    public void prepare(boolean overwrite) {
+        // there is nothing to prepare
+    }
+
+    @Override
+    public PartWriter createPart(String partName, int attempt) throws StorageException {
+        throw noOutput();
+    }
+
+    @Override
+    public PartFiles createFiles(String partName, int attempt) throws StorageException {
+        throw noOutput();
+    }
+
+    private static StorageException noOutput() {
+        return StorageException.permanent("the job writes output, but was given no place for it: give --output DIR");
+    }
+
+    @Override
+    public Optional<byte[]> readWriteOnce(String name) throws StorageException {
+        throw noWriteOnceStore();
+    }
+
+    @Override
+    public byte[] createWriteOnce(String name, byte[] content) throws StorageException {
+        throw noWriteOnceStore();
+    }
+
+    private static StorageException noWriteOnceStore() {
+        return StorageException.permanent(
+                "the job keeps notes, which lie with its output, but it has none: let it write one");
+    }
+
+    @Override
+    public void publish(Manifest manifest) {
+        // there is nothing to publish
+    }
+
+    @Override
+    public CheckpointFiles checkpoints() throws StorageException {
+        throw StorageException.permanent("a job without output has no place for checkpoints");
+    }
+
+    @Override
+    public boolean abort() {
+        return false; // there is nothing to discard
+    }
+}

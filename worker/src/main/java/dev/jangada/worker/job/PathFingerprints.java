@@ -1,0 +1,185 @@
+package dev.jangada.worker.job;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.jangada.engine.source.InputPattern;
+import dev.jangada.protocol.v1.JobDescription;
+import dev.jangada.protocol.v1.PlannerPaths;
+import dev.jangada.storage.HostName;
+import dev.jangada.storage.InputFile;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.fingerprint.InputFingerprint;
+import dev.jangada.storage.routing.Storages;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Holds what the worker that planned a job saw at the job's paths. A worker on another machine compares that with what it sees
+ * itself before it works for the job, so no result mixes the files of two hosts. Immutable.
+ *
+ * <p>The view travels in front of the bytes that a planner passes to its tasks and to the next step.
+ */
+public record PathFingerprints(PlannerPaths paths) {
+    /** Begins bytes that have a view. Its length and the view follow. No {@link StepPlan} or position begins like this. */
+    private static final byte MARK = 'V';
+
+    private static final int HEADER = 1 + Integer.BYTES;
+
+    /** Bounds the view's size. A task that misses the version of a further data set fails too, but names no hosts. */
+    private static final int MAX_DATA_SETS = 64;
+
+    private static final int MAX_NAMED_INPUTS = 3;
+    private static final String REMEDY =
+            " Mount one shared file system at the same path on all workers, or drain the worker that lacks it.";
+
+    /** Records what this worker has just listed. */
+    public static PathFingerprints of(ExecutorContext context, JobInputs inputs, JobInputs.Listing listing)
+            throws StorageException {
+        List<InputFile> local = listing.files().stream()
+                .filter(file -> Storages.isLocal(file.path()))
+                .toList();
+        PlannerPaths.Builder paths = PlannerPaths.newBuilder()
+                .setWorker(context.worker().getWorker())
+                .setMachine(context.machine())
+                .setInputs(ByteString.copyFrom(InputFingerprint.of(local).encode()));
+        for (int i = 0; i < inputs.patterns().size() && paths.getDataSetsCount() < MAX_DATA_SETS; i++) {
+            int index = i;
+            inputs.patterns()
+                    .get(i)
+                    .dataSet()
+                    .filter(address -> Storages.isLocal(address.warehouse()))
+                    .map(address -> listing.dataSets().get(address.name()))
+                    .ifPresent(version -> paths.putDataSets(index, version.id()));
+        }
+        return new PathFingerprints(paths.build());
+    }
+
+    /** Returns the view that came with a step; empty before the job is planned, and for jobs without paths. */
+    public static Optional<PathFingerprints> in(JobDescription step) {
+        ByteString bytes = step.getPlan().getShared().isEmpty()
+                ? step.getStep().getFrom()
+                : step.getPlan().getShared();
+        int end = end(bytes.substring(0, Math.min(HEADER, bytes.size())).toByteArray(), bytes.size());
+        try {
+            return end == 0
+                    ? Optional.empty()
+                    : Optional.of(new PathFingerprints(PlannerPaths.parseFrom(bytes.substring(HEADER, end))));
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("the planner's view of the paths is damaged", e);
+        }
+    }
+
+    /** Returns the bytes with this view in front of them. */
+    public byte[] before(byte[] bytes) {
+        return ByteBuffer.allocate(HEADER + paths.getSerializedSize() + bytes.length)
+                .put(MARK)
+                .putInt(paths.getSerializedSize())
+                .put(paths.toByteArray())
+                .put(bytes)
+                .array();
+    }
+
+    /** Returns the bytes without the view in front of them, if they have one. */
+    public static byte[] skip(byte[] bytes) {
+        int end = end(bytes, bytes.length);
+        return end == 0 ? bytes : Arrays.copyOfRange(bytes, end, bytes.length);
+    }
+
+    private static int end(byte[] head, int total) {
+        if (total == 0 || head[0] != MARK) {
+            return 0;
+        }
+        int length =
+                total < HEADER ? -1 : ByteBuffer.wrap(head, 1, Integer.BYTES).getInt();
+        if (length < 0 || length > total - HEADER) {
+            throw new IllegalArgumentException("the planner's view of the paths ends too early");
+        }
+        return HEADER + length;
+    }
+
+    /** Returns whether a worker has the planner's mounts, so that there is nothing to compare. */
+    boolean isOfMachine(ExecutorContext context) {
+        return paths.getMachine().equals(context.machine());
+    }
+
+    /** Returns whether the planner found no input file on a file system, as it does in an empty mount point. */
+    boolean hasNoFiles() {
+        return files().files() == 0;
+    }
+
+    private InputFingerprint files() {
+        return InputFingerprint.decode(paths.getInputs().toByteArray());
+    }
+
+    /** Fails unless this worker sees the staging directory that the planner made. Parts and checkpoints are written there. */
+    void checkOutput(ExecutorContext context, JobOutput output) throws StorageException {
+        if (!output.area().isPrepared()) {
+            throw StorageException.permanent("The output " + output.displayName() + " is not shared: " + planner()
+                    + " created a staging directory beside it, and " + name(context)
+                    + " does not see that directory (or somebody deleted it)." + REMEDY);
+        }
+    }
+
+    /** Fails unless this worker sees the files and the versions of data sets that the planner saw. */
+    void checkInputs(ExecutorContext context, JobInputs inputs) throws StorageException {
+        List<InputPattern> local = inputs.ofFiles().stream()
+                .filter(input -> Storages.isLocal(input.pattern()))
+                .toList();
+        List<InputFile> here = new ArrayList<>();
+        for (InputPattern input : local) {
+            try {
+                here.addAll(inputs.storage().list(input.pattern(), input.displayName()));
+            } catch (StorageException e) {
+                throw missing(context, input, e);
+            }
+        }
+        if (!files().isSeenIn(here)) {
+            throw different(context, local, InputFingerprint.of(here));
+        }
+        for (var version : paths.getDataSetsMap().entrySet()) {
+            InputPattern input = inputs.patterns().get(version.getKey());
+            try {
+                new InputPattern(input.name(), input.pattern(), input.displayName(), version.getValue())
+                        .snapshot(inputs.storage());
+            } catch (StorageException e) {
+                throw missing(context, input, e);
+            }
+        }
+    }
+
+    private StorageException missing(ExecutorContext context, InputPattern input, StorageException cause) {
+        if (cause.retryable()) {
+            return cause;
+        }
+        return StorageException.permanent(
+                "The input " + input.displayName() + " is not shared, or was removed after the job was planned: "
+                        + planner() + " read it, and " + name(context) + " cannot." + REMEDY + " The error there: "
+                        + cause.getMessage(),
+                cause);
+    }
+
+    private StorageException different(ExecutorContext context, List<InputPattern> inputs, InputFingerprint here) {
+        String names = inputs.stream()
+                        .limit(MAX_NAMED_INPUTS)
+                        .map(InputPattern::displayName)
+                        .collect(Collectors.joining(", "))
+                + (inputs.size() > MAX_NAMED_INPUTS ? ", ..." : "");
+        String planned = files().describe();
+        return StorageException.permanent("The input " + names
+                + " is not the same on all workers, or changed after the job was planned: " + planner() + " saw "
+                + planned + ", and " + name(context) + " sees " + here.describe()
+                + (planned.equals(here.describe()) ? " with other names, contents or times." : ".") + REMEDY);
+    }
+
+    private String planner() {
+        return HostName.ofWorker(paths.getWorker(), paths.getMachine());
+    }
+
+    private static String name(ExecutorContext context) {
+        return HostName.ofWorker(context.worker().getWorker(), context.machine());
+    }
+}

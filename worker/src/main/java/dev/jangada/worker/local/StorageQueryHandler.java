@@ -1,0 +1,122 @@
+package dev.jangada.worker.local;
+
+import com.google.protobuf.ByteString;
+import dev.jangada.protocol.v1.DataFileRange;
+import dev.jangada.protocol.v1.StorageAnswer;
+import dev.jangada.protocol.v1.StorageQuery;
+import dev.jangada.storage.ReadableFile;
+import dev.jangada.storage.StorageException;
+import dev.jangada.storage.fingerprint.DirectoryFingerprint;
+import dev.jangada.storage.fingerprint.InputFingerprint;
+import dev.jangada.storage.routing.Storages;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Answers a client's questions about storage. Thread-safe.
+ *
+ * <p>This runs in the worker, outside the sandbox of jobs, for anybody who may submit jobs. So it writes nothing, and returns
+ * content only of files that are named like the versions and tables of a data set. It never follows a link by such a name.
+ */
+public final class StorageQueryHandler {
+    /** Keeps an answer from delaying the heartbeats behind it. */
+    static final int MAX_READ_BYTES = 256 << 10;
+
+    private static final int MAX_NAME_BYTES = 1 << 20;
+    private static final String VERSION_NAME = "[0-9]{10,18}\\.(json|made)";
+    private static final Pattern VERSION = Pattern.compile("(?s).*/versions/" + VERSION_NAME);
+    private static final Pattern TABLE = Pattern.compile("(?s).*/runs/[^/]+/part-r-[0-9]{5,9}");
+
+    private StorageQueryHandler() {}
+
+    /** Answers a query. A failure becomes the answer's error. May block for as long as the storage does. */
+    public static StorageAnswer answer(StorageQuery query) {
+        StorageAnswer.Builder answer = StorageAnswer.newBuilder();
+        try {
+            switch (query.getQuestionCase()) {
+                case INPUTS -> {
+                    for (String path : query.getInputs().getPathsList()) {
+                        answer.addViews(
+                                ByteString.copyFrom(InputFingerprint.of(path).encode()));
+                    }
+                }
+                case DIRECTORIES -> {
+                    for (String path : query.getDirectories().getPathsList()) {
+                        answer.addViews(ByteString.copyFrom(
+                                DirectoryFingerprint.of(path).encode()));
+                        answer.addWritable(DirectoryFingerprint.isWritable(path));
+                    }
+                }
+                case READ -> read(query.getRead()).map(ByteString::copyFrom).ifPresent(answer::setContent);
+                case LIST -> answer.addAllNames(list(query.getList()));
+                case QUESTION_NOT_SET -> answer.setError("This worker does not know the question: upgrade it.");
+            }
+        } catch (StorageException e) {
+            answer.clear().setError(String.valueOf(e.getMessage()));
+        } catch (IOException | RuntimeException e) {
+            answer.clear().setError(e.toString());
+        }
+        return answer.setId(query.getId()).build();
+    }
+
+    private static Optional<byte[]> read(DataFileRange range) throws IOException {
+        String path = range.getPath();
+        boolean isVersion = VERSION.matcher(path).matches();
+        if (!(isVersion || TABLE.matcher(path).matches()) || range.getOffset() < 0 || range.getLength() < 0) {
+            throw StorageException.permanent(
+                    path + " is not a file of a data set, so workers do not read it for clients.");
+        }
+        int length = Math.min(MAX_READ_BYTES, range.getLength());
+        if (Storages.isLocal(path)) {
+            try (FileChannel file = UntrustedFiles.open(Storages.localPath(path))) {
+                return Optional.of(Channels.newInputStream(file.position(range.getOffset()))
+                        .readNBytes(length));
+            } catch (NoSuchFileException e) {
+                return Optional.empty();
+            }
+        }
+        if (isVersion) {
+            return Storages.byPath().metadata(path).read(path).map(all -> {
+                int from = (int) Math.min(all.length, range.getOffset());
+                return Arrays.copyOfRange(all, from, from + Math.min(length, all.length - from));
+            });
+        }
+        return Optional.of(readTable(path, range.getOffset(), length));
+    }
+
+    private static byte[] readTable(String path, long offset, int length) throws StorageException {
+        try (ReadableFile file = Storages.byPath().open(path)) {
+            file.expect(offset, offset + length);
+            byte[] bytes = new byte[length];
+            int done = 0;
+            for (int read = 0; read >= 0 && done < length; done += Math.max(0, read)) {
+                read = file.read(offset + done, bytes, done, length - done);
+            }
+            return Arrays.copyOf(bytes, done);
+        }
+    }
+
+    /** Returns only the names of versions and of data sets. */
+    private static List<String> list(String directory) throws StorageException {
+        List<String> names = Storages.byPath().metadata(directory).names(directory);
+        if (Storages.isLocal(directory)) {
+            Path parent = Storages.localPath(directory);
+            names = names.stream()
+                    .filter(name -> name.matches(VERSION_NAME) || Files.isDirectory(parent.resolve(name + "/versions")))
+                    .toList();
+        }
+        if (names.stream().mapToLong(String::length).sum() > MAX_NAME_BYTES) {
+            throw StorageException.permanent(directory
+                    + " has too many entries to list through the cluster: run the command on a host that mounts it.");
+        }
+        return names;
+    }
+}

@@ -1,0 +1,109 @@
+package dev.jangada.worker.shuffle;
+
+import dev.jangada.protocol.ConnectionCounter;
+import dev.jangada.protocol.RefusalCounter;
+import dev.jangada.security.Access;
+import dev.jangada.security.Identity;
+import dev.jangada.security.Security;
+import dev.jangada.security.Tls;
+import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.AttributeKey;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.security.cert.CertificateException;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+
+/** Secures the connections of a data port, and lets through only those who have the pass of the job that they ask for. Thread-safe. */
+public final class DataPortAuthorizer {
+    private static final AttributeKey<Identity> READER = AttributeKey.valueOf("reader");
+
+    private final Security security;
+    private final RefusalCounter refusals;
+    private final ConnectionCounter connections;
+
+    /** Sessions are resumed, for every reduce comes to every holder; each connection is verified all the same. */
+    private final Optional<SSLContext> tls;
+
+    public DataPortAuthorizer(Security security, RefusalCounter refusals) {
+        this.security = security;
+        this.refusals = refusals;
+        this.connections = new ConnectionCounter("data", refusals);
+        this.tls = security.credentials().map(own -> Tls.server(own, true));
+    }
+
+    boolean encrypts() {
+        return tls.isPresent();
+    }
+
+    /** Returns whether {@code connection} is taken; if so, it is ready for the handlers of the protocol. */
+    boolean accept(Channel connection) {
+        InetAddress from = address(connection);
+        if (connections.opened(from).isPresent()) {
+            return false;
+        }
+        connection.closeFuture().addListener(closed -> connections.closed(from));
+        tls.ifPresent(context -> {
+            SSLEngine engine = context.createSSLEngine();
+            engine.setUseClientMode(false);
+            engine.setWantClientAuth(true);
+            engine.setEnabledProtocols(new String[] {Tls.VERSION});
+            engine.setEnabledCipherSuites(new String[] {Tls.BULK_CIPHER});
+            SslHandler handler = new SslHandler(engine);
+            handler.handshakeFuture().addListener(done -> {
+                if (done.cause() instanceof SSLException) {
+                    refusals.refused(
+                            "unauthenticated",
+                            from.getHostAddress()
+                                    + " failed at TLS at the data port: it has none, or replays what it has recorded");
+                }
+            });
+            connection.pipeline().addLast(handler);
+        });
+        return true;
+    }
+
+    private static InetAddress address(Channel connection) {
+        return ((InetSocketAddress) connection.remoteAddress()).getAddress();
+    }
+
+    /** Refuses unless the reader may have the outputs of {@code step}. */
+    void admit(Channel connection, String step) throws FetchException {
+        if (!security.secret().isEmpty()) {
+            throw FetchException.gone("an embedded worker gives nothing out", null);
+        }
+        if (security.credentials().isEmpty()) {
+            return;
+        }
+        try {
+            Identity reader = connection.attr(READER).get();
+            if (reader == null) {
+                reader = security.credentials()
+                        .get()
+                        .verify(connection
+                                .pipeline()
+                                .get(SslHandler.class)
+                                .engine()
+                                .getSession());
+                connection.attr(READER).set(reader);
+            }
+            Optional<String> refusal = Access.refusal(reader, Access.FETCH);
+            if (refusal.isPresent() || !(step + "-").startsWith(reader.name() + "-")) {
+                throw refuse(
+                        connection,
+                        "forbidden",
+                        refusal.orElse("the pass of " + reader.name() + " is for no other job"));
+            }
+        } catch (CertificateException e) {
+            throw refuse(connection, "unauthenticated", String.valueOf(e.getMessage()));
+        }
+    }
+
+    private FetchException refuse(Channel connection, String reason, String why) {
+        refusals.refused(reason, "a fetch from " + address(connection).getHostAddress() + ": " + why);
+        return FetchException.gone(why, null);
+    }
+}

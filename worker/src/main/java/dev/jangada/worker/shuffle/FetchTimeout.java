@@ -1,0 +1,54 @@
+package dev.jangada.worker.shuffle;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.SocketTimeoutException;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Bounds how long a reader waits for a holder that sends nothing.
+ *
+ * <p>The wait ends after {@link #MAX_MILLIS}, or as soon as the leader has declared the output lost. A silent holder then
+ * costs what a killed one costs, plus the time that the leader needs to fence it.
+ *
+ * @param isLost tells whether the output that is being read has been declared lost
+ */
+record FetchTimeout(BooleanSupplier isLost) {
+    /** For connections that read no output. */
+    static final FetchTimeout TIMEOUT_ONLY = new FetchTimeout(() -> false);
+
+    /** The read timeout of the socket: how often {@link #isLost} is asked. */
+    static final int POLL_MILLIS = 500;
+
+    static final int MAX_MILLIS = 10_000;
+
+    /** A blocking operation that can be repeated after a read timeout. */
+    @FunctionalInterface
+    interface Read {
+        int run() throws IOException;
+    }
+
+    /** Repeats {@code read} until it returns, or until the wait ends. */
+    int await(Read read) throws IOException {
+        for (int waited = POLL_MILLIS; ; waited += POLL_MILLIS) {
+            try {
+                return read.run();
+            } catch (SocketTimeoutException e) {
+                if (waited >= MAX_MILLIS || isLost.getAsBoolean()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Returns a stream whose block reads wait as {@link #await} does. */
+    InputStream around(InputStream socket) {
+        return new FilterInputStream(socket) {
+            @Override
+            public int read(byte[] target, int offset, int length) throws IOException {
+                return await(() -> in.read(target, offset, length));
+            }
+        };
+    }
+}

@@ -1,0 +1,78 @@
+package dev.jangada.worker.shuffle;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.jangada.protocol.v1.FetchAnswer;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+
+/** Answers of a data port: each a message, then the bytes that it announces. Used by one thread. */
+final class ResponseStream {
+
+    private static final int BUFFER_BYTES = 32 << 10;
+    /** What one call of the system takes at most; the JVM copies by way of a buffer of this size. */
+    private static final int MAX_AT_ONCE = 256 << 10;
+
+    private final InputStream in;
+    /** What came together with a message; large reads go past it. */
+    private final byte[] buffer = new byte[BUFFER_BYTES];
+
+    private int position;
+    private int limit;
+
+    ResponseStream(InputStream in) {
+        this.in = in;
+    }
+
+    /** The next message; the bytes of the one before it were read. */
+    FetchAnswer next() throws IOException {
+        FrameHeader header = FrameHeader.decode(ByteBuffer.wrap(readFully(FrameHeader.BYTES)));
+        FetchAnswer answer;
+        try {
+            answer = FetchAnswer.parseFrom(header.verify(readFully(header.length())));
+        } catch (InvalidProtocolBufferException e) {
+            throw FetchException.broken("what came is no answer", e);
+        }
+        if (answer.getTotalBytes() < 0) {
+            throw FetchException.broken("a segment cannot have " + answer.getTotalBytes() + " bytes", null);
+        }
+        return answer;
+    }
+
+    private byte[] readFully(int length) throws IOException {
+        byte[] bytes = new byte[length];
+        int count = 0;
+        while (count < length) {
+            count += read(bytes, count, length - count);
+        }
+        return bytes;
+    }
+
+    /**
+     * Reads some bytes, at least one.
+     *
+     * @throws EOFException when no more come
+     */
+    int read(byte[] target, int offset, int length) throws IOException {
+        if (position == limit) {
+            if (length >= BUFFER_BYTES) {
+                return arrived(in.read(target, offset, Math.min(length, MAX_AT_ONCE)));
+            }
+            limit = 0;
+            position = 0;
+            limit = arrived(in.read(buffer, 0, BUFFER_BYTES));
+        }
+        int count = Math.min(length, limit - position);
+        System.arraycopy(buffer, position, target, offset, count);
+        position += count;
+        return count;
+    }
+
+    private static int arrived(int count) throws EOFException {
+        if (count < 0) {
+            throw new EOFException("the connection was closed");
+        }
+        return count;
+    }
+}

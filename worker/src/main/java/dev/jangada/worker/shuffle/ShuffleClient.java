@@ -1,0 +1,224 @@
+package dev.jangada.worker.shuffle;
+
+import dev.jangada.engine.task.Segment;
+import dev.jangada.engine.task.SegmentUnavailableException;
+import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.FetchAnswer;
+import dev.jangada.protocol.v1.FetchRequest;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads map outputs from one other worker for one reduce attempt. Segments are asked for ahead and come in that order,
+ * so that small ones do not cost a round trip each. When the connection breaks, another one goes on where it broke.
+ * Used by one thread.
+ */
+final class ShuffleClient implements Closeable {
+
+    /** How many segments are asked for at once. */
+    static final int REQUESTS_AHEAD = 32;
+
+    /** How often a segment is tried. */
+    static final int MAX_TRIES = 3;
+
+    private static final int CONNECT_MILLIS = 2_000;
+    private static final long PAUSE_MILLIS = 50;
+
+    private final String address;
+    private final ShuffleClientTls tls;
+    private final FetchTimeout timeout;
+    /** Not read to their end; the first is the present one, from where it is to go on. */
+    private final Deque<FetchRequest> asked = new ArrayDeque<>();
+
+    private @Nullable ShuffleConnection connection;
+    private int failures;
+
+    /** Of the present segment; -1 until the holder has said it. */
+    private long total = -1;
+
+    private long delivered;
+    /** Whether the next bytes of the connection are those of the present segment. */
+    private boolean isAnswered;
+
+    ShuffleClient(String address, ShuffleClientTls tls) {
+        this(address, tls, output -> false);
+    }
+
+    /** Creates a reader that stops waiting for an output once {@code isLost} says so. */
+    ShuffleClient(String address, ShuffleClientTls tls, Predicate<AttemptRef> isLost) {
+        this.timeout = new FetchTimeout(() -> isLost.test(asked.element().getMap()));
+        this.tls = tls;
+        this.address = address;
+    }
+
+    /** How many segments are asked for and not read. */
+    int asked() {
+        return asked.size();
+    }
+
+    /** Asks for more segments, and does not wait for them. */
+    void ask(List<FetchRequest> requests) {
+        asked.addAll(requests);
+        try {
+            if (connection == null) {
+                connect();
+            } else {
+                send(connection, requests);
+            }
+        } catch (IOException e) {
+            disconnect(); // the next to read tries again
+            failures++;
+        }
+    }
+
+    private ShuffleConnection connect() throws IOException {
+        ShuffleConnection opened = ShuffleConnection.open(
+                address, CONNECT_MILLIS, tls, asked.element().getHolder().getWorker(), timeout);
+        connection = opened;
+        send(opened, asked);
+        return opened;
+    }
+
+    private static void send(ShuffleConnection connection, Collection<FetchRequest> requests) throws IOException {
+        for (FetchRequest request : requests) {
+            connection.request(request);
+        }
+        connection.flush();
+    }
+
+    /** The first of the segments asked for; the one before it was read to its end. Waits until the holder answers. */
+    Segment.Streamed next() throws SegmentUnavailableException {
+        int map = asked.element().getMap().getIndex();
+        try {
+            while (total < 0) {
+                begin();
+            }
+        } catch (IOException e) {
+            throw new SegmentUnavailableException(map, e);
+        }
+        return new Segment.Streamed(map, total, new Content());
+    }
+
+    private void begin() throws IOException {
+        try {
+            answered();
+        } catch (IOException e) {
+            retry(e);
+        }
+    }
+
+    /** The connection, where the next bytes are those of the present segment. */
+    private ShuffleConnection answered() throws IOException {
+        if (connection == null && failures > 0 && timeout.isLost().getAsBoolean()) {
+            throw FetchException.broken("it does not answer, and its output has been declared lost", null);
+        }
+        ShuffleConnection open = connection == null ? connect() : connection;
+        if (!isAnswered) {
+            FetchAnswer answer = open.responses().next();
+            if (!answer.getRefusal().isEmpty()) {
+                throw FetchException.gone(answer.getRefusal(), null);
+            }
+            if (total >= 0 && total != answer.getTotalBytes()) {
+                throw FetchException.gone("the segment has another length than when it began to come", null);
+            }
+            total = answer.getTotalBytes();
+            isAnswered = true;
+        }
+        return open;
+    }
+
+    private int read(byte[] target, int offset, int length) throws IOException {
+        while (delivered < total) {
+            try {
+                int count = answered().responses().read(target, offset, (int) Math.min(length, total - delivered));
+                delivered += count;
+                return count;
+            } catch (IOException e) {
+                retry(e);
+            }
+        }
+        return -1;
+    }
+
+    private void retry(IOException cause) throws IOException {
+        disconnect();
+        failures++;
+        String message = address + ": " + cause.getMessage();
+        if (cause instanceof FetchException fetch && fetch.isGone()) {
+            throw FetchException.gone(message, cause);
+        }
+        try {
+            TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS * failures);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the attempt was told to stop");
+        }
+        if (failures >= MAX_TRIES || timeout.isLost().getAsBoolean()) {
+            throw FetchException.broken(message, cause);
+        }
+    }
+
+    /** Leaves the connection. The next one has to answer for all that was asked for, the present segment in part. */
+    private void disconnect() {
+        close();
+        connection = null;
+        isAnswered = false;
+        asked.addFirst(asked.remove().toBuilder().setOffset(delivered).build());
+    }
+
+    private void finish() {
+        if (delivered < total) {
+            disconnect(); // nobody wants what is still to come
+        }
+        asked.remove();
+        total = -1;
+        delivered = 0;
+        isAnswered = false;
+        failures = 0;
+    }
+
+    @Override
+    public void close() {
+        if (connection != null) {
+            try {
+                connection.close();
+            } catch (IOException e) {
+                // it was only read
+            }
+        }
+    }
+
+    /** The bytes of the present segment. */
+    private final class Content extends InputStream {
+
+        private boolean isClosed;
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+        }
+
+        @Override
+        public int read(byte[] target, int offset, int length) throws IOException {
+            return length == 0 ? 0 : ShuffleClient.this.read(target, offset, length);
+        }
+
+        @Override
+        public void close() {
+            if (!isClosed) {
+                isClosed = true;
+                finish();
+            }
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package dev.jangada.worker.task;
+
+import dev.jangada.engine.task.Segment;
+import dev.jangada.engine.task.SegmentSource;
+import dev.jangada.engine.task.SegmentUnavailableException;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.protocol.v1.FetchErrorKind;
+import dev.jangada.protocol.v1.LostOutput;
+import dev.jangada.worker.shuffle.SegmentSupplier;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Supplies the segments of several fetchers: of the maps of a step, and of what earlier steps have left. The engine knows them by one
+ * number after the other. Used by the attempt's thread.
+ */
+final class CompositeSegments implements SegmentSource, Closeable {
+    private final List<Part> parts = new ArrayList<>();
+    private int count;
+
+    /**
+     * Numbers the segments of a fetcher.
+     *
+     * @param first the number of its first one
+     * @param from by which index the fetcher knows that
+     */
+    private record Part(SegmentSupplier fetcher, int first, int from, int count) {
+        int number(int index) {
+            return index - from + first;
+        }
+
+        boolean has(int number) {
+            return number >= first && number < first + count;
+        }
+    }
+
+    /** Adds the segments of tasks from an index on. */
+    CompositeSegments add(SegmentSupplier fetcher, int from, int segments) {
+        parts.add(new Part(fetcher, count, from, segments));
+        count += segments;
+        return this;
+    }
+
+    /** How many there are. */
+    int count() {
+        return count;
+    }
+
+    private int supplied;
+
+    @Override
+    public Segment next() throws TaskException, IOException, InterruptedException {
+        int number = supplied++;
+        Part part = parts.stream()
+                .filter(each -> each.has(number))
+                .findFirst()
+                .orElseThrow(
+                        () -> new IllegalStateException("all segments were supplied, and another one is asked for"));
+        try {
+            Segment segment = part.fetcher().next();
+            int named = part.number(segment.mapIndex());
+            return segment instanceof Segment.InFile file
+                    ? new Segment.InFile(named, file.file(), file.offset(), file.length())
+                    : new Segment.Streamed(named, segment.length(), ((Segment.Streamed) segment).stream());
+        } catch (SegmentUnavailableException e) {
+            throw part.first() == part.from()
+                    ? e
+                    : new SegmentUnavailableException(part.number(e.mapIndex()), e.getCause());
+        }
+    }
+
+    /** Says which output is lost when a segment could not be read; empty when it was not asked for. */
+    Optional<LostOutput> lost(int number, FetchErrorKind problem, String cause) {
+        return parts.stream()
+                .filter(part -> part.has(number))
+                .findFirst()
+                .flatMap(part -> part.fetcher().lost(number - part.first() + part.from(), problem, cause));
+    }
+
+    /** Tells of an output of each other holder that can't be reached either. */
+    List<LostOutput> unreachableOthers(int number) {
+        return parts.stream()
+                .filter(part -> part.has(number))
+                .flatMap(part -> part.fetcher().unreachableOthers(number - part.first() + part.from()).stream())
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        parts.forEach(part -> part.fetcher().close());
+    }
+}

@@ -1,0 +1,133 @@
+package dev.jangada.worker.task;
+
+import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.engine.source.SplitRequest;
+import dev.jangada.engine.split.SplitPlanner;
+import dev.jangada.engine.split.StepEstimate;
+import dev.jangada.engine.task.CancellationCheck;
+import dev.jangada.engine.task.ProgressSink;
+import dev.jangada.engine.task.StepResultParts;
+import dev.jangada.engine.task.TaskEnvironment;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.planner.JobGraph;
+import dev.jangada.planner.PhysicalStep;
+import dev.jangada.planner.graph.StepResults;
+import dev.jangada.planner.physical.NextStep;
+import dev.jangada.planner.physical.PlanCursor;
+import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.storage.routing.Storages;
+import dev.jangada.worker.job.JobInputs;
+import dev.jangada.worker.job.NoOutput;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Foretells what {@link PlanAttempt} will decide for a job.
+ *
+ * @param files how many it reads
+ * @param bytes how much it reads
+ * @param isSmall whether one task does all of it
+ * @param steps with one round of each loop
+ */
+public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> steps) {
+
+    /** Copies the list. */
+    public PlanPreview {
+        steps = List.copyOf(steps);
+    }
+
+    /**
+     * A step.
+     *
+     * @param plan what it does; it names earlier steps by their numbers, from 1
+     * @param held the step whose result each of its tasks holds in memory, if there is one
+     * @param reduces how many reduce tasks it has
+     * @param forecast what is known of its maps
+     */
+    public record Step(PhysicalStep plan, Optional<String> held, int reduces, StepEstimate forecast) {
+
+        /** The earlier steps whose results it reads. */
+        public List<String> reads() {
+            Stream<String> byMaps = plan.branches().stream().flatMap(branch -> branch.source().steps().stream());
+            return Stream.of(byMaps, plan.mergedSteps().stream(), held.stream())
+                    .flatMap(steps -> steps)
+                    .distinct()
+                    .toList();
+        }
+    }
+
+    /**
+     * Looks at the inputs.
+     *
+     * @param slots how many tasks the cluster runs at a time
+     * @throws IOException when an input is missing or can't be read
+     */
+    public static PlanPreview of(JobGraph graph, JobRequest request, int slots) throws IOException, TaskException {
+        JobInputs inputs = JobInputs.of(request, graph.inputNames(), PlanCursor.START, Storages.byPath());
+        List<Step> steps = new ArrayList<>();
+        PlaceholderResults results = new PlaceholderResults(steps);
+        TaskEnvironment environment = new TaskEnvironment(
+                        Path.of("."),
+                        TaskEnvironment.MIN_MEMORY,
+                        Storages.byPath(),
+                        new NoOutput(),
+                        ProgressSink.NONE,
+                        CancellationCheck.NEVER)
+                .with(results);
+        JobInputs.Listing listing = inputs.list();
+        long bytes = listing.bytes();
+        int usual = PlanAttempt.reduces(request, bytes, slots);
+        Optional<PlanCursor> next = Optional.of(PlanCursor.START.started(usual, 0, graph.fingerprint()));
+        while (next.isPresent()) {
+            PlanCursor at = graph.resolveForPreview(next.get(), results);
+            PhysicalStep plan = graph.step(at, String.valueOf(steps.size() + 1));
+            int reduces = plan.reduces(usual);
+            StepEstimate forecast =
+                    SplitPlanner.estimate(plan, new SplitRequest(inputs.patterns(), reduces, 0, slots), environment);
+            if (graph.preparesBroadcastJoin(at) && forecast.inputBytes() > JobGraph.MAX_BROADCAST_JOIN_BYTES) {
+                next = Optional.of(graph.skip(at));
+            } else {
+                steps.add(new Step(plan, graph.broadcastStep(at), reduces, forecast));
+                next = plan.next().map(NextStep::cursor);
+            }
+        }
+        return new PlanPreview(listing.count(), bytes, SingleTaskJob.appliesTo(graph, request, bytes), steps);
+    }
+
+    /** Stands for the results of steps that have not run. */
+    private record PlaceholderResults(List<Step> steps) implements StepResultParts, StepResults {
+        private Step step(String number) {
+            return steps.get(Integer.parseInt(number) - 1);
+        }
+
+        @Override
+        public int count(String number) {
+            Step step = step(number);
+            return step.reduces() > 0 ? step.reduces() : step.forecast().maps();
+        }
+
+        /** As much as was read for it: a guess. */
+        @Override
+        public long bytes(String number, long maxCount) {
+            Step step = step(number);
+            return step.forecast().inputBytes()
+                    + step.reads().stream()
+                            .mapToLong(read -> bytes(read, maxCount))
+                            .sum();
+        }
+
+        @Override
+        public Opened open(List<String> numbers, int part) {
+            throw new IllegalStateException("steps " + numbers + " have not run");
+        }
+
+        @Override
+        public List<Object> read(String number, ElementTypes types) {
+            throw new IllegalStateException("step " + number + " has not run");
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package dev.jangada.worker.task;
+
+import dev.jangada.engine.task.ProgressSink;
+import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.worker.attempt.AttemptListener;
+
+/** Passes progress on in steps that somebody may notice. Used by the attempt's thread. */
+final class ProgressThrottle implements ProgressSink {
+
+    private static final double STEP = 0.02;
+
+    private final AttemptRef attempt;
+    private final AttemptListener listener;
+    private double reported;
+
+    ProgressThrottle(AttemptRef attempt, AttemptListener listener) {
+        this.attempt = attempt;
+        this.listener = listener;
+    }
+
+    @Override
+    public void progress(double fraction) {
+        if (fraction >= reported + STEP) {
+            reported = fraction;
+            listener.progress(attempt, Math.min(1, fraction));
+        }
+    }
+}

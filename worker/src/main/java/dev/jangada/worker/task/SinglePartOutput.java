@@ -1,0 +1,130 @@
+package dev.jangada.worker.task;
+
+import dev.jangada.storage.CheckpointFiles;
+import dev.jangada.storage.Manifest;
+import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.PartFiles;
+import dev.jangada.storage.PartSummary;
+import dev.jangada.storage.PartWriter;
+import dev.jangada.storage.StorageException;
+import java.io.Closeable;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Joins the parts that several tasks write one after the other into a single one. Owned by one thread. */
+final class SinglePartOutput implements OutputArea, Closeable {
+    private final OutputArea area;
+    private final String name;
+    private final int attempt;
+    private @Nullable PartWriter writer;
+    private @Nullable PartFiles files;
+    private long records;
+
+    /** With the name of the part, and the number of the attempt that writes it. */
+    SinglePartOutput(OutputArea area, String name, int attempt) {
+        this.area = area;
+        this.name = name;
+        this.attempt = attempt;
+    }
+
+    @Override
+    public PartWriter createPart(String partName, int number) throws StorageException {
+        PartWriter joined = writer == null ? area.createPart(name, attempt) : writer;
+        writer = joined;
+        return new PartWriter() {
+            private long size;
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws StorageException {
+                joined.write(bytes, offset, length);
+                size += length;
+            }
+
+            @Override
+            public PartSummary commit(long written) {
+                records += written;
+                return new PartSummary(partName, number, written, size, 0);
+            }
+
+            @Override
+            public void close() {
+                // the next task goes on
+            }
+        };
+    }
+
+    @Override
+    public PartFiles createFiles(String partName, int number) throws StorageException {
+        PartFiles joined = files == null ? area.createFiles(name, attempt) : files;
+        files = joined;
+        return new PartFiles() {
+            private long written;
+            private long size;
+
+            @Override
+            public void append(String output, long more, byte[] bytes, int length) throws StorageException {
+                joined.append(output, more, bytes, length);
+                written += more;
+                size += length;
+            }
+
+            @Override
+            public PartSummary commit() {
+                return new PartSummary(partName, number, written, size, 0);
+            }
+
+            @Override
+            public void close() {
+                // the next task goes on
+            }
+        };
+    }
+
+    @Override
+    public Optional<byte[]> readWriteOnce(String note) throws StorageException {
+        return area.readWriteOnce(note);
+    }
+
+    @Override
+    public byte[] createWriteOnce(String note, byte[] content) throws StorageException {
+        return area.createWriteOnce(note, content);
+    }
+
+    /** Makes the part durable; empty if nobody has written one. */
+    Optional<PartSummary> commit() throws StorageException {
+        if (files != null) {
+            return Optional.of(files.commit());
+        }
+        return writer == null ? Optional.empty() : Optional.of(writer.commit(records));
+    }
+
+    @Override
+    public void prepare(boolean overwrite) {
+        throw new UnsupportedOperationException("prepared by the planner");
+    }
+
+    @Override
+    public void publish(Manifest manifest) {
+        throw new UnsupportedOperationException("published by another task");
+    }
+
+    @Override
+    public CheckpointFiles checkpoints() throws StorageException {
+        return area.checkpoints();
+    }
+
+    @Override
+    public boolean abort() {
+        throw new UnsupportedOperationException("aborted by another task");
+    }
+
+    @Override
+    public void close() throws StorageException {
+        if (writer != null) {
+            writer.close();
+        }
+        if (files != null) {
+            files.close();
+        }
+    }
+}

@@ -1,0 +1,253 @@
+package dev.jangada.worker.executor.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.jangada.api.JobBuilder;
+import dev.jangada.api.JobDefinition;
+import dev.jangada.api.type.Type;
+import dev.jangada.protocol.v1.Assignment;
+import dev.jangada.protocol.v1.AttemptRef;
+import dev.jangada.protocol.v1.ExecutorEvent;
+import dev.jangada.protocol.v1.JobClosed;
+import dev.jangada.protocol.v1.JobRequest;
+import dev.jangada.protocol.v1.Outcome;
+import dev.jangada.protocol.v1.TaskStage;
+import dev.jangada.protocol.v1.WorkerToken;
+import dev.jangada.worker.TestJobs;
+import dev.jangada.worker.attempt.AttemptNames;
+import dev.jangada.worker.job.ExecutorContext;
+import dev.jangada.worker.job.JobRuntime;
+import dev.jangada.worker.local.JobDirectory;
+import dev.jangada.worker.local.MapOutputMemory;
+import dev.jangada.worker.local.SandboxDirectory;
+import dev.jangada.worker.shuffle.RunFileCache;
+import java.io.ByteArrayOutputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An executor in bubblewrap sees the files of its own job, and no others, however it was started. */
+class JobSandboxIT {
+    private static final WorkerToken SELF =
+            WorkerToken.newBuilder().setWorker("w1").setEpoch(1).build();
+
+    private final RecordingListener listener = new RecordingListener();
+
+    @TempDir
+    private Path root;
+
+    private Path worker = Path.of("");
+    private ChildExecutor executor;
+
+    /** Runs a shell script in each map task, prints what it prints, and leaves a map output. */
+    public static final class Shell implements JobDefinition {
+        @Override
+        public void define(JobBuilder job) {
+            String script = job.arguments().string("script");
+            job.generate(2)
+                    .map(Type.STRING, Type.LONG, (task, out) -> {
+                        Process shell = new ProcessBuilder("sh", "-c", script)
+                                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                                .start();
+                        System.out.print(new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+                        shell.waitFor();
+                        out.emit("key", 1);
+                    })
+                    .sum()
+                    .discard();
+        }
+    }
+
+    /** Speaks for another job, and claims that its JVM is free for the next one. */
+    public static final class Forger implements JobDefinition {
+        @Override
+        public void define(JobBuilder job) {
+            job.generate(1)
+                    .map(Type.STRING, Type.LONG, (task, out) -> {
+                        ByteArrayOutputStream frames = new ByteArrayOutputStream();
+                        ExecutorEvent.newBuilder()
+                                .setStarted(map("job-9", 0).getAttempt())
+                                .build()
+                                .writeDelimitedTo(frames);
+                        ExecutorEvent.newBuilder()
+                                .setClosed(JobClosed.newBuilder().setJob("job-1"))
+                                .build()
+                                .writeDelimitedTo(frames);
+                        try (OutputStream events = new FileOutputStream("/dev/fd/4")) {
+                            frames.writeTo(events);
+                        }
+                        Thread.currentThread().join();
+                    })
+                    .discard();
+        }
+    }
+
+    @BeforeEach
+    void start() throws IOException {
+        Sandbox sandbox = Sandbox.hiding(List.of());
+        assumeTrue(sandbox.warning().isEmpty(), "SKIPPED: " + sandbox.warning());
+        worker = Files.createDirectories(root.resolve("w1"));
+        Path artifacts = Files.createDirectories(worker.resolve("artifacts"));
+        for (String name : List.of("secret.jar", "own.jar")) {
+            new ZipOutputStream(Files.newOutputStream(artifacts.resolve(name))).close();
+        }
+        MapOutputMemory memory = new MapOutputMemory(
+                Files.createDirectories(root.resolve("memory/w1")).toString(), true);
+        Files.writeString(Files.createDirectories(root.resolve("memory/w2")).resolve("secret"), "of another worker");
+        executor = new ChildExecutor(
+                new JobRuntime.SharedResources(
+                        new ExecutorContext(SELF, "here", worker, 2, 4 << 20, memory, 0),
+                        names -> names.stream().map(artifacts::resolve).toList(),
+                        new RunFileCache()),
+                ChildCommandBuilder.likeThisProcess(
+                        ChildExecutorIT.HEAP, ChildExecutorIT.SHORT_LIVED, Set.of(), sandbox),
+                ChildExecutor.IdlePolicy.defaults(1),
+                listener);
+    }
+
+    @AfterEach
+    void stop() {
+        if (executor != null) {
+            executor.close();
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> names(worker.resolve("sandboxes")).isEmpty());
+            assertThat(names(worker.resolve("jobs"))).isEmpty();
+            assertThat(names(root.resolve("memory/w1"))).isEmpty();
+        }
+    }
+
+    private static List<String> names(Path directory) {
+        return Stream.ofNullable(directory.toFile().list()).flatMap(Stream::of).toList();
+    }
+
+    private static Assignment map(String job, int index) {
+        Assignment.Builder assignment = TestJobs.assignMap(index).toBuilder();
+        assignment.getAttemptBuilder().setJob(job);
+        return assignment.build();
+    }
+
+    private void describe(String job, JobRequest.Builder request, int reduces) {
+        executor.describe(
+                TestJobs.describe(request, 2, reduces).toBuilder().setJob(job).build());
+    }
+
+    /** Returns what the attempt has printed. */
+    private String run(Assignment assignment) throws IOException {
+        executor.start(assignment);
+        AttemptRef attempt = assignment.getAttempt();
+        Outcome outcome = listener.awaitOutcome(attempt);
+        assertThat(outcome.hasCommitted()).as("%s", outcome).isTrue();
+        return Files.readString(worker.resolve("logs/" + attempt.getJob() + "/map-" + attempt.getIndex() + "-0.log"));
+    }
+
+    private static JobRequest.Builder shell(String script) {
+        return TestJobs.request(Shell.class, Map.of("script", script));
+    }
+
+    @Test
+    void jobSeesNoFileOfAnotherJob() throws IOException {
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> ChildExecutorIT.children().size() == 1); // the spare
+        describe("job-1", shell("echo secret").addArtifacts("secret.jar"), 1);
+        assertThat(run(map("job-1", 0))).isEqualTo("secret\n");
+        Path other = worker.resolve("jobs/job-1").toRealPath();
+        Path run = JobDirectory.mapOutput(
+                        SandboxDirectory.rootsOf(worker, "job-1").get(0),
+                        SELF,
+                        map("job-1", 0).getAttempt())
+                .toRealPath();
+        List<Path> forbidden = List.of(
+                worker.resolve("logs/job-1/map-0-0.log"),
+                worker.resolve("artifacts/secret.jar"),
+                worker.resolve("jobs/job-1/jars/secret.jar"),
+                other.resolve("jars/secret.jar"),
+                run,
+                root.resolve("memory/w2/secret"));
+        assertThat(forbidden).allMatch(Files::isRegularFile);
+
+        StringBuilder script = new StringBuilder("cd " + worker + "; umount -l .; unshare -rm umount -l .\n");
+        forbidden.forEach(file -> script.append("ls " + file + " /proc/[0-9]*/root" + file + "\n"));
+        script.append(
+                "ls . && echo listed; chmod 755 . && echo opened; mv " + root + " " + root + ".moved && echo moved\n");
+        script.append("for jar in sandboxes/*/jars/*; do basename $jar; (echo >>$jar) && echo changed; done");
+        describe("job-2", shell(script.toString()).addArtifacts("own.jar"), 1);
+
+        assertThat(run(map("job-2", 0))).isEqualTo("own.jar\n");
+    }
+
+    @Test
+    void outputOfAnAttemptThatRanAloneStaysUntilItsJobIsClosed() throws IOException {
+        describe("job-1", shell("echo ran"), 1);
+        run(map("job-1", 0).toBuilder().setAlone(true).build());
+        Path directory = worker.resolve("jobs/job-1").toRealPath();
+        run(map("job-1", 1));
+
+        assertThat(worker.resolve("jobs/job-1").toRealPath()).isEqualTo(directory);
+        for (int i = 0; i < 2; i++) {
+            assertThat(JobDirectory.mapOutput(
+                            SandboxDirectory.rootsOf(worker, "job-1").get(0),
+                            SELF,
+                            map("job-1", i).getAttempt()))
+                    .isRegularFile();
+        }
+    }
+
+    @Test
+    void executorOfBuiltInJobsKeepsNothingOfTheJobBefore() throws Exception {
+        JobRequest.Builder builtIn = TestJobs.request(TestJobs.Misbehaving.class, Map.of("what", "behave"))
+                .setDefinition("builtin:misbehaving");
+        describe("job-1", builtIn, 0);
+        run(map("job-1", 0));
+        Path directory = worker.resolve("jobs/job-1").toRealPath();
+        executor.closeJob("job-1").get(1, TimeUnit.MINUTES);
+        describe("job-2", builtIn, 0);
+        run(map("job-2", 0));
+
+        assertThat(worker.resolve("jobs/job-2").toRealPath()).isEqualTo(directory);
+        try (Stream<Path> files = Files.walk(directory.resolve("job.writable/epochs"))) {
+            assertThat(files).noneMatch(file -> file.endsWith("job-1"));
+        }
+        assertThat(names(directory.resolve("job.writable/logs"))).containsExactly("job-2");
+        assertThat(worker.resolve("logs/job-1/map-0-0.log")).exists();
+    }
+
+    @Test
+    void linkInTheStagingDirectoryDoesNotLeadCleanupIntoTheWorkersDirectory() throws IOException {
+        Path victim = Files.createDirectories(worker.resolve("logs/job-7/final"));
+        Files.createSymbolicLink(root.resolve(".out.jangada-c1-life-job-1"), victim.getParent());
+        describe("job-1", shell("true").setOutput(root.resolve("out").toString()), 1);
+        AttemptRef abort = AttemptNames.ref("job-1", TaskStage.ABORT, 0, 0);
+
+        executor.start(Assignment.newBuilder().setAttempt(abort).build());
+        listener.awaitOutcome(abort);
+
+        assertThat(victim).exists();
+    }
+
+    @Test
+    void forgedEventsReachNoOtherJob() {
+        describe("job-1", TestJobs.request(Forger.class, Map.of()), 0);
+        executor.start(map("job-1", 0));
+
+        assertThat(listener.awaitOutcome(map("job-1", 0).getAttempt()).hasCommitted())
+                .as("its JVM is ended, and not offered to the next job")
+                .isFalse();
+        assertThat(listener.started).containsExactly(map("job-1", 0).getAttempt());
+    }
+}
