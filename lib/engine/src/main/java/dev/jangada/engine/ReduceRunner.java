@@ -1,6 +1,5 @@
 package dev.jangada.engine;
 
-import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.Emitter;
 import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.internal.KeyBytes;
@@ -27,6 +26,7 @@ import dev.jangada.engine.task.TaskCancelledException;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.task.UserCodeException;
+import dev.jangada.engine.user.KeyContract;
 import dev.jangada.engine.user.KeyText;
 import dev.jangada.engine.user.PairEmitter;
 import dev.jangada.engine.user.Pipeline;
@@ -197,7 +197,7 @@ public final class ReduceRunner {
             }
             try {
                 Object key = keys.decode(groups.key(), 0, groups.keyLength());
-                checkDiffers(key, before);
+                KeyContract.checkDiffers(key, before);
                 before = key;
                 reduction.function().reduce(key, values.ofGroup(), emitter);
             } catch (Throwable e) {
@@ -234,15 +234,6 @@ public final class ReduceRunner {
                 context,
                 environment.cancellation(),
                 latch);
-    }
-
-    /** Equal keys meet here only if their encodings differ, and then may be in several groups, and partitions, too. */
-    public static void checkDiffers(Object key, Object before) {
-        if (key.equals(before)) {
-            throw new JobDefinitionException(
-                    "it equals the key before it, and is another one by its encoding: a type must encode"
-                            + " equal values alike, and equals() must take keys for equal only if all that is encoded is");
-        }
     }
 
     private void copy(RecordCursor sorted, PartOutput output) throws IOException, TaskException {

@@ -1,5 +1,7 @@
 package dev.jangada.planner;
 
+import static dev.jangada.planner.transform.Erasure.erase;
+
 import dev.jangada.api.Arguments;
 import dev.jangada.api.Broadcast;
 import dev.jangada.api.Counter;
@@ -46,7 +48,7 @@ import java.util.regex.Pattern;
  * Collects what a definition says. The data sets that user code is given know what they are made of, and tell this object when
  * they are used: a forgotten one is a mistake.
  */
-public final class GraphBuilder implements JobBuilder {
+final class GraphBuilder implements JobBuilder {
     /** What masters take for one job. */
     private static final int MAX_TASKS = 1_000_000;
 
@@ -325,11 +327,5 @@ public final class GraphBuilder implements JobBuilder {
                     + "': give them names of their own, or write a union");
         }
         return NamedOutputRecord.by(element -> name);
-    }
-
-    /** Types and functions are used only with the values that the typed interfaces let through. */
-    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
-    public static <E> E erase(Object typed) {
-        return (E) typed;
     }
 }

@@ -8,6 +8,7 @@ import dev.jangada.api.function.FilterFunction;
 import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.Node;
+import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.Throwables;
 import java.util.ArrayList;
@@ -85,6 +86,6 @@ final class IterationBuilder implements Iteration {
             throw new JobDefinitionException(CallSite.current() + " is given a value from the body of an earlier loop,"
                     + " which is not there any more: compute it from what that loop returns");
         }
-        conditions.add(new Node.StopCondition(GraphBuilder.erase(value), GraphBuilder.erase(enough)));
+        conditions.add(new Node.StopCondition(Erasure.erase(value), Erasure.erase(enough)));
     }
 }

@@ -16,7 +16,6 @@ import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.graph.StepResults;
 import dev.jangada.planner.graph.TableSink;
 import dev.jangada.planner.physical.GraphFingerprint;
-import dev.jangada.planner.physical.MapBranch;
 import dev.jangada.planner.physical.NextStep;
 import dev.jangada.planner.physical.PhysicalPlan;
 import dev.jangada.planner.physical.PhysicalPlan.Compute;
@@ -215,11 +214,7 @@ public final class JobGraph {
 
     /** The names of the inputs that the job reads. */
     public InputNames inputNames() {
-        return InputNames.of(nodes.all().stream()
-                .filter(Node.Read.class::isInstance)
-                .map(Node.Read.class::cast)
-                .map(read -> new MapBranch(read.source(), read.inputNames(), List.of(), Optional.empty()))
-                .toList());
+        return InputNames.of(nodes.all());
     }
 
     /** How many loops have ended with their last round, though no condition held that would have ended them. */

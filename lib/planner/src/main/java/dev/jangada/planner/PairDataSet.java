@@ -1,6 +1,6 @@
 package dev.jangada.planner;
 
-import static dev.jangada.planner.GraphBuilder.erase;
+import static dev.jangada.planner.transform.Erasure.erase;
 
 import dev.jangada.api.Broadcast;
 import dev.jangada.api.DataSet;

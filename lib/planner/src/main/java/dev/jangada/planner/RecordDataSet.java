@@ -1,6 +1,6 @@
 package dev.jangada.planner;
 
-import static dev.jangada.planner.GraphBuilder.erase;
+import static dev.jangada.planner.transform.Erasure.erase;
 
 import dev.jangada.api.Broadcast;
 import dev.jangada.api.DataSet;
@@ -18,6 +18,7 @@ import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.OutputFormat;
 import dev.jangada.planner.graph.SinkNode;
+import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.FunctionResults;
 import dev.jangada.planner.transform.LazyType;
 import dev.jangada.planner.transform.Pair;
@@ -153,12 +154,12 @@ final class RecordDataSet<T> implements DataSet<T> {
             return job.addBroadcastValue(new BroadcastValue.Collected<>(
                     values.input(),
                     all -> all.stream()
-                            .map(pair -> GraphBuilder.<T>erase(((Pair) pair).value()))
+                            .map(pair -> Erasure.<T>erase(((Pair) pair).value()))
                             .toList(),
                     job.nodes()));
         }
         return job.addBroadcastValue(new BroadcastValue.Collected<>(
-                node, all -> Collections.unmodifiableList(GraphBuilder.<List<T>>erase(all)), job.nodes()));
+                node, all -> Collections.unmodifiableList(Erasure.<List<T>>erase(all)), job.nodes()));
     }
 
     @Override

@@ -101,7 +101,8 @@ final class LocalTask implements TaskContext {
 
     void end() {
         ended = true;
-        CountingScope.open(graph, this::add).close(); // reports the counters that nothing was added to
+        CountingScope.open(graph.broadcastValues(), this::add)
+                .close(); // reports the counters that nothing was added to
     }
 
     /** Calls functions with a record or a key; {@code failed} begins the sentence that says that they have failed. */
@@ -128,7 +129,7 @@ final class LocalTask implements TaskContext {
     }
 
     private void count(Stage functions, Object element) throws Exception {
-        CountingScope scope = CountingScope.open(graph, this::add);
+        CountingScope scope = CountingScope.open(graph.broadcastValues(), this::add);
         try {
             functions.accept(element);
         } finally {
@@ -150,7 +151,10 @@ final class LocalTask implements TaskContext {
     private static String usedAt(IllegalStateException misuse) {
         for (StackTraceElement call : misuse.getStackTrace()) {
             String type = call.getClassName();
-            if (!type.startsWith("dev.jangada.api.") && !type.startsWith("dev.jangada.planner.") && !type.startsWith("java.") && !type.startsWith("jdk.")) {
+            if (!type.startsWith("dev.jangada.api.")
+                    && !type.startsWith("dev.jangada.planner.")
+                    && !type.startsWith("java.")
+                    && !type.startsWith("jdk.")) {
                 return " (it was used at " + call.getFileName() + ":" + call.getLineNumber() + ")";
             }
         }

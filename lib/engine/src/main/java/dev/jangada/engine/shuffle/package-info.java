@@ -1,4 +1,7 @@
-/** TODO describe this package. */
+/**
+ * The reduce side of the shuffle: fetches the segments of one partition and merges them in key order. The worker provides
+ * the network transport.
+ */
 @NullMarked
 package dev.jangada.engine.shuffle;
 

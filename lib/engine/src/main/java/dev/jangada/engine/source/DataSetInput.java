@@ -7,7 +7,6 @@ import dev.jangada.data.Snapshot;
 import dev.jangada.data.Version;
 import dev.jangada.engine.input.DataRange;
 import dev.jangada.engine.input.Split;
-import dev.jangada.engine.split.MapSampler;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.storage.StorageException;
 import java.util.List;
@@ -91,9 +90,8 @@ record DataSetInput(int source, List<Found> dataSets, Optional<SortedSet<Utf8>> 
         if (keys.isPresent()) {
             return wanted().limit(InputFiles.PROBES).map(this::split).toList();
         }
-        long count = Math.max(
-                versions().mapToLong(Version::records).sum() / MapSampler.PAIRS_PER_PROBE,
-                bytes() / MapSampler.BYTES_PER_PROBE);
+        long count =
+                Math.max(versions().mapToLong(Version::records).sum() / PAIRS_PER_PROBE, bytes() / BYTES_PER_PROBE);
         return List.of(split(new HashPartition(
                 0, (int) Math.min(Integer.MAX_VALUE, Math.max(partitions(), count + 1)))));
     }

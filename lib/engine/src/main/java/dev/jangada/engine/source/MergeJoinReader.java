@@ -2,7 +2,6 @@ package dev.jangada.engine.source;
 
 import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.type.Type;
-import dev.jangada.engine.ReduceRunner;
 import dev.jangada.engine.input.RecordReader;
 import dev.jangada.engine.run.GroupCursor;
 import dev.jangada.engine.run.RecordCursor;
@@ -12,6 +11,7 @@ import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.JobContractException;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.engine.user.KeyContract;
 import dev.jangada.engine.user.KeyText;
 import dev.jangada.engine.user.TypedValues;
 import dev.jangada.planner.graph.SourceKind;
@@ -116,7 +116,7 @@ final class MergeJoinReader extends RecordReader {
     @Override
     public Object record() {
         Object key = keys.decode(groups.key(), 0, groups.keyLength());
-        ReduceRunner.checkDiffers(key, lastKey);
+        KeyContract.checkDiffers(key, lastKey);
         lastKey = key;
         return new KeyGroup(key, values.ofGroup());
     }

@@ -8,6 +8,12 @@ import java.util.List;
 /** Cuts what one source of a job reads. Owned by one thread. */
 public interface SourceInput {
 
+    /** Maximum number of pairs that are sampled from one probe. */
+    int PAIRS_PER_PROBE = 2000;
+
+    /** Maximum number of bytes that are read from one probe. This bounds a probe of a file that cannot be split. */
+    long BYTES_PER_PROBE = 1 << 20;
+
     /** How much is read of the job's inputs. */
     long bytes();
 

@@ -6,6 +6,7 @@ import dev.jangada.engine.collect.PairCollectors;
 import dev.jangada.engine.input.RecordReader;
 import dev.jangada.engine.input.Split;
 import dev.jangada.engine.source.RecordSource;
+import dev.jangada.engine.source.SourceInput;
 import dev.jangada.engine.task.CounterTally;
 import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.TaskEnvironment;
@@ -21,11 +22,6 @@ import java.io.IOException;
 
 /** Runs the map side of a step on a bounded sample of its input. */
 public final class MapSampler {
-
-    /** The most pairs taken from one probe. */
-    public static final int PAIRS_PER_PROBE = 2000;
-    /** Enough for all of a cut; a packed file, which cannot be cut, is sampled at its start. */
-    public static final long BYTES_PER_PROBE = 1 << 20;
 
     private MapSampler() {}
 
@@ -59,7 +55,9 @@ public final class MapSampler {
                     branch.function().orElseThrow();
             Pipeline.Stage first =
                     Pipeline.of(branch.transforms(), record -> function.map(record, emitter), context, latch);
-            while (consumer.taken < PAIRS_PER_PROBE && reader.bytesRead() < BYTES_PER_PROBE && reader.next()) {
+            while (consumer.taken < SourceInput.PAIRS_PER_PROBE
+                    && reader.bytesRead() < SourceInput.BYTES_PER_PROBE
+                    && reader.next()) {
                 accept(reader, first, latch);
             }
             latch.end();
@@ -93,7 +91,7 @@ public final class MapSampler {
         @Override
         public void add(byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength)
                 throws IOException, TaskException {
-            if (taken < PAIRS_PER_PROBE) {
+            if (taken < SourceInput.PAIRS_PER_PROBE) {
                 taken++;
                 pairs.add(key, keyOffset, keyLength, value, valueOffset, valueLength);
             }
@@ -101,7 +99,7 @@ public final class MapSampler {
 
         @Override
         public void addLong(byte[] key, int keyOffset, int keyLength, long value) throws IOException, TaskException {
-            if (taken < PAIRS_PER_PROBE) {
+            if (taken < SourceInput.PAIRS_PER_PROBE) {
                 taken++;
                 pairs.addLong(key, keyOffset, keyLength, value);
             }

@@ -1,4 +1,7 @@
-/** TODO describe this package. */
+/**
+ * Prepares a step for execution: divides its input into splits, samples key ranges for a total order, and estimates the
+ * size of its shuffle. The entry point is {@link dev.jangada.engine.split.SplitPlanner}.
+ */
 @NullMarked
 package dev.jangada.engine.split;
 

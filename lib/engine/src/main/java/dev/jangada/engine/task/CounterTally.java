@@ -62,7 +62,7 @@ public final class CounterTally {
      * @throws JobContractException if an addition was refused, even if the program caught the exception
      */
     public <R> R counting(JobGraph graph, Work<R> work) throws IOException, TaskException {
-        try (CountingScope scope = CountingScope.open(graph, this::addUser)) {
+        try (CountingScope scope = CountingScope.open(graph.broadcastValues(), this::addUser)) {
             R result;
             try {
                 result = work.run();

@@ -1,6 +1,6 @@
 package dev.jangada.planner.graph;
 
-import dev.jangada.planner.JobGraph;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +29,9 @@ public final class CountingScope implements AutoCloseable {
      *
      * @param sink takes a name and an amount; throws {@link IllegalArgumentException} to refuse them
      */
-    public static CountingScope open(JobGraph graph, ObjLongConsumer<String> sink) {
+    public static CountingScope open(List<BroadcastValue<?>> values, ObjLongConsumer<String> sink) {
         CountingScope scope = new CountingScope(sink);
-        for (BroadcastValue<?> value : graph.broadcastValues()) {
+        for (BroadcastValue<?> value : values) {
             if (value instanceof BroadcastValue.JobCounter counter) {
                 counter.reportFailuresTo(scope);
                 sink.accept(counter.name(), 0);

@@ -3,12 +3,11 @@ package dev.jangada.planner.graph;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.CombineFunction;
 import dev.jangada.api.type.Type;
-import dev.jangada.planner.GraphBuilder;
-import dev.jangada.planner.physical.StepCompiler;
 import dev.jangada.planner.shuffle.OrderedKeyType;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.ShuffleSpec;
+import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.Pair;
 import dev.jangada.planner.transform.TaggedValue;
 import java.util.List;
@@ -86,10 +85,10 @@ public record GroupingOptions(
     public Node group(Node pairs, Type<Object> keys, Type<Object> values, Reduction reduction) {
         if (!isOrdered) {
             ShuffleSpec stage = new ShuffleSpec(keys, values, partitioning, combiner);
-            return new Node.Grouping(List.of(new Node.GroupingInput(pairs, StepCompiler.EMIT_PAIR)), stage, reduction);
+            return new Node.Grouping(List.of(new Node.GroupingInput(pairs, Pair.EMIT)), stage, reduction);
         }
-        ShuffleSpec stage = new ShuffleSpec(
-                new OrderedKeyType(keys, GraphBuilder.erase(Type.TEXT)), values, partitioning, combiner);
+        ShuffleSpec stage =
+                new ShuffleSpec(new OrderedKeyType(keys, Erasure.erase(Type.TEXT)), values, partitioning, combiner);
         Node.GroupingInput side = new Node.GroupingInput(pairs, (element, out) -> {
             Pair pair = (Pair) element;
             TaggedValue tagged = (TaggedValue) pair.value();

@@ -2,7 +2,6 @@ package dev.jangada.planner.graph;
 
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.DataSetNames;
-import dev.jangada.planner.physical.MapBranch;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,10 +27,17 @@ public record InputNames(Set<String> names, boolean readsUnnamed) {
      */
     public record Input(String name, String path) {}
 
-    public static InputNames of(List<MapBranch> branches) {
+    /** Collects the input names from the source nodes of a graph. */
+    public static InputNames of(List<Node> nodes) {
         Set<String> names = new LinkedHashSet<>();
-        branches.forEach(branch -> names.addAll(branch.inputNames()));
-        return new InputNames(names, branches.stream().anyMatch(branch -> branch.reads("")));
+        boolean readsUnnamed = false;
+        for (Node node : nodes) {
+            if (node instanceof Node.Read read && read.source().isInput()) {
+                names.addAll(read.inputNames());
+                readsUnnamed |= read.inputNames().isEmpty();
+            }
+        }
+        return new InputNames(names, readsUnnamed);
     }
 
     /** What the user has given, and the data sets that the definition loads. */

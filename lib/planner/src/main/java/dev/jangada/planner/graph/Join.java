@@ -8,11 +8,11 @@ import dev.jangada.api.function.ReduceFunction;
 import dev.jangada.api.function.Values;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.Type;
-import dev.jangada.planner.GraphBuilder;
 import dev.jangada.planner.shuffle.OrderedKeyType;
 import dev.jangada.planner.shuffle.Partitioning;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.ShuffleSpec;
+import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.FunctionResults;
 import dev.jangada.planner.transform.JoinValue;
 import dev.jangada.planner.transform.KeyGroup;
@@ -52,7 +52,7 @@ public final class Join {
             throw new JobDefinitionException("a join needs keys of one type, but these are " + keys.name()
                     + " and those of the other data set " + buildKeys.name() + ": give both the same");
         }
-        Type<Object> sides = GraphBuilder.erase(Type.of(Boolean.class));
+        Type<Object> sides = Erasure.erase(Type.of(Boolean.class));
         this.spec = new ShuffleSpec(
                 new OrderedKeyType(keys, sides),
                 new ValueType(probe, build),

@@ -2,7 +2,6 @@ package dev.jangada.planner.graph;
 
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.text.Utf8;
-import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.transform.JoinValue;
 import dev.jangada.planner.transform.KeyGroup;
 import java.util.List;
@@ -75,7 +74,7 @@ public sealed interface SourceKind {
     }
 
     /**
-     * What an earlier step of the job has left for maps, see {@link StepSink.Materialized}.
+     * What an earlier step of the job has left for maps, see {@code StepSink.Materialized}.
      *
      * @param step the id of the step
      * @param types how the records or pairs are encoded

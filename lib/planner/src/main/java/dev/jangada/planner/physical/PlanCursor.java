@@ -1,6 +1,5 @@
 package dev.jangada.planner.physical;
 
-import dev.jangada.planner.JobGraph;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -19,7 +18,7 @@ import java.util.TreeMap;
  * @param partitions how many reduces each step has; 0 before that is decided
  * @param inputFingerprint in which state the inputs were when the job began; 0 before that
  * @param versions of the named data sets that the job reads, by their names
- * @param fingerprint of the {@link JobGraph} by which the job began; 0 before that
+ * @param fingerprint of the {@code JobGraph} by which the job began; 0 before that
  * @param entry the entry of the {@link PhysicalPlan} that is computed next
  * @param iteration how many rounds of the present loop are done
  * @param results the ids of the steps that have left what is still needed, by the numbers of the nodes

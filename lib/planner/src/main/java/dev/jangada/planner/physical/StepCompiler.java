@@ -26,12 +26,6 @@ import java.util.function.Supplier;
 
 /** Cuts the plan of one step out of the graph of a job. */
 public final class StepCompiler {
-    /** Pairs that travel as they are. */
-    public static final PairFlatMapFunction<Object, Object, Object> EMIT_PAIR = (element, out) -> {
-        Pair pair = (Pair) element;
-        out.emit(pair.key(), pair.value());
-    };
-
     private final NodeTable nodes;
     private final PhysicalPlan plan;
     private final SortedMap<Integer, String> producers;
@@ -238,7 +232,7 @@ public final class StepCompiler {
             Optional<PairFlatMapFunction<Object, Object, Object>> function) {
         int last = steps.size() - 1;
         if (function.isPresent()
-                && function.get() == EMIT_PAIR
+                && function.get() == Pair.EMIT
                 && last >= 0
                 && steps.get(last) instanceof Transform.ToPairs pairs) {
             return new MapBranch(source, inputs, steps.subList(0, last), Optional.of(pairs.function()));

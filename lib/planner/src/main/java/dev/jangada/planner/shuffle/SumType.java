@@ -7,7 +7,7 @@ import dev.jangada.api.function.Values;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Type;
-import dev.jangada.planner.GraphBuilder;
+import dev.jangada.planner.transform.Erasure;
 import java.lang.reflect.RecordComponent;
 import java.util.Set;
 
@@ -56,7 +56,7 @@ public final class SumType implements Type<Object> {
 
     /** The type for means of {@link Type#DOUBLE}: their sum, and how many they are. */
     public static SumType ofMeans() {
-        return new SumType(GraphBuilder.erase(new DoubleWithCount()), true, false);
+        return new SumType(Erasure.erase(new DoubleWithCount()), true, false);
     }
 
     /** Adds up what this type has encoded. */

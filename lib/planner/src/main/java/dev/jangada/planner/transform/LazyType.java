@@ -3,7 +3,6 @@ package dev.jangada.planner.transform;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Type;
-import dev.jangada.planner.GraphBuilder;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +60,7 @@ public final class LazyType {
      */
     public Type<Object> type() {
         if (found == null) {
-            found = GraphBuilder.<Type<Object>>erase(finder.get());
+            found = Erasure.<Type<Object>>erase(finder.get());
         }
         return found;
     }

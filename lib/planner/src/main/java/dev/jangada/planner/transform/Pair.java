@@ -1,6 +1,7 @@
 package dev.jangada.planner.transform;
 
 import dev.jangada.api.function.MapFunction;
+import dev.jangada.api.function.PairFlatMapFunction;
 
 /**
  * Holds a key and a value on their way from function to function.
@@ -14,6 +15,12 @@ public record Pair(Object key, Object value) {
     public static final Transform KEYS = new Transform.Map(pair -> ((Pair) pair).key());
     /** The step from pairs to their values. */
     public static final Transform VALUES = new Transform.Map(pair -> ((Pair) pair).value());
+
+    /** Emits each pair unchanged. The step compiler recognizes this function by its identity. */
+    public static final PairFlatMapFunction<Object, Object, Object> EMIT = (element, out) -> {
+        Pair pair = (Pair) element;
+        out.emit(pair.key(), pair.value());
+    };
 
     /** Replaces the value of a pair. */
     public record ValueMapper(MapFunction<Object, Object> function) implements MapFunction<Object, Object> {

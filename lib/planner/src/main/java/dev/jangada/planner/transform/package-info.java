@@ -1,4 +1,7 @@
-/** TODO describe this package. */
+/**
+ * Per-record transforms, and the objects that pass between them. The engine and {@code LocalRun} both execute these
+ * transforms.
+ */
 @NullMarked
 package dev.jangada.planner.transform;
 
