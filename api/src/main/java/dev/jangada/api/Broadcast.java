@@ -1,19 +1,21 @@
 package dev.jangada.api;
 
 /**
- * Gives functions a small thing that the job has computed, such as the number of all documents. Functions that are defined after it
- * may ask for it; what they get is theirs alone.
+ * A broadcast variable: a small value that the job has computed and that later functions can read, such as a total
+ * or a lookup table. Create one with {@link DataSet#fold}, {@link DataSet#toList} or {@link KeyedDataSet#toMap}.
  *
- * @param <T> what it is
+ * <p>Each task attempt gets its own copy of the value. Use it only in the task's thread.
+ *
+ * @param <T> the type of the value
  */
 @FunctionalInterface
 public interface Broadcast<T> {
-
     /**
-     * The value, read when it is first asked for.
+     * Returns the value. The first call in a task loads it.
      *
-     * @throws IllegalStateException where there is none yet: in {@code define} itself, and in functions defined before it; also
-     *     after the loop in whose body it was defined
+     * @return the value
+     * @throws IllegalStateException if the value is not available: in {@code define} itself, in a function that was
+     *     defined before the variable, or after the loop in whose body the variable was defined
      */
     T get();
 }

@@ -1,15 +1,18 @@
 package dev.jangada.api;
 
 /**
- * Counts in user code. The job reports the sums at its end; what failed attempts counted is left out. Its value is known between
- * the rounds of a loop only, see {@link Iteration#until}. Used by the thread that runs the function.
+ * A named counter that functions can add to, comparable to a counter in Hadoop or an accumulator in Spark. Create
+ * one with {@link JobBuilder#counter}. The job reports the totals when it ends. Each task is counted once, however
+ * many attempts it needs.
+ *
+ * <p>Only the end condition of a loop can read a counter with {@link #get}; see {@link Iteration#until}.
  */
 public interface Counter extends Broadcast<Long> {
-
     /**
-     * Adds to it; {@code n} may be negative. A call from any other thread than the one that runs the function fails the job.
+     * Adds to the counter. Call this method in the task's thread; a call from another thread fails the job.
      *
-     * @throws IllegalStateException in {@code define}, in a condition of {@link Iteration#until}, and in other threads
+     * @param n the amount to add, which may be negative
+     * @throws IllegalStateException if called in {@code define}, in the end condition of a loop, or in another thread
      */
     void add(long n);
 }

@@ -5,99 +5,376 @@ import dev.jangada.api.function.FilterFunction;
 import dev.jangada.api.function.FlatMapFunction;
 import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.function.MergeFunction;
+import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.PairFlatMapFunction;
-import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.type.Type;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
- * Describes the records of an input, or what functions have made of them. What is used several times is computed once.
+ * A distributed collection of records, comparable to an RDD in Spark. A data set is an immutable description: each
+ * operator returns a new data set, and no record is read until the job runs.
  *
- * <p>Callers leave out the last parameter of methods that have {@code type}: by it the compiler tells the class that a function
- * returns. Such a class needs a {@link Type} only where records are grouped or written: it is one that {@link Type#of} knows. If
- * it isn't, the job is refused with the line in question.
+ * <pre>{@code
+ * record Visit(String user, String url, long millis) {}
  *
- * @param <T> what a record is
+ * DataSet<Visit> visits = job.readTsv(Visit.class);
+ * visits.filter(visit -> visit.millis() > 100).map(Visit::url).count().writeText();
+ * }</pre>
+ *
+ * <p>Every data set must be used, either by another operator or by a write method. A data set that is used several
+ * times is computed only once. Functions must not return or emit null. At most 600 operators may follow one
+ * another without a shuffle between them.
+ *
+ * <h2>The {@code type} parameter</h2>
+ *
+ * <p>Some operators end with a variable-arity parameter named {@code type}. <b>Always omit it.</b> The compiler
+ * then passes an empty array, from which Jangada learns the class that the function returns. If records of that
+ * class are shuffled, stored or written, the class must be one that {@link Type#of} supports. Otherwise the job is
+ * rejected before it starts, and the message names the source line.
+ *
+ * <p>A data set may be used only during {@link JobDefinition#define}, by the thread that called that method.
+ *
+ * @param <T> the record type
  */
-@SuppressWarnings("unchecked") // arrays of T..., which nobody writes to
+@SuppressWarnings("unchecked") // The generic varargs arrays are never written to.
 public interface DataSet<T> {
-
-    /** Keeps the records that a condition accepts. */
+    /**
+     * Keeps the records that satisfy a condition.
+     *
+     * <pre>{@code
+     * DataSet<Visit> slow = visits.filter(visit -> visit.millis() > 1000);
+     * }</pre>
+     *
+     * @param condition returns true for each record to keep
+     * @return the records that satisfy the condition
+     * @throws JobDefinitionException if this data set belongs to the body of a loop that has ended
+     */
     DataSet<T> filter(FilterFunction<? super T> condition);
 
-    /** Replaces each record by another one. */
+    /**
+     * Transforms each record into one output record.
+     *
+     * <pre>{@code
+     * DataSet<String> urls = visits.map(Visit::url);
+     * }</pre>
+     *
+     * @param <R> the output record type
+     * @param function computes the output record
+     * @param type omit this parameter
+     * @return one record for each input record
+     * @throws JobDefinitionException if this data set belongs to the body of a loop that has ended
+     */
     <R> DataSet<R> map(MapFunction<? super T, ? extends R> function, R... type);
 
-    /** Replaces each record by none, one or more others. */
+    /**
+     * Transforms each record into any number of output records, which the function returns.
+     *
+     * <pre>{@code
+     * DataSet<Utf8> words = job.readText().flatMap(Utf8::words);
+     * }</pre>
+     *
+     * @param <R> the output record type
+     * @param function returns the output records for one input record
+     * @param type omit this parameter
+     * @return all records that the function returns
+     * @throws JobDefinitionException if this data set belongs to the body of a loop that has ended
+     */
     <R> DataSet<R> flatMap(MapFunction<? super T, ? extends Iterable<? extends R>> function, R... type);
 
-    /** Replaces each record by what a function puts out, which also gets the record's {@link TaskContext place and counters}. */
+    /**
+     * Transforms each record into any number of output records, which the function emits. The function also has access
+     * to the {@link dev.jangada.api.function.TaskContext TaskContext}, with the location of the record and the
+     * counters.
+     *
+     * <pre>{@code
+     * DataSet<String> errors = job.readText().flatMap(Type.STRING, (line, out) -> {
+     *     if (line.startsWith("ERROR")) {
+     *         out.emit(out.context().file() + ": " + line);
+     *     }
+     * });
+     * }</pre>
+     *
+     * @param <R> the output record type
+     * @param type the type of the output records
+     * @param function emits the output records for one input record
+     * @return all records that the function emits
+     * @throws JobDefinitionException if this data set belongs to the body of a loop that has ended
+     */
     <R> DataSet<R> flatMap(Type<R> type, FlatMapFunction<? super T, R> function);
 
-    /** Adds the records of another data set. Which of the two come first is not promised. */
+    /**
+     * Passes the records of each task through an {@link Operator}, which can set up and release resources and can emit
+     * records after the last input record. Use it for a database connection or a batch per task. It corresponds to
+     * {@code mapPartitions} in Spark.
+     *
+     * <pre>{@code
+     * DataSet<String> batches = urls.transform(Type.STRING, () -> new Operator<String, String>() {
+     *     private final List<String> batch = new ArrayList<>();
+     *     private Collector<String> out;
+     *
+     *     public void open(TaskContext context, Collector<String> out) {
+     *         this.out = out;
+     *     }
+     *
+     *     public void accept(String url) {
+     *         batch.add(url);
+     *         if (batch.size() == 100) {
+     *             flush();
+     *         }
+     *     }
+     *
+     *     public void finish() {
+     *         flush();
+     *     }
+     *
+     *     private void flush() {
+     *         batch.forEach(url -> out.emit(url.toLowerCase()));
+     *         batch.clear();
+     *     }
+     * });
+     * }</pre>
+     *
+     * <p>The output records have no input location, and a failure in or after the operator is never treated as a bad
+     * record that the job may skip. {@link Operator} describes the full contract.
+     *
+     * <p><b>Experimental:</b> this method may change in any release.
+     *
+     * @param <R> the output record type
+     * @param type the type of the output records
+     * @param factory creates a new operator for each task attempt
+     * @return all records that the operators emit
+     * @throws JobDefinitionException if this data set belongs to the body of a loop that has ended
+     */
+    <R> DataSet<R> transform(Type<R> type, Supplier<? extends Operator<? super T, R>> factory);
+
+    /**
+     * Combines the records of two data sets. Duplicates are kept, and the order of the two data sets is unspecified.
+     *
+     * <pre>{@code
+     * DataSet<Utf8> all = job.readText("old").union(job.readText("new"));
+     * }</pre>
+     *
+     * @param other a data set of the same job
+     * @return the records of both data sets
+     * @throws JobDefinitionException if either data set belongs to the body of a loop that has ended
+     */
     DataSet<T> union(DataSet<T> other);
 
-    /** Gives each record a key. */
+    /**
+     * Gives each record a key. This does not shuffle the records; a later grouping or join does.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, Visit> byUser = visits.keyBy(Visit::user);
+     * }</pre>
+     *
+     * @param <K> the key type
+     * @param key computes the key of a record
+     * @param type omit this parameter
+     * @return pairs with the computed key and the record as value
+     * @throws JobDefinitionException if this data set belongs to the body of a loop that has ended
+     */
     <K> KeyedDataSet<K, T> keyBy(MapFunction<? super T, ? extends K> key, K... type);
 
-    /** Turns records into pairs of key and value: the classic map function, and the fastest. */
+    /**
+     * Transforms each record into any number of key-value pairs. This is the map function of classic MapReduce. It is
+     * the fastest way to feed a shuffle, because the pairs are encoded directly into the shuffle buffer.
+     *
+     * <pre>{@code
+     * KeyedDataSet<Utf8, Long> ones = job.readText().map(Type.TEXT, Type.LONG, (line, out) -> {
+     *     for (Utf8 word : line.words()) {
+     *         out.emit(word, 1);
+     *     }
+     * });
+     * }</pre>
+     *
+     * @param <K> the key type
+     * @param <V> the value type
+     * @param keyType the type of the emitted keys
+     * @param valueType the type of the emitted values
+     * @param function emits the pairs for one record
+     * @return all pairs that the function emits
+     * @throws JobDefinitionException if this data set belongs to the body of a loop that has ended
+     */
     <K, V> KeyedDataSet<K, V> map(Type<K> keyType, Type<V> valueType, PairFlatMapFunction<? super T, K, V> function);
 
-    /** Counts how often each record occurs. */
+    /**
+     * Counts the occurrences of each distinct record, like {@code countByValue} in Spark. This needs a shuffle.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, Long> visitsPerUrl = visits.map(Visit::url).count();
+     * }</pre>
+     *
+     * @return one pair of record and count for each distinct record
+     * @throws JobDefinitionException if the records have no {@link Type}
+     */
     KeyedDataSet<T, Long> count();
 
-    /** Keeps each record once, however often it occurs. */
+    /**
+     * Removes duplicate records. Two records are duplicates if their encodings are equal. This needs a shuffle.
+     *
+     * <pre>{@code
+     * DataSet<String> visitors = visits.map(Visit::user).distinct();
+     * }</pre>
+     *
+     * @return each distinct record once
+     * @throws JobDefinitionException if the records have no {@link Type}
+     */
     DataSet<T> distinct();
 
-    /** Sorts the records over all parts in turn, the least first; those that are equal in this order stay as they came. */
+    /**
+     * Sorts all records in ascending order of a sort key. The sort is stable and total: the output parts, read in
+     * sequence, are sorted as a whole. The input is sampled to choose the key range of each part.
+     *
+     * <pre>{@code
+     * visits.sortedBy(Visit::millis).writeText();
+     * }</pre>
+     *
+     * @param <C> the type of the sort key; use a record to sort by several fields
+     * @param order computes the sort key of a record
+     * @param type omit this parameter
+     * @return the sorted records
+     * @throws JobDefinitionException if the records or the sort keys have no {@link Type}
+     */
     <C> DataSet<T> sortedBy(MapFunction<? super T, ? extends C> order, C... type);
 
     /**
-     * Keeps the greatest records of all, the greatest first. Of those that are equal in this order, the one with the lesser encoding comes first.
+     * Keeps the records with the largest sort keys, in descending order. Among records with equal sort keys, the
+     * record with the smaller encoding comes first.
      *
-     * @param limit from 1 to 100,000; so many are held in memory
+     * <pre>{@code
+     * DataSet<Visit> slowest = visits.top(10, Visit::millis);
+     * }</pre>
+     *
+     * @param <C> the type of the sort key
+     * @param limit the number of records to keep, from 1 to 100,000; they are held in memory
+     * @param order computes the sort key of a record
+     * @param type omit this parameter
+     * @return at most {@code limit} records
+     * @throws JobDefinitionException if {@code limit} is out of range, or if the records or the sort keys have no
+     *     {@link Type}
      */
     <C> DataSet<T> top(int limit, MapFunction<? super T, ? extends C> order, C... type);
 
     /**
-     * Repeats what a function makes of the records, until a {@link Iteration#until condition} holds after a round.
+     * Applies a loop body repeatedly. Each iteration starts with the result of the previous iteration. The loop ends
+     * after {@code limit} iterations, or earlier if an {@link Iteration#until until} condition holds.
      *
-     * @param limit how many rounds there are at most
-     * @param body makes the data set with which the next round begins. Called once, to learn what a round is. Other data sets of
-     *     the body cannot be used after the loop
+     * <pre>{@code
+     * Counter changed = job.counter("changed");
+     * DataSet<Long> odd = job.of(List.of(12L, 40L)).iterate(64, (current, loop) -> {
+     *     loop.until(changed, count -> count == 0);
+     *     return current.map(n -> {
+     *         changed.add(n % 2 == 0 ? 1 : 0);
+     *         return n % 2 == 0 ? n / 2 : n;
+     *     });
+     * });
+     * }</pre>
+     *
+     * <p>The body only describes an iteration, so it is called once, not once per iteration. Of the data sets that the
+     * body creates, only the returned one can be used after the loop. Loops cannot be nested.
+     *
+     * @param limit the maximum number of iterations, at least 1
+     * @param body receives the input of an iteration and returns its result
+     * @return the result of the last iteration
+     * @throws JobDefinitionException if {@code limit} is less than 1, the loop is nested in another, or the body
+     *     returns its input or records of a different type
      */
     DataSet<T> iterate(int limit, BiMapFunction<DataSet<T>, Iteration, DataSet<T>> body);
 
-    /** Gives all records to the functions that are defined after this, at most 64 MiB. */
+    /**
+     * Broadcasts all records as a list. Functions that are defined after this call can read the list. The job fails if
+     * the records take more than 64 MiB.
+     *
+     * <pre>{@code
+     * Broadcast<List<String>> blocked = job.readText("blocked").map(Utf8::toString).toList();
+     * DataSet<Visit> allowed = visits.filter(visit -> !blocked.get().contains(visit.user()));
+     * }</pre>
+     *
+     * @return a broadcast variable that holds an unmodifiable list
+     * @throws JobDefinitionException if this data set belongs to the body of a loop that has ended
+     */
     Broadcast<List<T>> toList();
 
     /**
-     * Merges all records into one for the functions that are defined after this.
+     * Merges all records into one value and broadcasts it. Functions that are defined after this call can read the
+     * value.
      *
-     * @param none the result if there are no records; it is not merged with the records
-     * @param merge merges two; the result must not depend on which two are merged first
+     * <pre>{@code
+     * Broadcast<Long> total = visits.map(Visit::millis).fold(0L, Long::sum);
+     * DataSet<Double> shares = visits.map(visit -> (double) visit.millis() / total.get());
+     * }</pre>
+     *
+     * @param ifEmpty the result for an empty data set. Unlike the zero value in Spark, it is never merged with a
+     *     record
+     * @param merge merges two values; the result must not depend on which values are merged first
+     * @return a broadcast variable that holds the merged value
+     * @throws JobDefinitionException if the records have no {@link Type}
      */
-    Broadcast<T> fold(T none, MergeFunction<T> merge);
+    Broadcast<T> fold(T ifEmpty, MergeFunction<T> merge);
 
-    /** Writes each record as a line. A line break in one fails the job. */
+    /**
+     * Writes each record as one line of the job's output. The components of a Java record are separated by tabs. The
+     * job fails if a record contains a line break, or if a component contains a tab.
+     *
+     * <pre>{@code
+     * visits.map(Visit::url).writeText();
+     * }</pre>
+     *
+     * @throws JobDefinitionException if the records have no text form, the job already has an output, or this is
+     *     called in a loop body
+     */
     void writeText();
 
     /**
-     * Writes each record as a line of one of several outputs, which all appear at once: {@code OUT/NAME/part-...}. In the body of a
-     * loop, each round adds to it.
+     * Writes each record as one line of a named output, the directory {@code OUTPUT/name}. A job can have several
+     * named outputs, which are committed together. In a loop body, each iteration appends to the output.
+     *
+     * <pre>{@code
+     * visits.filter(visit -> visit.millis() > 1000).writeText("slow");
+     * visits.filter(visit -> visit.millis() <= 1000).writeText("fast");
+     * }</pre>
+     *
+     * @param output the name of the output
+     * @throws JobDefinitionException if the records have no text form, the name is in use or is not a valid directory
+     *     name, or the job already has an unnamed output
      */
     void writeText(String output);
 
     /**
-     * Writes each record as a line of the output that a function names for it, a directory within the job's: {@code
-     * users.writeTextBy(User::country)} writes {@code OUT/BR/part-...} and others. A name that can't be that of a directory fails
-     * the job, as do more than 10,000 names in one task.
+     * Writes each record as one line of the named output that a function chooses for it. The job fails if a name is
+     * not a valid directory name, or if one task produces more than 10,000 names.
+     *
+     * <pre>{@code
+     * visits.writeTextBy(Visit::user); // OUTPUT/ana/part-..., OUTPUT/bo/part-...
+     * }</pre>
+     *
+     * @param name computes the name of the output for a record
+     * @throws JobDefinitionException if the records have no text form, or the job already has an unnamed output
      */
     void writeTextBy(MapFunction<? super T, String> name);
 
-    /** Writes the bytes of each record with nothing between. */
+    /**
+     * Writes the bytes of each record without separators and without checks.
+     *
+     * <pre>{@code
+     * job.readFixed(100).writeRaw();
+     * }</pre>
+     *
+     * @throws JobDefinitionException if the records have no {@link Type}, the job already has an output, or this is
+     *     called in a loop body
+     */
     void writeRaw();
 
-    /** Writes nothing. */
+    /**
+     * Computes the records and writes nothing. Use it for a job that is run for its counters or side effects. Such a
+     * job takes no output path.
+     *
+     * <pre>{@code
+     * visits.flatMap(Type.STRING, (visit, out) -> out.context().count("visits", 1)).discard();
+     * }</pre>
+     *
+     * @throws JobDefinitionException if the job already has an output, or this is called in a loop body
+     */
     void discard();
 }

@@ -1,21 +1,40 @@
 package dev.jangada.api;
 
-import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.FilterFunction;
 
-/** Lets the body of a loop say when it ends. Used by one thread. */
+/**
+ * Controls a loop from within its body; see {@link DataSet#iterate}. One execution of the body is called an
+ * <i>iteration</i>. Use this object only in the thread that runs {@code define}.
+ */
 public interface Iteration {
-
-    /** The number of the present round, from 1. Only functions and conditions of this loop can ask for it. */
+    /**
+     * Returns the number of the current iteration. Only the functions and conditions of this loop can read it.
+     *
+     * <pre>{@code
+     * numbers.iterate(3, (current, loop) -> current.map(n -> n + loop.number().get()));
+     * }</pre>
+     *
+     * @return a broadcast variable that holds the iteration number, starting at 1
+     */
     Broadcast<Integer> number();
 
     /**
-     * Ends the loop after a round in which a condition holds; with several conditions, one of them.
+     * Ends the loop after the first iteration in which a condition holds. If there are several conditions, the loop
+     * ends when any of them holds.
      *
-     * @param value a {@link Counter}, which then has what was counted in this round, or what the body has computed
-     * @param condition whether no other round is needed. It is created again for each round, so it cannot remember earlier ones. It may
-     *     read any counter, and may not add to one
-     * @throws JobDefinitionException when the loop has ended, or the value is from the body of another loop
+     * <pre>{@code
+     * numbers.iterate(100, (current, loop) -> {
+     *     DataSet<Long> halved = current.map(n -> n / 2);
+     *     loop.until(halved.fold(0L, Math::max), max -> max < 10);
+     *     return halved;
+     * });
+     * }</pre>
+     *
+     * @param <T> the type of the tested value
+     * @param value a broadcast variable, or a {@link Counter}, which then holds the count of this iteration only
+     * @param condition returns true if no further iteration is needed. It is created again for each iteration, so it
+     *     cannot keep state. It may read any counter, but must not add to one
+     * @throws JobDefinitionException if the loop has already ended, or the value belongs to the body of another loop
      */
     <T> void until(Broadcast<T> value, FilterFunction<? super T> condition);
 }

@@ -1,92 +1,251 @@
 package dev.jangada.api;
 
-import dev.jangada.api.error.JobDefinitionException;
-import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.text.Utf8;
-import dev.jangada.api.type.RecordType;
 import java.util.Collection;
 import java.util.List;
 
 /**
- * Describes one job: what it reads, what to do with the records, and where they end. At least one source and exactly one terminal
- * operation ({@code write...} or {@code discard}) are needed. Used by one thread.
+ * The entry point for describing a job: it provides the job's arguments, sources and counters. A job needs at
+ * least one source. It must end with one unnamed output, one or more named outputs, or {@code discard()}.
  *
- * <p>A source without names reads the inputs that the job is given without a name. One with names, as {@code
- * readTsv(User.class, "users")}, reads those given as {@code users=PATH}.
+ * <h2>Inputs</h2>
+ *
+ * <p>A job definition contains no paths; they are given when the job is submitted. A read method without input
+ * names reads the unnamed inputs. A read method with names reads the inputs that are given as {@code name=PATH}:
+ *
+ * <pre>{@code
+ * // jangada run JOB /logs/visits users=/data/users.tsv
+ * DataSet<Visit> visits = job.readTsv(Visit.class);
+ * DataSet<User> users = job.readTsv(User.class, "users");
+ * }</pre>
+ *
+ * <p>An input name starts with an ASCII letter and consists of letters, digits, hyphens and underscores.
+ *
+ * <p>A builder may be used only during {@link JobDefinition#define}, by the thread that called that method.
  */
 public interface JobBuilder {
-
-    /** The arguments given with the job. */
+    /**
+     * Returns the arguments that the job was submitted with.
+     *
+     * <pre>{@code
+     * int minLength = job.arguments().intValue("min-length", 8);
+     * }</pre>
+     *
+     * @return the job's arguments
+     */
     Arguments arguments();
 
-    /** Reads lines, each without its LF; a CR before it stays part of the line. */
+    /**
+     * Reads lines of text. A line does not include its LF, but it does include a CR before the LF. Each line is a view
+     * that is valid only while that line is processed; see {@link Utf8}.
+     *
+     * <pre>{@code
+     * DataSet<Utf8> lines = job.readText();
+     * }</pre>
+     *
+     * @param inputs the names of the inputs to read; none to read the unnamed inputs
+     * @return one record for each line
+     * @throws JobDefinitionException if an input name is invalid
+     */
     DataSet<Utf8> readText(String... inputs);
 
-    /** Reads lines and lets {@link TaskContext#lineNumber()} tell their numbers; planning reads the input once more. */
+    /**
+     * Reads lines like {@link #readText}, and makes {@link dev.jangada.api.function.TaskContext#lineNumber()
+     * TaskContext.lineNumber()} available. To count the lines, the input is read one additional time when the job is
+     * planned.
+     *
+     * <pre>{@code
+     * DataSet<String> numbered = job.readNumberedText()
+     *         .flatMap(Type.STRING, (line, out) -> out.emit(out.context().lineNumber() + ": " + line));
+     * }</pre>
+     *
+     * @param inputs the names of the inputs to read; none to read the unnamed inputs
+     * @return one record for each line
+     * @throws JobDefinitionException if an input name is invalid
+     */
     DataSet<Utf8> readNumberedText(String... inputs);
 
     /**
-     * Reads lines whose columns have tabs between them, as {@code writeText} writes records of the class; see {@link RecordType} for what may be in it. A CR at the end of a line is left out. A line that does not fit fails the job, or is
-     * one of its skippable records. The records may be kept.
-     *
-     * <p>To leave out lines by what they look like, such as one with the names of the columns, read text and parse the others:
+     * Reads tab-separated lines as Java records, with one column for each component. This is the format that
+     * {@link DataSet#writeText()} writes; {@link dev.jangada.api.type.RecordType RecordType} describes it. A CR at the
+     * end of a line is ignored. A malformed line fails the job, unless the job is allowed to skip bad records.
      *
      * <pre>{@code
-     * RecordType<Visit> visits = Type.record(Visit.class);
-     * job.readText().filter(line -> !line.startsWith("user\t")).map(visits::parse)
+     * record Visit(String user, String url, long millis) {}
+     *
+     * DataSet<Visit> visits = job.readTsv(Visit.class);
      * }</pre>
      *
-     * @throws JobDefinitionException when there is no text for such records
+     * <p>To skip a header, read text and parse the remaining lines:
+     *
+     * <pre>{@code
+     * RecordType<Visit> type = Type.record(Visit.class);
+     * DataSet<Visit> visits = job.readText().filter(line -> !line.startsWith("user\t")).map(type::parse);
+     * }</pre>
+     *
+     * @param <R> the record type
+     * @param record the class of the records
+     * @param inputs the names of the inputs to read; none to read the unnamed inputs
+     * @return one record for each line; the records are not views and may be kept
+     * @throws JobDefinitionException if the records have no text form, or an input name is invalid
      */
     <R extends Record> DataSet<R> readTsv(Class<R> record, String... inputs);
 
     /**
-     * Reads records of a fixed length. When a newline (LF or CRLF) follows each record in a file, it stays with the record
-     * and comes in addition to {@code recordBytes}, unless {@code recordBytes} already ends at the newline. A last record
-     * that lacks the newline of the others is given one.
+     * Reads records of a fixed length. If each record in a file is followed by a newline (LF or CRLF), the newline
+     * stays with the record. It is added to {@code recordBytes}, unless {@code recordBytes} already includes it. If
+     * only the last record lacks the newline, it is given one.
+     *
+     * <pre>{@code
+     * DataSet<Utf8> records = job.readFixed(100);
+     * }</pre>
+     *
+     * @param recordBytes the length of a record in bytes, from 1 to 2<sup>28</sup>
+     * @param inputs the names of the inputs to read; none to read the unnamed inputs
+     * @return the records, as views
+     * @throws JobDefinitionException if the length is out of range, or an input name is invalid
      */
     DataSet<Utf8> readFixed(int recordBytes, String... inputs);
 
-    /** Reads whole files, each as one record. */
+    /**
+     * Reads each file as one record, like {@code wholeTextFiles} in Spark. Each file must fit in memory.
+     *
+     * <pre>{@code
+     * DataSet<String> sizes = job.readDocuments().map(file -> file.name() + " " + file.content().length());
+     * }</pre>
+     *
+     * @param inputs the names of the inputs to read; none to read the unnamed inputs
+     * @return one record for each file
+     * @throws JobDefinitionException if an input name is invalid
+     */
     DataSet<Document> readDocuments(String... inputs);
 
     /**
-     * Reads a named data set: each key once, in no order. The job sees the version that was the latest when it was planned.
+     * Reads a named data set, which was written by {@link KeyedDataSet#save} or by {@code jangada data put}. The job
+     * sees the version that was the latest when the job was planned. The job fails if the classes do not match the
+     * stored schemas.
      *
-     * @param keyClass of the keys, as they were saved; {@code String} for what {@code jangada data put} has stored
-     * @param valueClass of the values, likewise. With other classes the job fails and says which ones are right
+     * <pre>{@code
+     * KeyedDataSet<String, User> users = job.load("users", String.class, User.class);
+     * }</pre>
+     *
+     * @param <K> the key type
+     * @param <V> the value type
+     * @param name the name of the data set
+     * @param keyClass the class of the keys; {@code String} for data from {@code jangada data put}
+     * @param valueClass the class of the values; {@code String} for text from {@code jangada data put}
+     * @return one pair for each key, in unspecified order
+     * @throws JobDefinitionException if the name is invalid, or a class has no {@link dev.jangada.api.type.Type Type}
      */
     <K, V> KeyedDataSet<K, V> load(String name, Class<K> keyClass, Class<V> valueClass);
 
-    /** Reads some objects of a named data set. If it lacks any of these keys, the job fails and names them. */
+    /**
+     * Reads selected keys of a named data set. If any of the keys are missing, the job fails and names them.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, User> users = job.load("users", String.class, User.class, List.of("ana", "bo"));
+     * }</pre>
+     *
+     * @param <K> the key type
+     * @param <V> the value type
+     * @param name the name of the data set
+     * @param keyClass the class of the keys
+     * @param valueClass the class of the values
+     * @param keys the keys to read
+     * @return one pair for each distinct key in {@code keys}, in unspecified order
+     * @throws JobDefinitionException if the name is invalid, or a class has no {@link dev.jangada.api.type.Type Type}
+     */
     <K, V> KeyedDataSet<K, V> load(String name, Class<K> keyClass, Class<V> valueClass, Collection<? extends K> keys);
 
-    /** Records that stand in the program itself, in their order. */
-    @SuppressWarnings("unchecked") // an array of R..., which only tells its class
+    /**
+     * Creates a data set from a list, like {@code parallelize} in Spark. A single task emits the records in list
+     * order.
+     *
+     * <pre>{@code
+     * DataSet<String> seeds = job.of(List.of("a.example", "b.example"));
+     * }</pre>
+     *
+     * @param <R> the record type
+     * @param records the records
+     * @param type omit this parameter
+     * @return a data set of these records
+     * @throws NullPointerException if a record is null
+     */
+    @SuppressWarnings("unchecked") // The generic varargs array is never written to.
     <R> DataSet<R> of(List<R> records, R... type);
 
-    /** Reads nothing: one map task each for the numbers from 0 up to {@code tasks}, at most 1,000,000. For tests. */
+    /**
+     * Creates the numbers from 0 to {@code tasks - 1}, each in its own map task. Use it to generate data in tests and
+     * benchmarks.
+     *
+     * <pre>{@code
+     * DataSet<Long> squares = job.generate(100).map(n -> n * n);
+     * }</pre>
+     *
+     * @param tasks the number of tasks, from 1 to 1,000,000
+     * @return one number for each task
+     * @throws JobDefinitionException if {@code tasks} is out of range
+     */
     DataSet<Long> generate(int tasks);
 
     /**
-     * Notes that all tasks of the job see until it ends, whatever attempts and workers fail: for what must not be done twice, such
-     * as a request to somebody's server. They lie with the output, so a job without one has none.
+     * Returns a store that all task attempts of this job share and that survives their failures. Use it to record work
+     * that a retry should not repeat, such as a request to an external server. The entries are stored with the job's
+     * output, so a job without an output cannot use the store.
+     *
+     * <pre>{@code
+     * Broadcast<WriteOnceStore> store = job.writeOnceStore();
+     * DataSet<byte[]> pages = urls.map(url -> {
+     *     Optional<byte[]> saved = store.get().read(url);
+     *     return saved.isPresent() ? saved.get() : store.get().create(url, download(url));
+     * });
+     * }</pre>
+     *
+     * @return a handle from which functions get the store
      */
     Broadcast<WriteOnceStore> writeOnceStore();
 
     /**
-     * A counter that functions can add to, and by which a loop can end. One with the same name is the same.
+     * Returns the counter with the given name, and creates it if necessary. Functions can add to it, and a loop can
+     * use it as its end condition.
      *
-     * @throws JobDefinitionException if the engine has a counter of this name, or the name starts with {@code jangada.}
+     * <pre>{@code
+     * Counter empty = job.counter("empty lines");
+     * DataSet<Utf8> lines = job.readText().filter(line -> {
+     *     empty.add(line.isEmpty() ? 1 : 0);
+     *     return !line.isEmpty();
+     * });
+     * }</pre>
+     *
+     * @param name the name of the counter, 1 to 100 characters
+     * @return the counter
+     * @throws JobDefinitionException if the name has an invalid length, is the name of a built-in counter or starts
+     *     with {@code jangada.}, or if the job already has 100 counters
      */
     Counter counter(String name);
 
     /**
-     * Declares that a map task run twice may give different output (it is random, or reads a clock). A lost map output then
-     * restarts every reduce that used it.
+     * Declares that a map task may produce different output when it is run again, for example because it uses random
+     * numbers or the clock. If a map output is lost, every reduce task that has read it is then restarted, so that the
+     * result stays consistent.
+     *
+     * <pre>{@code
+     * job.nonDeterministic().readText().filter(line -> Math.random() < 0.01).writeText();
+     * }</pre>
+     *
+     * @return this builder
      */
     JobBuilder nonDeterministic();
 
-    /** Asks workers to keep what lies between tasks in memory while they have room, and not on their disks. The result is the same. */
+    /**
+     * Asks workers to keep intermediate data in memory instead of on disk, as long as they have room. This affects
+     * only speed, not the result.
+     *
+     * <pre>{@code
+     * job.inMemory().readText().flatMap(Utf8::words).count().writeText();
+     * }</pre>
+     *
+     * @return this builder
+     */
     JobBuilder inMemory();
 }

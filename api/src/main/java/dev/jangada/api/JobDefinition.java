@@ -1,27 +1,26 @@
 package dev.jangada.api;
 
 /**
- * A job. Implement it in a class with a public no-argument constructor:
+ * A job. Implement this interface in a class that has a constructor without parameters. A nested class must be
+ * static.
  *
  * <pre>{@code
  * public final class WordCount implements JobDefinition {
  *     public void define(JobBuilder job) {
- *         job.readText()
- *                 .map(TEXT, LONG, (line, out) -> {
- *                     for (Utf8 word : line.words()) out.emit(word, 1);
- *                 })
- *                 .sum()
- *                 .writeText();
+ *         job.readText().flatMap(Utf8::words).count().writeText();
  *     }
  * }
  * }</pre>
  */
 @FunctionalInterface
 public interface JobDefinition {
-
     /**
-     * Describes the job. Called in several processes, so it must describe the same job each time for the same arguments,
-     * and must not read data itself.
+     * Describes the job. This method is called by the client, by the worker that plans the job, and again for every
+     * task attempt, so functions never need to be serialized. It must describe the same job whenever it gets the same
+     * arguments. It must not read data, the clock or random numbers.
+     *
+     * @param job provides the arguments and the sources
+     * @throws JobDefinitionException if the job or its arguments are invalid
      */
     void define(JobBuilder job);
 }

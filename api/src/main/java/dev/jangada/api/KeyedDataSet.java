@@ -7,170 +7,654 @@ import dev.jangada.api.function.MergeFunction;
 import dev.jangada.api.function.Partitioner;
 import dev.jangada.api.function.ReduceFunction;
 import dev.jangada.api.function.Values;
-import dev.jangada.api.internal.codec.ExactAccumulator;
 import dev.jangada.api.type.Type;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Describes pairs of a key and a value, before and after they are grouped. Keys are compared by their encoded bytes.
+ * A distributed collection of key-value pairs, comparable to a pair RDD in Spark. A key can occur any number of
+ * times. Keys are compared and sorted by their encoded bytes; see {@link Type}.
  *
- * <p>{@link #reduce(MergeFunction)}, {@link #join} and others group, which moves the pairs between workers, while {@link #filter},
- * {@link #mapValues} and the like go on with single pairs. Pairs of one key stay in input order, but for a {@link #union}. The parameter {@code type} is left
- * out, as in {@link DataSet}.
+ * <pre>{@code
+ * record Visit(String user, String url, long millis) {}
  *
- * @param <K> the key
- * @param <V> the value
+ * KeyedDataSet<String, Visit> byUser = job.readTsv(Visit.class).keyBy(Visit::user);
+ * byUser.mapValues(Visit::millis).sum().writeText();
+ * }</pre>
+ *
+ * <p>There are three kinds of operators:
+ *
+ * <ul>
+ *   <li>{@link #filter}, {@link #mapValues}, {@link #map} and similar operators process one pair at a time.
+ *   <li>{@link #reduce(MergeFunction) reduce}, {@link #sum}, {@link #join} and similar operators group the pairs
+ *       by key, which usually needs a shuffle. The values of a key stay in input order, except that the order of
+ *       the two sides of a {@link #union} is unspecified.
+ *   <li>{@link #partitionBy}, {@link #totalOrder}, {@link #sortedBy} and {@link #combine} are <i>grouping
+ *       options</i>: they configure the grouping that follows. If no grouping follows one of the first three, the
+ *       pairs are shuffled as by {@link #sorted}.
+ * </ul>
+ *
+ * <p>The rules of {@link DataSet} apply here too. In particular, always omit the variable-arity parameter
+ * {@code type}.
+ *
+ * @param <K> the key type
+ * @param <V> the value type
  */
-@SuppressWarnings("unchecked") // arrays of T..., which nobody writes to
+@SuppressWarnings("unchecked") // The generic varargs arrays are never written to.
 public interface KeyedDataSet<K, V> {
-
-    /** Keeps the pairs for which a function says true. */
+    /**
+     * Keeps the pairs that satisfy a condition.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, Long> frequent = counts.filter((word, count) -> count >= 10);
+     * }</pre>
+     *
+     * @param condition receives a key and a value, and returns true for each pair to keep
+     * @return the pairs that satisfy the condition
+     * @throws JobDefinitionException if this data set is the result of {@link #combine}, or belongs to the body of a
+     *     loop that has ended
+     */
     KeyedDataSet<K, V> filter(BiMapFunction<? super K, ? super V, Boolean> condition);
 
-    /** Replaces each value by another one. */
+    /**
+     * Transforms the value of each pair and keeps its key.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, Long> millis = byUser.mapValues(Visit::millis);
+     * }</pre>
+     *
+     * @param <W> the new value type
+     * @param function computes the new value
+     * @param type omit this parameter
+     * @return one pair for each input pair
+     * @throws JobDefinitionException if this data set is the result of {@link #combine}, or belongs to the body of a
+     *     loop that has ended
+     */
     <W> KeyedDataSet<K, W> mapValues(MapFunction<? super V, ? extends W> function, W... type);
 
-    /** Makes a record of each pair. */
+    /**
+     * Transforms each pair into one record.
+     *
+     * <pre>{@code
+     * DataSet<String> report = counts.map((word, count) -> word + " occurs " + count + " times");
+     * }</pre>
+     *
+     * @param <R> the record type
+     * @param function computes a record from a key and a value
+     * @param type omit this parameter
+     * @return one record for each pair
+     * @throws JobDefinitionException if this data set is the result of {@link #combine}, or belongs to the body of a
+     *     loop that has ended
+     */
     <R> DataSet<R> map(BiMapFunction<? super K, ? super V, ? extends R> function, R... type);
 
-    /** Makes none, one or more records of each pair. */
+    /**
+     * Transforms each pair into any number of records.
+     *
+     * <pre>{@code
+     * DataSet<String> repeated = counts.flatMap((word, count) -> Collections.nCopies(count.intValue(), word));
+     * }</pre>
+     *
+     * @param <R> the record type
+     * @param function returns the records for a key and a value
+     * @param type omit this parameter
+     * @return all records that the function returns
+     * @throws JobDefinitionException if this data set is the result of {@link #combine}, or belongs to the body of a
+     *     loop that has ended
+     */
     <R> DataSet<R> flatMap(BiMapFunction<? super K, ? super V, ? extends Iterable<? extends R>> function, R... type);
 
-    /** The key of each pair. */
+    /**
+     * Returns the key of each pair. Duplicates are kept.
+     *
+     * <pre>{@code
+     * DataSet<String> vocabulary = counts.keys();
+     * }</pre>
+     *
+     * @return one key for each pair
+     * @throws JobDefinitionException if this data set is the result of {@link #combine}, or belongs to the body of a
+     *     loop that has ended
+     */
     DataSet<K> keys();
 
-    /** The value of each pair. */
+    /**
+     * Returns the value of each pair.
+     *
+     * <pre>{@code
+     * DataSet<Visit> firstVisits = byUser.first().values();
+     * }</pre>
+     *
+     * @return one value for each pair
+     * @throws JobDefinitionException if this data set is the result of {@link #combine}, or belongs to the body of a
+     *     loop that has ended
+     */
     DataSet<V> values();
 
-    /** Adds the pairs of another data set. Which of the two come first is not promised. */
+    /**
+     * Combines the pairs of two data sets. Duplicates are kept, and the order of the two data sets is unspecified.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, Long> totals = counts.union(job.load("totals", String.class, Long.class)).sum();
+     * }</pre>
+     *
+     * @param other a data set of the same job
+     * @return the pairs of both data sets
+     * @throws JobDefinitionException if either data set is the result of {@link #combine}
+     */
     KeyedDataSet<K, V> union(KeyedDataSet<K, V> other);
 
-    /** Chooses the partition of a key by a function of one's own instead of a hash. */
+    /**
+     * Makes the next grouping use a custom partitioner instead of the hash of the key.
+     *
+     * <pre>{@code
+     * counts.partitionBy((word, partitions) -> word.length() % partitions).sum().writeText();
+     * }</pre>
+     *
+     * @param partitioner chooses the partition of a key
+     * @return the same pairs with this grouping option
+     * @throws JobDefinitionException if this method or {@link #totalOrder} was already called for this
+     *     grouping
+     */
     KeyedDataSet<K, V> partitionBy(Partitioner<? super K> partitioner);
 
-    /** Gives each partition a range of keys, by sampling the input: the parts in turn are then sorted as a whole. */
+    /**
+     * Makes the next grouping partition by key range, so that the output parts, read in sequence, are sorted as a
+     * whole. To choose the ranges, the preceding functions are also run on a sample of the input when the step is
+     * planned.
+     *
+     * <pre>{@code
+     * counts.totalOrder().sorted().writeText();
+     * }</pre>
+     *
+     * @return the same pairs with this grouping option
+     * @throws JobDefinitionException if {@link #partitionBy} or {@code totalOrder} was already called for this
+     *     grouping
+     */
     KeyedDataSet<K, V> totalOrder();
 
-    /** Sorts the values of each key, the least first, for the grouping that follows, or to be written. */
+    /**
+     * Makes the next grouping sort the values of each key in ascending order of a sort key. Hadoop calls this a
+     * secondary sort.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, Visit> fastest = byUser.sortedBy(Visit::millis).first();
+     * }</pre>
+     *
+     * @param <C> the type of the sort key; use a record to sort by several fields
+     * @param order computes the sort key of a value
+     * @param type omit this parameter
+     * @return the same pairs with this grouping option
+     * @throws JobDefinitionException if {@code sortedBy} was already called for this grouping, or the values or sort
+     *     keys have no {@link Type}
+     */
     <C> KeyedDataSet<K, V> sortedBy(MapFunction<? super V, ? extends C> order, C... type);
 
     /**
-     * Combines the values of one key before they travel. It may run never, once or several times on any of a key's values,
-     * so it must not change what the reduce function makes of them.
+     * Adds a combiner to the next grouping, to reduce the amount of shuffled data. The combiner may run any number of
+     * times, including zero, on any subset of a key's values. It must therefore not change the result of the reduce
+     * function. Built-in aggregations such as {@link #sum} have their own combiner.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, Long> sums = counts
+     *         .combine((word, values, out) -> out.emit(total(values)))
+     *         .mapGroups((word, values) -> total(values));
+     * }</pre>
+     *
+     * @param function replaces some values of a key by fewer values
+     * @return the same pairs with this grouping option; call {@link #reduce(Type, Type, ReduceFunction) reduce},
+     *     {@link #mapGroups} or {@link #flatMapGroups} next
+     * @throws JobDefinitionException if {@code combine} was already called for this grouping
      */
     KeyedDataSet<K, V> combine(CombineFunction<K, V> function);
 
-    /** Merges the values of each key into one, in their order. Values are merged before they travel, too. */
+    /**
+     * Merges the values of each key into one value, like {@code reduceByKey} in Spark. Values are merged in order,
+     * both before and after the shuffle.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, Visit> slowest = byUser.reduce((a, b) -> a.millis() >= b.millis() ? a : b);
+     * }</pre>
+     *
+     * @param merge an associative function that merges two values
+     * @return one pair for each key
+     * @throws JobDefinitionException if the keys or values have no {@link Type}, or if {@link #combine} was called for
+     *     this grouping
+     */
     KeyedDataSet<K, V> reduce(MergeFunction<V> merge);
 
     /**
-     * Adds the values of each key: numbers, or records of numbers, whose components are added one by one. Those with a fraction are added
-     * exactly and rounded once, as {@link ExactAccumulator} does, so their order does not matter. The job fails when a sum of whole numbers, or
-     * that of some of them, leaves the range of a {@code long}.
+     * Adds the values of each key. A value is a {@code Long}, an {@code Integer}, a {@code Double}, or a record of
+     * {@code long}, {@code int} and {@code double} components, which are added separately.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, Long> totalMillis = byUser.mapValues(Visit::millis).sum();
+     * }</pre>
+     *
+     * <p>Floating-point numbers are added exactly and rounded once, so the result does not depend on their order. The
+     * job fails if an integer sum overflows. It may also fail if only a partial sum overflows a {@code long}.
+     *
+     * @return one pair for each key
+     * @throws JobDefinitionException if the values are not numbers or records of numbers, or if {@link #combine} or
+     *     {@link #sortedBy} was called for this grouping
      */
     KeyedDataSet<K, V> sum();
 
-    /** Takes the least value of each key; values must be {@link Type#LONG}. */
+    /**
+     * Finds the smallest value of each key.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, Long> fastest = byUser.mapValues(Visit::millis).min();
+     * }</pre>
+     *
+     * @return one pair for each key
+     * @throws JobDefinitionException if the values are not of {@link Type#LONG}, or if {@link #combine} or
+     *     {@link #sortedBy} was called for this grouping
+     */
     KeyedDataSet<K, Long> min();
 
-    /** Takes the greatest value of each key; values must be {@link Type#LONG}. */
+    /**
+     * Finds the largest value of each key.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, Long> slowest = byUser.mapValues(Visit::millis).max();
+     * }</pre>
+     *
+     * @return one pair for each key
+     * @throws JobDefinitionException if the values are not of {@link Type#LONG}, or if {@link #combine} or
+     *     {@link #sortedBy} was called for this grouping
+     */
     KeyedDataSet<K, Long> max();
 
-    /** Counts the pairs of each key; the values do not matter and do not travel. */
+    /**
+     * Counts the pairs of each key. The values are not shuffled.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, Long> visitsPerUser = byUser.count();
+     * }</pre>
+     *
+     * @return one pair for each key
+     * @throws JobDefinitionException if the keys have no {@link Type}, or if {@link #combine} or {@link #sortedBy} was
+     *     called for this grouping
+     */
     KeyedDataSet<K, Long> count();
 
     /**
-     * Takes the mean of the values of each key, which must be {@link Type#LONG} or {@link Type#DOUBLE}: from an exact sum, whatever
-     * their order.
+     * Computes the arithmetic mean of the values of each key. The mean is computed from an exact sum, so it does not
+     * depend on the order of the values.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, Double> meanMillis = byUser.mapValues(Visit::millis).average();
+     * }</pre>
+     *
+     * @return one pair for each key
+     * @throws JobDefinitionException if the values are not of {@link Type#LONG} or {@link Type#DOUBLE}, or if
+     *     {@link #combine} or {@link #sortedBy} was called for this grouping
      */
     KeyedDataSet<K, Double> average();
 
     /**
-     * Keeps the greatest values of each key, the greatest first, by the order of the values' encoding.
+     * Keeps the largest values of each key, in descending order. Values are compared by their encoding.
      *
-     * @param limit from 1 to 100,000; so many are held in memory
+     * <pre>{@code
+     * KeyedDataSet<String, Long> longestWaits = byUser.mapValues(Visit::millis).top(3);
+     * }</pre>
+     *
+     * @param limit the number of values to keep per key, from 1 to 100,000; they are held in memory
+     * @return at most {@code limit} pairs for each key
+     * @throws JobDefinitionException if {@code limit} is out of range, or if {@link #combine} or {@link #sortedBy} was
+     *     called for this grouping
      */
     KeyedDataSet<K, V> top(int limit);
 
-    /** Keeps the greatest values of each key by an order, and those with the lesser encoding first where they are equal in it. */
+    /**
+     * Keeps the values with the largest sort keys for each key, in descending order. Among values with equal sort
+     * keys, the value with the smaller encoding comes first.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, Visit> slowest = byUser.top(3, Visit::millis);
+     * }</pre>
+     *
+     * @param <C> the type of the sort key
+     * @param limit the number of values to keep per key, from 1 to 100,000; they are held in memory
+     * @param order computes the sort key of a value
+     * @param type omit this parameter
+     * @return at most {@code limit} pairs for each key
+     * @throws JobDefinitionException if {@code limit} is out of range, or if {@link #combine} or {@link #sortedBy} was
+     *     called for this grouping
+     */
     <C> KeyedDataSet<K, V> top(int limit, MapFunction<? super V, ? extends C> order, C... type);
 
-    /** Keeps the first pair of each key. */
+    /**
+     * Keeps the first value of each key, in input order or in the order given by {@link #sortedBy}.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, Visit> firstVisits = byUser.first();
+     * }</pre>
+     *
+     * @return one pair for each key
+     * @throws JobDefinitionException if the keys or values have no {@link Type}, or if {@link #combine} was called for
+     *     this grouping
+     */
     KeyedDataSet<K, V> first();
 
-    /** Calls a function once per key, in key order, with all values of the key: the classic reduce function. */
+    /**
+     * Calls a function once for each key, with all values of the key. This is the reduce function of classic
+     * MapReduce. Each task processes its keys in ascending order.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, Long> totals = byUser.reduce(Type.STRING, Type.LONG, (user, values, out) -> {
+     *     long total = 0;
+     *     for (Visit visit : values) {
+     *         total += visit.millis();
+     *     }
+     *     out.emit(user, total);
+     * });
+     * }</pre>
+     *
+     * @param <K2> the output key type
+     * @param <V2> the output value type
+     * @param keyType the type of the emitted keys
+     * @param valueType the type of the emitted values
+     * @param function emits any number of pairs for one key
+     * @return all pairs that the function emits
+     * @throws JobDefinitionException if the keys or values have no {@link Type}
+     */
     <K2, V2> KeyedDataSet<K2, V2> reduce(Type<K2> keyType, Type<V2> valueType, ReduceFunction<K, V, K2, V2> function);
 
-    /** Makes one value of all that a key has. */
+    /**
+     * Computes one result from all values of each key. The values are streamed, so they need not fit in memory.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, String> paths = byUser.mapGroups((user, values) -> {
+     *     StringJoiner path = new StringJoiner(" > ");
+     *     values.forEach(visit -> path.add(visit.url()));
+     *     return path.toString();
+     * });
+     * }</pre>
+     *
+     * @param <R> the result type
+     * @param function computes the result from a key and its values
+     * @param type omit this parameter
+     * @return one pair for each key
+     * @throws JobDefinitionException if the keys or values have no {@link Type}
+     */
     <R> KeyedDataSet<K, R> mapGroups(BiMapFunction<? super K, Values<V>, ? extends R> function, R... type);
 
-    /** Makes none, one or more values of all that a key has. */
+    /**
+     * Computes any number of results from all values of each key.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, String> distinctUrls = byUser.flatMapGroups((user, values) -> {
+     *     Set<String> seen = new TreeSet<>();
+     *     values.forEach(visit -> seen.add(visit.url()));
+     *     return seen;
+     * });
+     * }</pre>
+     *
+     * @param <R> the result type
+     * @param function returns the results for a key and its values
+     * @param type omit this parameter
+     * @return one pair of key and result for each result
+     * @throws JobDefinitionException if the keys or values have no {@link Type}
+     */
     <R> KeyedDataSet<K, R> flatMapGroups(
             BiMapFunction<? super K, Values<V>, ? extends Iterable<? extends R>> function, R... type);
 
-    /** Keeps every pair, sorted by key. */
+    /**
+     * Shuffles the pairs and sorts each partition by key. Call {@link #totalOrder} first to sort across partitions.
+     *
+     * <pre>{@code
+     * byUser.sorted().writeText();
+     * }</pre>
+     *
+     * @return all pairs, sorted by key within each partition
+     * @throws JobDefinitionException if the keys or values have no {@link Type}
+     */
     KeyedDataSet<K, V> sorted();
 
     /**
-     * Calls a function for each value with each that the key has in another data set; keys that only one of them has are left
-     * out. Values of the other data set are held in memory, those of one key at a time, so it is the one with fewer for each key.
-     * The job fails when they are too many.
+     * Performs an inner join by key. The function is called for each combination of a value of this data set and a
+     * value of {@code other} with the same key.
+     *
+     * <pre>{@code
+     * record User(String name, String country) {}
+     *
+     * KeyedDataSet<String, User> users = job.readTsv(User.class, "users").keyBy(User::name);
+     * KeyedDataSet<String, String> pages = byUser.join(users, (visit, user) -> user.country() + visit.url());
+     * }</pre>
+     *
+     * <p>Pass the smaller data set as {@code other}. It is the <i>build side</i>: its values are held in memory, one
+     * key at a time, and the job fails if they take more than 64 MiB for one key. The values of this data set, the
+     * <i>probe side</i>, are streamed.
+     *
+     * <p>Jangada can use a broadcast join if the build side is at most 32 MiB and the result is shuffled again. It
+     * also omits the shuffle if both sides are already partitioned and sorted by the key.
+     *
+     * @param <W> the value type of the other data set
+     * @param <R> the result type
+     * @param other the build side
+     * @param function computes a result from two matching values
+     * @param type omit this parameter
+     * @return one pair of key and result for each match
+     * @throws JobDefinitionException if the key types differ, the keys or values have no {@link Type}, or either side
+     *     has a grouping option
      */
     <W, R> KeyedDataSet<K, R> join(
             KeyedDataSet<K, W> other, BiMapFunction<? super V, ? super W, ? extends R> function, R... type);
 
-    /** Joins as {@link #join} does, and calls the function once for each value whose key the other data set lacks. */
+    /**
+     * Performs a left outer join by key. It works like {@link #join}, but a value whose key is missing from
+     * {@code other} is passed to the function once, with an empty {@code Optional}.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, String> countries =
+     *         byUser.leftJoin(users, (visit, user) -> user.map(User::country).orElse("unknown"));
+     * }</pre>
+     *
+     * @param <W> the value type of the other data set
+     * @param <R> the result type
+     * @param other the build side
+     * @param function computes a result from a value and its match, if any
+     * @param type omit this parameter
+     * @return one pair of key and result for each match and for each unmatched value of this data set
+     * @throws JobDefinitionException if the key types differ, the keys or values have no {@link Type}, or either side
+     *     has a grouping option
+     */
     <W, R> KeyedDataSet<K, R> leftJoin(
             KeyedDataSet<K, W> other, BiMapFunction<? super V, Optional<W>, ? extends R> function, R... type);
 
-    /** Joins as {@link #join} does, by a function that makes none, one or more values. */
+    /**
+     * Performs an inner join like {@link #join}, with a function that returns any number of results for each match.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, String> fromBrazil = byUser.flatJoin(
+     *         users, (visit, user) -> user.country().equals("BR") ? List.of(visit.url()) : List.<String>of());
+     * }</pre>
+     *
+     * @param <W> the value type of the other data set
+     * @param <R> the result type
+     * @param other the build side
+     * @param function returns the results for two matching values
+     * @param type omit this parameter
+     * @return one pair of key and result for each result
+     * @throws JobDefinitionException if the key types differ, the keys or values have no {@link Type}, or either side
+     *     has a grouping option
+     */
     <W, R> KeyedDataSet<K, R> flatJoin(
             KeyedDataSet<K, W> other,
             BiMapFunction<? super V, ? super W, ? extends Iterable<? extends R>> function,
             R... type);
 
-    /** Calls a function once for each key of either data set, with all values that each of them has; those of the other are held. */
+    /**
+     * Calls a function once for each key that occurs in either data set, with the values of both. Use it for full
+     * outer joins and anti-joins. The values of {@code other} are held in memory, at most 64 MiB for one key.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, Boolean> isInactive =
+     *         byUser.cogroup(users, (userVisits, accounts) -> !userVisits.iterator().hasNext());
+     * }</pre>
+     *
+     * @param <W> the value type of the other data set
+     * @param <R> the result type
+     * @param other the build side
+     * @param function receives the values of this data set and the values of {@code other}; one of the two may be
+     *     empty
+     * @param type omit this parameter
+     * @return one pair of key and result for each key
+     * @throws JobDefinitionException if the key types differ, the keys or values have no {@link Type}, or either side
+     *     has a grouping option
+     */
     <W, R> KeyedDataSet<K, R> cogroup(
             KeyedDataSet<K, W> other, BiMapFunction<Values<V>, List<W>, ? extends R> function, R... type);
 
-    /** Repeats what a function makes of the pairs, as {@link DataSet#iterate} does. */
+    /**
+     * Applies a loop body repeatedly. The rules of {@link DataSet#iterate} apply.
+     *
+     * <pre>{@code
+     * KeyedDataSet<String, Long> decayed = counts.iterate(3, (current, loop) -> current.mapValues(n -> n / 2));
+     * }</pre>
+     *
+     * @param limit the maximum number of iterations, at least 1
+     * @param body receives the input of an iteration and returns its result
+     * @return the result of the last iteration
+     * @throws JobDefinitionException if {@code limit} is less than 1, the loop is nested in another, or the body
+     *     returns its input or pairs of different types
+     */
     KeyedDataSet<K, V> iterate(int limit, BiMapFunction<KeyedDataSet<K, V>, Iteration, KeyedDataSet<K, V>> body);
 
     /**
-     * Gives all pairs to the functions that are defined after this, at most 64 MiB. Each key has one value, or the job fails. The map
-     * compares keys as a join does, by their encoding; a lookup with a key of another type throws {@link ClassCastException}.
+     * Broadcasts all pairs as a map. Functions that are defined after this call can read the map. The job fails if a
+     * key has several values, or if the pairs take more than 64 MiB.
+     *
+     * <pre>{@code
+     * Broadcast<Map<String, User>> byName = users.toMap();
+     * DataSet<Visit> registered = visits.filter(visit -> byName.get().containsKey(visit.user()));
+     * }</pre>
+     *
+     * <p>The map compares keys by their encoding, as a join does. A lookup with a key of another type throws
+     * {@link ClassCastException}.
+     *
+     * @return a broadcast variable that holds an unmodifiable map
+     * @throws JobDefinitionException if this data set is the result of {@link #combine}, or belongs to the body of a
+     *     loop that has ended
      */
     Broadcast<Map<K, V>> toMap();
 
-    /** Writes lines of key, tab, value. A line break in them fails the job, as does a tab in a key that is text. */
+    /**
+     * Writes each pair as one line of the job's output: the key, a tab and the value. The job fails if a key or value
+     * contains a line break, or if a text key or a record component contains a tab.
+     *
+     * <pre>{@code
+     * counts.writeText();
+     * }</pre>
+     *
+     * @throws JobDefinitionException if the keys or values have no text form, the job already has an output, or this
+     *     is called in a loop body
+     */
     void writeText();
 
-    /** Writes the same lines to one of several outputs, as {@link DataSet#writeText(String)} does. */
+    /**
+     * Writes the same lines as {@link #writeText()} to a named output; see {@link DataSet#writeText(String)}.
+     *
+     * <pre>{@code
+     * byUser.count().writeText("visits");
+     * byUser.mapValues(Visit::millis).sum().writeText("millis");
+     * }</pre>
+     *
+     * @param output the name of the output
+     * @throws JobDefinitionException if the keys or values have no text form, the name is in use or is not a valid
+     *     directory name, or the job already has an unnamed output
+     */
     void writeText(String output);
 
-    /** Writes the same lines, each in the output that a function names for it, as {@link DataSet#writeTextBy} does. */
+    /**
+     * Writes the same lines as {@link #writeText()}, each to the named output that a function chooses for it; see
+     * {@link DataSet#writeTextBy}.
+     *
+     * <pre>{@code
+     * counts.writeTextBy((word, count) -> count > 1000 ? "common" : "rare");
+     * }</pre>
+     *
+     * @param name computes the name of the output from a key and a value
+     * @throws JobDefinitionException if the keys or values have no text form, or the job already has an unnamed output
+     */
     void writeTextBy(BiMapFunction<? super K, ? super V, String> name);
 
-    /** Writes lines of keys only. A line break in them fails the job. */
+    /**
+     * Writes each key as one line. This is short for {@code keys().writeText()}.
+     *
+     * <pre>{@code
+     * counts.writeKeys();
+     * }</pre>
+     *
+     * @throws JobDefinitionException if the keys have no text form, the job already has an output, or this is called
+     *     in a loop body
+     */
     void writeKeys();
 
-    /** Writes lines of values only. A line break in them fails the job. */
+    /**
+     * Writes each value as one line. This is short for {@code values().writeText()}.
+     *
+     * <pre>{@code
+     * byUser.first().writeValues();
+     * }</pre>
+     *
+     * @throws JobDefinitionException if the values have no text form, the job already has an output, or this is called
+     *     in a loop body
+     */
     void writeValues();
 
-    /** Writes the bytes of the values with nothing between. */
+    /**
+     * Writes the bytes of each value without separators. This is short for {@code values().writeRaw()}.
+     *
+     * <pre>{@code
+     * job.readFixed(100).keyBy(record -> record.slice(0, 10)).totalOrder().sorted().writeRaw();
+     * }</pre>
+     *
+     * @throws JobDefinitionException if the values have no {@link Type}, the job already has an output, or this is
+     *     called in a loop body
+     */
     void writeRaw();
 
     /**
-     * Makes the pairs the objects of a named data set, in the place of those that it had, when the job succeeds. That is the job's only
-     * output. Each key has one value, or the job fails; so it does if somebody else changes the data set meanwhile.
+     * Replaces the contents of a named data set with these pairs when the job succeeds. Other jobs can read it with
+     * {@link JobBuilder#load(String, Class, Class) load}. The job fails if a key has several values, or if another job
+     * or client changes the data set in the meantime.
+     *
+     * <pre>{@code
+     * counts.save("word-counts");
+     * }</pre>
+     *
+     * @param name the name of the data set: 1 to 100 ASCII letters, digits, dots, hyphens and underscores, starting
+     *     with a letter or digit
+     * @throws JobDefinitionException if the name is invalid, the keys or values have a custom {@link Type}, the job
+     *     already has an output, or this is called in a loop body
      */
     void save(String name);
 
-    /** Adds the pairs to a named data set, as {@link #save} does; keys that it has already get the new values. */
+    /**
+     * Adds these pairs to a named data set when the job succeeds. Existing keys get the new values. Otherwise this
+     * works like {@link #save}.
+     *
+     * <pre>{@code
+     * users.append("users");
+     * }</pre>
+     *
+     * @param name the name of the data set
+     * @throws JobDefinitionException if the name is invalid, the keys or values have a custom {@link Type}, the job
+     *     already has an output, or this is called in a loop body
+     */
     void append(String name);
 
-    /** Writes nothing. */
+    /**
+     * Computes the pairs and writes nothing; see {@link DataSet#discard}.
+     *
+     * <pre>{@code
+     * counts.discard();
+     * }</pre>
+     *
+     * @throws JobDefinitionException if the job already has an output, or this is called in a loop body
+     */
     void discard();
 }

@@ -1,26 +1,35 @@
 package dev.jangada.api;
 
-import dev.jangada.api.error.JobDefinitionException;
 import java.util.Optional;
 
 /**
- * Holds small values by name that all attempts of a job see until it ends, whatever attempts and workers fail. A note is created once,
- * appears whole, and never changes. Each call goes to the storage of the job's output; if that fails, so does the attempt. Used by the
- * thread that calls the function.
+ * A key-value store that all task attempts of a job share. An entry is created atomically, never changes, and
+ * remains until the job ends, even if attempts or workers fail. Get the store from
+ * {@link JobBuilder#writeOnceStore}.
+ *
+ * <p>Each call accesses the storage of the job's output, and the attempt fails if that access fails. Use the store
+ * only in the task's thread.
  */
 public interface WriteOnceStore {
-
-    /** The most bytes that a note has. */
+    /** The maximum size of an entry in bytes: 64 MiB. */
     int MAX_BYTES = 64 << 20;
 
-    /** The content of a note; empty if nobody has created it. Any text is a name. */
+    /**
+     * Reads an entry.
+     *
+     * @param name the name of the entry, which can be any string
+     * @return the content, or empty if the entry does not exist
+     */
     Optional<byte[]> read(String name);
 
     /**
-     * Creates a note unless there is one of that name.
+     * Creates an entry unless it already exists.
      *
-     * @return what the note holds now: the given content, or that of an attempt that was faster
-     * @throws JobDefinitionException if the content has more than {@link #MAX_BYTES}
+     * @param name the name of the entry, which can be any string
+     * @param content the content
+     * @return the stored content: {@code content} if this call created the entry, otherwise the content of the
+     *     existing entry
+     * @throws JobDefinitionException if the content is larger than {@link #MAX_BYTES}
      */
     byte[] create(String name, byte[] content);
 }

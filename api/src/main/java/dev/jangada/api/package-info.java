@@ -1,13 +1,13 @@
 /**
- * What users write and submit: job definitions, types, emitters and ids.
+ * The core of the job API: define a job, read data sets, transform them and write the results.
  *
- * <p>A job is a class with a no-argument constructor that implements {@link dev.jangada.api.JobDefinition}. Its {@code
- * define} method describes the job with a {@link dev.jangada.api.JobBuilder}; the client runs it to validate, a worker to
- * plan and every worker to get the functions. Nothing here opens a file, a socket or a thread, and the module depends on
- * nothing but nullness annotations.
+ * <p>Start with {@link JobDefinition}. Its {@code define} method gets a {@link JobBuilder}, reads a
+ * {@link DataSet} from it, and applies operators. Grouping, aggregation and joins are operators of
+ * {@link KeyedDataSet}.
  *
- * <p>Invariants: record views ({@link dev.jangada.api.text.Utf8}) are valid until the next record; encoded keys compare as
- * unsigned bytes. What the engine reads of a definition is in {@link dev.jangada.api.plan}.
+ * <p>This module only describes jobs. It opens no files or sockets, and its only dependency is the JSpecify
+ * annotations. Parameters and results are never null unless they are marked {@code Nullable}. The packages under
+ * {@code dev.jangada.api.internal} are not part of the API and can change at any time.
  */
 @NullMarked
 package dev.jangada.api;

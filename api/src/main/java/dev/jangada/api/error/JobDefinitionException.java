@@ -1,16 +1,27 @@
 package dev.jangada.api.error;
 
-/** A job is not well defined; the message says in one sentence what is wrong and what to do. */
+/**
+ * Reports a mistake in a job's definition or arguments, or a record that does not match the definition. The
+ * message is shown to the user as it is, so it should say what is wrong and how to fix it.
+ */
 public final class JobDefinitionException extends RuntimeException {
-
     private static final long serialVersionUID = 1L;
 
-    /** With a sentence for the user. */
+    /**
+     * Creates an exception with a message.
+     *
+     * @param message the problem and how to fix it
+     */
     public JobDefinitionException(String message) {
         super(message);
     }
 
-    /** With a sentence for the user, and what led to it. */
+    /**
+     * Creates an exception with a message and a cause.
+     *
+     * @param message the problem and how to fix it
+     * @param cause the underlying exception
+     */
     public JobDefinitionException(String message, Throwable cause) {
         super(message, cause);
     }

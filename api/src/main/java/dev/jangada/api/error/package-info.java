@@ -1,4 +1,7 @@
-/** TODO describe this package. */
+/**
+ * The exception that reports a mistake in a job. It has its own package so that all other API packages can throw
+ * it.
+ */
 @NullMarked
 package dev.jangada.api.error;
 

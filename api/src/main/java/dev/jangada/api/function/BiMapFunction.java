@@ -1,15 +1,21 @@
 package dev.jangada.api.function;
 
 /**
- * Makes one thing of two.
+ * Computes one result from two arguments, such as a key and a value, or two joined values.
  *
- * @param <A> the first, such as a key
- * @param <B> the second, such as a value
- * @param <R> what it returns
+ * @param <A> the type of the first argument
+ * @param <B> the type of the second argument
+ * @param <R> the result type
  */
 @FunctionalInterface
 public interface BiMapFunction<A, B, R> {
-
-    /** Called once for each pair, which is valid until this returns, and as long as what it returns is used. */
+    /**
+     * Computes the result. If an argument is a view, the result may be or contain a part of that view.
+     *
+     * @param first the first argument
+     * @param second the second argument
+     * @return the result, never null
+     * @throws Exception to fail the attempt
+     */
     R map(A first, B second) throws Exception;
 }

@@ -1,15 +1,23 @@
 package dev.jangada.api.function;
 
 /**
- * Takes records from user code.
+ * Receives the records that a function or an {@link Operator} emits. Use it only in the task's thread: a call from
+ * another thread, such as a thread of a parallel stream, fails the job.
  *
- * @param <V> the record
+ * @param <V> the record type
  */
 public interface Collector<V> {
-
-    /** Puts out one record, which is copied or used up before this returns; throws in other threads than that of the function. */
+    /**
+     * Emits one record. The record is processed or copied before this method returns, so the caller may reuse it.
+     *
+     * @param record the record, never null
+     */
     void emit(V record);
 
-    /** What is known about the place of the current record; also holds the counters. */
+    /**
+     * Returns the task's context.
+     *
+     * @return the counters and the location of the current input record
+     */
     TaskContext context();
 }

@@ -1,51 +1,69 @@
 package dev.jangada.api.function;
 
 import dev.jangada.api.text.Utf8;
-import dev.jangada.api.type.Type;
 
 /**
- * Takes pairs from user code, in the thread that called the function and while the attempt goes on; it throws in others, and the
- * attempt fails. Pairs are copied before {@code emit} returns, so views may be reused. The overloads avoid
- * boxing; they need the fitting types: {@link Type#TEXT} or {@link Type#STRING} for a text key, {@link Type#LONG} for a
- * number.
+ * Receives the key-value pairs that a function emits. A pair is processed or copied before {@code emit} returns,
+ * so the caller may reuse views and buffers. The overloads with primitive parameters avoid boxing.
  *
- * @param <K> the key
- * @param <V> the value
+ * <p>Use an emitter only in the task's thread: a call from another thread, such as a thread of a parallel stream,
+ * fails the job.
+ *
+ * @param <K> the key type
+ * @param <V> the value type
  */
 public interface Emitter<K, V> {
-
-    /** Puts out a pair. */
+    /**
+     * Emits a pair.
+     *
+     * @param key the key, never null
+     * @param value the value, never null
+     */
     void emit(K key, V value);
 
     /**
-     * Puts out a text key with a number.
+     * Emits a text key with a numeric value.
      *
-     * @throws IllegalArgumentException when the declared types are others
+     * @param key the key
+     * @param value the value
+     * @throws IllegalArgumentException if the key type is not {@link dev.jangada.api.type.Type#TEXT Type.TEXT} or
+     *     {@link dev.jangada.api.type.Type#STRING Type.STRING}, or the value type is not numeric
      */
     void emit(Utf8 key, long value);
 
     /**
-     * Puts out a text key with a number.
+     * Emits a string key with a numeric value.
      *
-     * @throws IllegalArgumentException when the declared types are others
+     * @param key the key
+     * @param value the value
+     * @throws IllegalArgumentException if the key type is not {@link dev.jangada.api.type.Type#TEXT Type.TEXT} or
+     *     {@link dev.jangada.api.type.Type#STRING Type.STRING}, or the value type is not numeric
      */
     void emit(String key, long value);
 
     /**
-     * Puts out a key with a small number, such as {@code emit(key, 1)} for a value of type {@link Type#LONG} or
-     * {@link Type#DOUBLE}.
+     * Emits a key with an {@code int} value. This lets you write {@code emit(key, 1)} if the value type is
+     * {@link dev.jangada.api.type.Type#LONG Type.LONG} or {@link dev.jangada.api.type.Type#DOUBLE Type.DOUBLE}.
      *
-     * @throws IllegalArgumentException when the declared type of values is another one
+     * @param key the key, never null
+     * @param value the value
+     * @throws IllegalArgumentException if the value type is not numeric
      */
     void emit(K key, int value);
 
     /**
-     * Puts out a number for a number.
+     * Emits a numeric key with a numeric value.
      *
-     * @throws IllegalArgumentException when the declared types are others
+     * @param key the key
+     * @param value the value
+     * @throws IllegalArgumentException if the key type or the value type is not numeric
      */
     void emit(long key, long value);
 
-    /** What is known about the place of the current record; also holds the counters. */
+    /**
+     * Returns the task's context.
+     *
+     * @return the counters and the location of the current input record
+     */
     TaskContext context();
 }

@@ -1,13 +1,18 @@
 package dev.jangada.api.function;
 
 /**
- * Decides which records stay.
+ * Tests a record or value against a condition.
  *
- * @param <T> the record
+ * @param <T> the input type
  */
 @FunctionalInterface
 public interface FilterFunction<T> {
-
-    /** Whether a record stays. The record is valid until this returns. */
+    /**
+     * Tests one record.
+     *
+     * @param record the input; a view is valid until this method returns
+     * @return whether the record satisfies the condition
+     * @throws Exception to fail the attempt
+     */
     boolean test(T record) throws Exception;
 }

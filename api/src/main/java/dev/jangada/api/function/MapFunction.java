@@ -1,14 +1,19 @@
 package dev.jangada.api.function;
 
 /**
- * Makes one thing of another.
+ * Transforms each input record into one output record.
  *
- * @param <T> what it is given
- * @param <R> what it returns
+ * @param <T> the input type
+ * @param <R> the result type
  */
 @FunctionalInterface
 public interface MapFunction<T, R> {
-
-    /** Called once for each record or value, which is valid until this returns, and as long as what it returns is used. */
+    /**
+     * Transforms one record or value.
+     *
+     * @param record the input. If it is a view, the result may be or contain a part of that view
+     * @return the result, never null
+     * @throws Exception to fail the attempt
+     */
     R map(T record) throws Exception;
 }

@@ -1,16 +1,20 @@
 package dev.jangada.api.function;
 
 /**
- * Makes one value of two, such as {@code Long::sum}.
+ * Merges two values into one, as {@code Long::sum} does. The function must be associative: {@code merge(merge(a,
+ * b), c)} must equal {@code merge(a, merge(b, c))}.
  *
- * @param <V> the value
+ * @param <V> the value type
  */
 @FunctionalInterface
 public interface MergeFunction<V> {
-
     /**
-     * Merges a value with the one after it; either may be the result of earlier merges. So {@code merge(merge(a, b), c)} and
-     * {@code merge(a, merge(b, c))} have to be the same.
+     * Merges two adjacent values. Either value may be the result of an earlier merge.
+     *
+     * @param first the earlier value
+     * @param second the later value
+     * @return the merged value, never null
+     * @throws Exception to fail the attempt
      */
     V merge(V first, V second) throws Exception;
 }

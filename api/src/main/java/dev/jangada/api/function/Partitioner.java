@@ -1,16 +1,20 @@
 package dev.jangada.api.function;
 
 /**
- * Chooses the partition of a key.
+ * Assigns keys to partitions, and therefore to reduce tasks.
  *
- * @param <K> the key
+ * @param <K> the key type
  */
 @FunctionalInterface
 public interface Partitioner<K> {
-
     /**
-     * A number from 0 up to {@code partitions}. It must follow from what the key holds, in every process: the job fails when a key
-     * comes to another partition than that which it now belongs to. {@code hashCode()} of arrays and enums is of no use here.
+     * Chooses the partition of a key. The result must depend only on the arguments, and must be the same in every
+     * process. Do not use the {@code hashCode()} of an array or an enum. The reduce task calls the partitioner again,
+     * and the job fails if the results differ.
+     *
+     * @param key the key
+     * @param partitions the number of partitions
+     * @return a number from 0 to {@code partitions - 1}
      */
     int partition(K key, int partitions);
 }

@@ -1,39 +1,49 @@
 package dev.jangada.api.function;
 
-import dev.jangada.api.JobBuilder;
-
 /**
- * Gives user code the place of the current record in its input, and the user's counters. A record has the place of the input record
- * that it was made from, until it is grouped or joined.
+ * Gives user code access to the counters and to the location of the current record. Use it only in the task's
+ * thread.
+ *
+ * <p>The <i>location</i> of a record is the position of the input record from which it was derived. A record keeps
+ * its location through functions, unions and loops. It loses the location in a grouping, a join or an
+ * {@link Operator}.
  */
 public interface TaskContext {
-
     /**
-     * The name of the input file as the user knows it.
+     * Returns the input file of the current record.
      *
-     * @throws IllegalStateException after a grouping or a join, or in a generated source
+     * @return the name of the file, based on the input path as the user gave it
+     * @throws IllegalStateException if the record has no location, or comes from a generated source
      */
     String file();
 
     /**
-     * The byte offset of the record in its file; in a generated source, its number.
+     * Returns the position of the current record in its file.
      *
-     * @throws IllegalStateException after a grouping or a join
+     * @return the offset in bytes, after decompression; in a generated source, the number of the record
+     * @throws IllegalStateException if the record has no location
      */
     long offset();
 
     /**
-     * The number of the line, from 1.
+     * Returns the line number of the current record.
      *
-     * @throws IllegalStateException after a grouping or a join, or when the source is not {@link JobBuilder#readNumberedText()}
+     * @return the line number, starting at 1
+     * @throws IllegalStateException if the record has no location, or was not read with
+     *     {@link dev.jangada.api.JobBuilder#readNumberedText JobBuilder.readNumberedText}
      */
     long lineNumber();
 
     /**
-     * Adds to a counter that the job reports at its end. A job has at most 100 counters, with names of at most 100
-     * characters.
+     * Adds to a counter. The job reports the totals when it ends; each task is counted once, however many attempts it
+     * needs.
      *
-     * @throws IllegalArgumentException beyond these limits
+     * <p>A job can have 100 counters, with names of 1 to 100 characters. The names of built-in counters and names that
+     * start with {@code jangada.} are reserved. The job fails if it breaks these rules, even if it catches the
+     * exception.
+     *
+     * @param name the name of the counter
+     * @param n the amount to add, which may be negative
      */
     void count(String name, long n);
 }

@@ -1,4 +1,13 @@
-/** TODO describe this package. */
+/**
+ * The functions that a job passes to operators, and the objects through which they emit results.
+ *
+ * <p>Most functions are written as lambdas. They are never serialized, because each task attempt creates them
+ * again by calling {@link dev.jangada.api.JobDefinition#define JobDefinition.define}. A function can therefore
+ * capture any object, and it is called by one thread only. It may throw any exception, which fails the attempt. It
+ * must not return or emit null.
+ *
+ * <p>Implement {@link Operator} when you need to set up or release a resource in each task.
+ */
 @NullMarked
 package dev.jangada.api.function;
 

@@ -1,5 +1,6 @@
 package dev.jangada.engine;
 
+import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.function.TextSearch;
@@ -17,6 +18,7 @@ import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.CounterTally;
 import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.IoFailures;
+import dev.jangada.engine.task.RecordLocation;
 import dev.jangada.engine.task.SkipMode;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
@@ -83,9 +85,8 @@ public final class MapRunner {
         try (RecordReader reader = open();
                 PartOutput output = PartOutput.start(parts.format(), environment.output(), name, task.attempt())) {
             output.begin(plan.graph(), task.index());
-            TaskContext context = new LocatedTaskContext(reader, tally, latch);
             PartStage last = new PartStage(parts, output, latch, environment.cancellation());
-            readAll(reader, Pipeline.of(branch.transforms(), last, context, latch));
+            process(reader, last);
             tally.add(Counter.MAP_OUTPUT_RECORDS, last.count());
             tally.add(Counter.MAP_OUTPUT_BYTES, last.bytes());
             environment.progress().progress(1);
@@ -97,9 +98,8 @@ public final class MapRunner {
     private MapResult writeResult() throws IOException, TaskException {
         try (RecordReader reader = open();
                 StepResultWriter output = StepResultWriter.start(plan, environment, tally)) {
-            TaskContext context = new LocatedTaskContext(reader, tally, latch);
-            Pipeline.Stage last = output.stage(reader, context, latch);
-            readAll(reader, Pipeline.of(branch.transforms(), last, context, latch));
+            RecordLocation location = Pipeline.locationAfter(branch.transforms(), reader);
+            process(reader, output.stage(location, new LocatedTaskContext(location, tally, latch), latch));
             RunFile run = output.finish();
             environment.progress().progress(1);
             return new MapResult(Optional.of(run), Optional.empty(), tally.snapshot());
@@ -110,12 +110,13 @@ public final class MapRunner {
         try (RecordReader reader = open();
                 PairCollector collector =
                         PairCollectors.of(shuffle, task.partitions(), task.ranges(), environment, tally)) {
-            TaskContext context = new LocatedTaskContext(reader, tally, latch);
+            TaskContext context =
+                    new LocatedTaskContext(Pipeline.locationAfter(branch.transforms(), reader), tally, latch);
             PairEmitter emitter = PairEmitter.of(
                     PairCollectors.encoding(shuffle), collector, context, environment.cancellation(), latch);
             PairFlatMapFunction<Object, Object, Object> function =
                     branch.function().orElseThrow();
-            readAll(reader, Pipeline.of(branch.transforms(), record -> function.map(record, emitter), context, latch));
+            process(reader, record -> function.map(record, emitter));
             tally.add(Counter.MAP_OUTPUT_RECORDS, emitter.records());
             tally.add(Counter.MAP_OUTPUT_BYTES, emitter.bytes());
             RunFile run = collector.finish(environment.workDirectory().resolve("map-output.run"));
@@ -134,11 +135,20 @@ public final class MapRunner {
         return RecordSource.of(branch.source()).open(task.split(), environment, latch);
     }
 
-    private void readAll(RecordReader reader, Pipeline.Stage first) throws IOException, TaskException {
+    /** Passes all input records through the task's operators into a sink. */
+    private void process(RecordReader reader, Operator<Object, Object> sink) throws IOException, TaskException {
+        try (Pipeline pipeline = new Pipeline(branch.transforms(), latch)) {
+            readAll(reader, pipeline, pipeline.open(sink, new LocatedTaskContext(reader, tally, latch)));
+            pipeline.finish();
+        }
+    }
+
+    private void readAll(RecordReader reader, Pipeline pipeline, Operator<Object, Object> first)
+            throws IOException, TaskException {
         long total = Math.max(1, task.split().bytes());
         long records = 0;
         long skipped = 0;
-        SkipMode skipMode = environment.skipMode();
+        SkipMode skipMode = pipeline.restrict(environment.skipMode());
         boolean maySkip = skipMode.isOn();
         while (reader.next()) {
             if (maySkip && skipMode.skipsRecord(records, reader)) {
@@ -150,8 +160,9 @@ public final class MapRunner {
                 first.accept(reader.record());
             } catch (Throwable e) {
                 latch.check();
-                throw UserCodeException.atRecord(
-                        "the map function failed at", records, LocatedTaskContext.describe(reader), e);
+                String location = LocatedTaskContext.describe(reader);
+                pipeline.checkOperators(location);
+                throw UserCodeException.atRecord("the map function failed at", records, location, e);
             }
             if (latch.isSet()) {
                 latch.check(); // User code caught what stopped it.

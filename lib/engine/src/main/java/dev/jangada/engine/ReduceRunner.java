@@ -1,6 +1,8 @@
 package dev.jangada.engine;
 
+import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.Emitter;
+import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.type.Type;
@@ -39,6 +41,7 @@ import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.planner.shuffle.ShuffleSpec;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /** Runs reduce tasks. */
@@ -110,10 +113,8 @@ public final class ReduceRunner {
         try (StepResultWriter output = StepResultWriter.start(plan, environment, tally);
                 FailureLatch latch = new FailureLatch()) {
             TaskContext context = new UnlocatedTaskContext(tally, latch);
-            Pipeline.Stage first = Pipeline.of(plan.reduceTransforms(), output.stage(context, latch), context, latch);
             Reduction.ByFunction reduction = plan.reduction().orElseThrow().asFunction(spec);
-            Emitter<Object, Object> emitter = reduction.emitter(Pipeline.output(first, context, latch));
-            callFunction(reduction, sorted, emitter, latch);
+            reduceInto(output.stage(context, latch), reduction, sorted, latch);
             latch.end();
             RunFile run = output.finish();
             end();
@@ -171,20 +172,45 @@ public final class ReduceRunner {
     private void callFunction(Reduction.ByFunction reduction, RecordCursor sorted, PartOutput output)
             throws IOException, TaskException {
         try (FailureLatch latch = new FailureLatch()) {
-            callFunction(reduction, sorted, emitter(reduction, output, latch), latch);
+            if (plan.reduceTransforms().isEmpty()) {
+                callFunction(
+                        reduction, sorted, emitter(reduction, output, latch), new Pipeline(List.of(), latch), latch);
+            } else {
+                reduceInto(
+                        new PartStage((StepSink.Parts) plan.sink(), output, latch, environment.cancellation()),
+                        reduction,
+                        sorted,
+                        latch);
+            }
             latch.end();
         }
     }
 
+    /** Passes the output of the reduce function through the task's operators into a sink. */
+    private void reduceInto(
+            Operator<Object, Object> sink, Reduction.ByFunction reduction, RecordCursor sorted, FailureLatch latch)
+            throws IOException, TaskException {
+        TaskContext context = new UnlocatedTaskContext(tally, latch);
+        try (Pipeline pipeline = new Pipeline(plan.reduceTransforms(), latch)) {
+            Collector<Object> first = pipeline.collector(pipeline.open(sink, context), context);
+            callFunction(reduction, sorted, reduction.emitter(first), pipeline, latch);
+            pipeline.finish();
+        }
+    }
+
     private void callFunction(
-            Reduction.ByFunction reduction, RecordCursor sorted, Emitter<Object, Object> emitter, FailureLatch latch)
+            Reduction.ByFunction reduction,
+            RecordCursor sorted,
+            Emitter<Object, Object> emitter,
+            Pipeline pipeline,
+            FailureLatch latch)
             throws IOException, TaskException {
         GroupCursor groups = new GroupCursor(sorted, spec.secondarySort());
         TypedValues values = new TypedValues(groups, spec.valueType(), latch, environment.cancellation());
         Type.Decoder<Object> keys = TypedValues.copyingDecoder(spec.keyType());
         Object before = groups; // which equals no key
         long count = 0;
-        SkipMode skipMode = environment.skipMode();
+        SkipMode skipMode = pipeline.restrict(environment.skipMode());
         boolean maySkip = skipMode.isOn();
         HotKeyDetector hotKeys = new HotKeyDetector(spec, groups);
         while (groups.nextGroup()) {
@@ -203,6 +229,7 @@ public final class ReduceRunner {
             } catch (Throwable e) {
                 latch.check();
                 String key = KeyText.of(spec.keyType(), groups.key(), 0, groups.keyLength());
+                pipeline.checkOperators(spec.describeGroup(key));
                 long position = SkipMode.hash(groups.key(), groups.keyLength());
                 throw UserCodeException.atRecord(spec.reduceFailurePrefix(), position, spec.describeGroup(key), e);
             }
@@ -218,14 +245,10 @@ public final class ReduceRunner {
         countInput(groups, count);
     }
 
-    /** What the function emits is written, or goes on to the functions after it. */
+    /** Returns an emitter that writes the output of the reduce function directly to a part. */
     private Emitter<Object, Object> emitter(Reduction.ByFunction reduction, PartOutput output, FailureLatch latch) {
         TaskContext context = new UnlocatedTaskContext(tally, latch);
-        if (!plan.reduceTransforms().isEmpty()) {
-            PartStage last = new PartStage((StepSink.Parts) plan.sink(), output, latch, environment.cancellation());
-            Pipeline.Stage first = Pipeline.of(plan.reduceTransforms(), last, context, latch);
-            return reduction.emitter(Pipeline.output(first, context, latch));
-        }
+
         Type<Object> keyType = reduction.keyType().type();
         Type<Object> valueType = reduction.valueType().type();
         return PairEmitter.of(

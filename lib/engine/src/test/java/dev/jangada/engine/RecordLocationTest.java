@@ -138,7 +138,7 @@ class RecordLocationTest {
                     .count()
                     .writeText();
 
-            assertThatThrownBy(() -> run(runner, program)).hasMessageContaining("a key's values come from many places");
+            assertThatThrownBy(() -> run(runner, program)).hasMessageContaining("is not available after a grouping");
         }
     }
 }

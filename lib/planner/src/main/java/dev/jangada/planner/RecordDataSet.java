@@ -11,10 +11,12 @@ import dev.jangada.api.function.FilterFunction;
 import dev.jangada.api.function.FlatMapFunction;
 import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.function.MergeFunction;
+import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.type.Type;
 import dev.jangada.planner.graph.BroadcastValue;
+import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.OutputFormat;
 import dev.jangada.planner.graph.SinkNode;
@@ -26,6 +28,7 @@ import dev.jangada.planner.transform.Transform;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A data set of single records in the graph of a definition. */
 @SuppressWarnings("unchecked") // arrays of R..., which only tell their class
@@ -81,6 +84,11 @@ final class RecordDataSet<T> implements DataSet<T> {
     @Override
     public <R> DataSet<R> flatMap(Type<R> result, FlatMapFunction<? super T, R> function) {
         return then(new Transform.FlatMap(erase(function)), LazyType.of(result));
+    }
+
+    @Override
+    public <R> DataSet<R> transform(Type<R> result, Supplier<? extends Operator<? super T, R>> factory) {
+        return then(new Transform.UserDefined(erase(factory), CallSite.current().toString()), LazyType.of(result));
     }
 
     @Override

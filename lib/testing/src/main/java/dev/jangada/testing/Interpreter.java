@@ -2,6 +2,7 @@ package dev.jangada.testing;
 
 import dev.jangada.api.function.Collector;
 import dev.jangada.api.function.Emitter;
+import dev.jangada.api.function.Operator;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.internal.SchemaCodec;
 import dev.jangada.api.text.Utf8;
@@ -11,20 +12,20 @@ import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.shuffle.Aggregator;
 import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.ShuffleSpec;
-import dev.jangada.planner.transform.Transform;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 
 /**
- * Gives the graph of a program its meaning, once: a method for each kind of node puts its elements into a stage, one after the other.
- * So a record passes all functions up to the next grouping before its view ends, as in a task. What several others are made of is
- * computed once and kept, encoded.
+ * Executes a job graph once, in memory. For each data set it builds a {@link LocalPipeline} backwards to the data
+ * set's source, and then pushes the source's records through it, one simulated task at a time. As on a cluster, a
+ * record therefore passes all operators up to the next grouping before its view expires. A data set with several
+ * consumers is computed once and stored in encoded form.
  */
 final class Interpreter {
     private final ProgramGraph program;
@@ -44,14 +45,14 @@ final class Interpreter {
     }
 
     /**
-     * Holds what a run has given.
+     * The result of one run.
      *
-     * @param records the records of the output
-     * @param counters what was counted
+     * @param records the output records
+     * @param counters the totals of the user's counters
      */
     record Outcome(List<OutputRecord> records, SortedMap<String, Long> counters) {}
 
-    /** Runs a program. */
+    /** Runs the job with one variation. */
     static Outcome run(ProgramGraph program, InputReader inputs, Variation variation) {
         Interpreter interpreter = new Interpreter(program, inputs, variation);
         interpreter.computeBroadcasts(ProgramGraph.NO_LOOP);
@@ -60,31 +61,28 @@ final class Interpreter {
         return new Outcome(interpreter.written, interpreter.counters);
     }
 
-    /** Writes what is made in the body of a loop, or in none. */
+    /** Writes the outputs that are defined in the body of a loop, or outside all loops. */
     private void write(int loop) {
         for (int end : program.sinksIn(loop)) {
             SinkNode ending = program.graph().sinks().get(end);
             OutputLines output = new OutputLines(ending, written);
-            each(ending.input(), element -> {
-                Optional<Transform> naming = attempt.naming(end);
-                if (naming.isPresent()) {
-                    int caller = materialized.setCaller(Integer.MAX_VALUE);
-                    apply(naming.get(), element, output::write);
-                    materialized.setCaller(caller);
-                } else {
-                    output.write(element);
-                }
-            });
+            LocalPipeline sink = LocalPipeline.into(output::write);
+            each(
+                    ending.input(),
+                    ending.naming().isPresent()
+                            ? sink.prepend(
+                                    Integer.MAX_VALUE, task -> task.naming(end).orElseThrow())
+                            : sink);
         }
     }
 
-    /** Computes what functions ask for before it is needed, as a cluster does. */
+    /** Computes broadcast variables before any function reads them, as a cluster does. */
     private void computeBroadcasts(int loop) {
         program.broadcastSources(loop).forEach(this::all);
     }
 
-    /** Puts the elements of a data set into a stage. */
-    private void each(Node node, Stage out) {
+    /** Passes the elements of a data set through a pipeline. */
+    private void each(Node node, LocalPipeline out) {
         boolean isLoop = node instanceof Node.IterationInput || node instanceof Node.Loop;
         if (isLoop || (program.isMaterialized(node) && !(node instanceof Node.Read))) {
             decoded(all(node), program.graph().typesOf(node), Interpreter::failedAt, out);
@@ -93,21 +91,16 @@ final class Interpreter {
         }
     }
 
-    private void compute(Node node, Stage out) {
+    private void compute(Node node, LocalPipeline out) {
         if (node instanceof Node.Read read && read.source() instanceof SourceKind.Stored stored) {
             load(stored, out);
         } else if (node instanceof Node.Read read) {
             read(read, out);
         } else if (node instanceof Node.Transformed step) {
-            int number = program.graph().number(step);
-            each(step.input(), element -> {
-                int caller = materialized.setCaller(number);
-                try {
-                    apply(attempt.own(step).transform(), element, out);
-                } finally {
-                    materialized.setCaller(caller);
-                }
-            });
+            each(
+                    step.input(),
+                    out.prepend(
+                            program.graph().number(step), task -> task.own(step).transform()));
         } else if (node instanceof Node.Union union) {
             each(variation.order() ? union.second() : union.first(), out);
             each(variation.order() ? union.first() : union.second(), out);
@@ -116,33 +109,60 @@ final class Interpreter {
             group(grouping, out);
             materialized.setCaller(caller);
         } else {
-            throw new IllegalStateException("LocalRun doesn't know yet what this means: "
-                    + node.getClass().getSimpleName());
+            throw new IllegalStateException(
+                    "LocalRun does not support the node type " + node.getClass().getSimpleName());
         }
     }
 
-    /** Goes on to another task, whose functions know nothing of those before. */
+    /** Starts a new task, with new instances of all functions. */
     private void begin() {
         attempt.end();
         attempt = new LocalTask(program, counters, materialized);
     }
 
-    private void read(Node.Read read, Stage out) {
-        List<InputRecord> records = inputs.records(read);
-        for (int i = 0; i < records.size(); i++) {
-            if (variation.beginsTask(i, records.size())) {
-                begin();
+    /** Divides records among tasks, and lets {@code input} pass the record with a given index to an operator. */
+    private void runTasks(int records, LocalPipeline out, ObjIntConsumer<Operator<Object, Object>> input) {
+        int start = 0;
+        for (int end = 1; end <= records; end++) {
+            if (end == records || variation.beginsTask(end, records)) {
+                int from = start;
+                int to = end;
+                runTask(out, first -> {
+                    for (int i = from; i < to; i++) {
+                        input.accept(first, i);
+                    }
+                });
+                start = end;
             }
-            InputRecord record = records.get(i);
-            attempt.moveTo(record.place());
-            try (InputRecord.View view = record.open(variation.poisonByte())) {
-                attempt.call(out, view.value(), () -> "the map function failed at " + record.place());
-            }
+        }
+        runEmptyTaskIf(records == 0 || variation.tasks(), out);
+    }
+
+    private void runTask(LocalPipeline out, Consumer<Operator<Object, Object>> input) {
+        begin();
+        out.run(attempt, materialized, input);
+    }
+
+    /** A cluster can run a task without records, which only a user-defined operator notices. */
+    private void runEmptyTaskIf(boolean condition, LocalPipeline out) {
+        if (condition && out.hasUserOperator(attempt)) {
+            runTask(out, first -> {});
         }
     }
 
-    /** Reads a named data set. The key of an object is the name of its file. */
-    private void load(SourceKind.Stored stored, Stage out) {
+    private void read(Node.Read read, LocalPipeline out) {
+        List<InputRecord> records = inputs.records(read);
+        runTasks(records.size(), out, (first, i) -> {
+            InputRecord record = records.get(i);
+            attempt.moveTo(record.place());
+            try (InputRecord.View view = record.open(variation.poisonByte())) {
+                attempt.call(first, view.value(), () -> "the map function failed at " + record.place());
+            }
+        });
+    }
+
+    /** Reads a named data set. Functions see the key of an entry as its file name. */
+    private void load(SourceKind.Stored stored, LocalPipeline out) {
         SchemaCodec keys = SchemaCodec.of(stored.types().keyType().orElseThrow());
         List<MaterializedResults.Element> objects = new ArrayList<>();
         for (LocalShuffle.EncodedPair object : inputs.objects().of(stored)) {
@@ -162,7 +182,7 @@ final class Interpreter {
                 : "the map function failed at " + element.place();
     }
 
-    /** All elements of a data set, computed if that has not happened yet. */
+    /** Returns all elements of a data set, and materializes it on first use. */
     private List<MaterializedResults.Element> all(Node node) {
         List<MaterializedResults.Element> known = materialized.get(node);
         if (known != null) {
@@ -176,8 +196,8 @@ final class Interpreter {
             ElementTypes types = program.graph().typesOf(node);
             compute(
                     node,
-                    element -> elements.add(new MaterializedResults.Element(
-                            MaterializedResults.encode(types, element), attempt.location())));
+                    LocalPipeline.into(element -> elements.add(new MaterializedResults.Element(
+                            MaterializedResults.encode(types, element), attempt.location()))));
             all = elements;
         }
         materialized.put(node, all);
@@ -185,13 +205,13 @@ final class Interpreter {
     }
 
     private List<MaterializedResults.Element> runLoop(Node.Loop loop) {
-        // What was defined before the loop is computed before it, so that it is not counted in the first round.
+        // Compute earlier data sets first, so that their counts are not attributed to the first iteration.
         program.usedBy(loop).forEach(this::all);
         List<MaterializedResults.Element> now = all(loop.input().start());
         int caller = materialized.setCaller(Integer.MAX_VALUE);
-        LocalTask allRounds = new LocalTask(program, counters, materialized);
-        boolean goesOn = true;
-        for (int done = 0; goesOn; done++) {
+        LocalTask allIterations = new LocalTask(program, counters, materialized);
+        boolean continues = true;
+        for (int done = 0; continues; done++) {
             begin();
             materialized.begin(done, loop, program);
             materialized.put(loop.input(), now);
@@ -199,69 +219,42 @@ final class Interpreter {
             now = all(loop.result());
             write(program.graph().number(loop));
             begin();
-            goesOn = !shouldStop(loop, done + 1, allRounds) && done + 1 < loop.maxIterations();
+            continues = !shouldStop(loop, done + 1, allIterations) && done + 1 < loop.maxIterations();
         }
         materialized.end(loop, program);
         materialized.setCaller(caller);
         return now;
     }
 
-    /** Tests new conditions, as a cluster does. Conditions that have seen all earlier rounds must give the same answer. */
-    private boolean shouldStop(Node.Loop loop, int round, LocalTask allRounds) {
-        boolean isEnough = attempt.shouldStop(loop, round);
-        if (program.graph().deterministic() && allRounds.shouldStop(loop, round) != isEnough) {
+    /** Tests fresh conditions, as a cluster does, and checks that conditions reused across iterations agree. */
+    private boolean shouldStop(Node.Loop loop, int round, LocalTask allIterations) {
+        boolean stops = attempt.shouldStop(loop, round);
+        if (program.graph().deterministic() && allIterations.shouldStop(loop, round) != stops) {
             throw new LocalRunException("the condition that ends "
                     + program.graph().callSite(loop)
                     + " keeps state: after round " + round + " its answer depends on whether it was asked before. A job"
                     + " creates the condition again for each round, so it remembers nothing: compare the old and the new"
                     + " values in the body, and give until(...) a counter or a fold of the differences");
         }
-        return isEnough;
+        return stops;
     }
 
-    /** Puts kept elements into a stage; {@code failed} begins the message for a failure at an element with a number. */
+    /** Decodes stored elements into a pipeline; {@code failed} starts the error message for an element and its number. */
     private void decoded(
             List<MaterializedResults.Element> all,
             ElementTypes types,
             BiFunction<MaterializedResults.Element, Integer, String> failed,
-            Stage out) {
-        for (int i = 0; i < all.size(); i++) {
-            if (variation.beginsTask(i, all.size())) {
-                begin();
-            }
-            int number = i + 1;
+            LocalPipeline out) {
+        runTasks(all.size(), out, (first, i) -> {
             attempt.moveTo(all.get(i).place());
             attempt.call(
-                    encoded -> out.accept(MaterializedResults.decode(types, (LocalShuffle.EncodedPair) encoded)),
+                    encoded -> first.accept(MaterializedResults.decode(types, (LocalShuffle.EncodedPair) encoded)),
                     all.get(i).encoded(),
-                    () -> failed.apply(all.get(number - 1), number));
-        }
+                    () -> failed.apply(all.get(i), i + 1));
+        });
     }
 
-    private void apply(Transform step, Object element, Stage out) throws Exception {
-        if (step instanceof Transform.Filter filter) {
-            if (filter.condition().test(element)) {
-                out.accept(element);
-            }
-        } else if (step instanceof Transform.Map map) {
-            out.accept(present(map.function().map(element)));
-        } else if (step instanceof Transform.FlatMap flatMap) {
-            flatMap.function().map(element, attempt.output(out));
-        } else {
-            Transform.ToPairs toPairs = (Transform.ToPairs) step;
-            toPairs.function().map(element, toPairs.emitter(attempt.output(out)));
-        }
-    }
-
-    private static Object present(@Nullable Object result) {
-        if (result == null) {
-            throw new IllegalArgumentException(
-                    "a function returned null: leave the record out with filter or flatMap instead");
-        }
-        return result;
-    }
-
-    private void group(Node.Grouping grouping, Stage out) {
+    private void group(Node.Grouping grouping, LocalPipeline out) {
         boolean counts = grouping.reduction() instanceof Reduction.Aggregate aggregate
                 && aggregate.aggregator() == Aggregator.COUNT;
         LocalShuffle shuffle = new LocalShuffle(grouping.spec(), counts);
@@ -269,7 +262,8 @@ final class Interpreter {
             int side = i;
             each(
                     grouping.sides().get(i).pairs(),
-                    pair -> attempt.own(grouping).sides().get(side).function().map(pair, shuffle.emitter(attempt)));
+                    LocalPipeline.into(pair ->
+                            attempt.own(grouping).sides().get(side).function().map(pair, shuffle.emitter(attempt))));
         }
         if (variation.combining() && grouping.spec().combiner().isPresent()) {
             begin();
@@ -278,22 +272,28 @@ final class Interpreter {
         begin();
         var partitions =
                 shuffle.partitions(variation, attempt.own(grouping).spec().partitioning());
-        for (List<List<LocalShuffle.EncodedPair>> partition : partitions) {
-            if (variation.tasks()) {
-                begin();
-            }
-            reduce(grouping, shuffle, partition, out);
+        if (variation.tasks()) {
+            partitions.forEach(partition -> runTask(out, first -> reduce(grouping, shuffle, partition, first)));
+        } else {
+            out.run(
+                    attempt,
+                    materialized,
+                    first -> partitions.forEach(partition -> reduce(grouping, shuffle, partition, first)));
         }
+        runEmptyTaskIf(variation.tasks(), out);
     }
 
     /** Calls the reduction for each key of a partition, in key order. */
     private void reduce(
-            Node.Grouping grouping, LocalShuffle shuffle, List<List<LocalShuffle.EncodedPair>> partition, Stage out) {
+            Node.Grouping grouping,
+            LocalShuffle shuffle,
+            List<List<LocalShuffle.EncodedPair>> partition,
+            Operator<Object, Object> out) {
         ShuffleSpec stage = grouping.spec();
         Reduction.ByFunction reduction = attempt.own(grouping).reduction().asFunction(stage);
         Collector<Object> output = attempt.output(out);
         Emitter<Object, Object> emitter = reduction.emitter(output);
-        Object[] before = {partition}; // which equals no key
+        Object[] before = {partition}; // A placeholder that equals no key.
         for (List<LocalShuffle.EncodedPair> group : partition) {
             Utf8 encoded = group.get(0).key();
             attempt.call(

@@ -3,6 +3,7 @@ package dev.jangada.testing;
 import dev.jangada.api.WriteOnceStore;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.function.Collector;
+import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.planner.JobGraph;
@@ -10,6 +11,7 @@ import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.CounterNames;
 import dev.jangada.planner.graph.CountingScope;
 import dev.jangada.planner.graph.Node;
+import dev.jangada.planner.transform.TaskOperators;
 import dev.jangada.planner.transform.Throwables;
 import dev.jangada.planner.transform.Transform;
 import java.util.List;
@@ -28,6 +30,7 @@ final class LocalTask implements TaskContext {
     private final JobGraph graph;
     private final SortedMap<String, Long> counters;
     private final BroadcastValue.Context broadcastContext;
+    private final TaskOperators operators = new TaskOperators();
     private @Nullable InputLocation currentLocation;
     private volatile boolean ended;
     /** What user code must not go on after, also if it catches it. */
@@ -106,7 +109,7 @@ final class LocalTask implements TaskContext {
     }
 
     /** Calls functions with a record or a key; {@code failed} begins the sentence that says that they have failed. */
-    void call(Stage functions, Object element, Supplier<String> failed) {
+    void call(Operator<Object, Object> functions, Object element, Supplier<String> failed) {
         try {
             count(functions, element);
         } catch (Throwable e) {
@@ -115,8 +118,13 @@ final class LocalTask implements TaskContext {
             if (e instanceof LocalRunException known) {
                 throw known;
             }
-            Object what = e instanceof JobDefinitionException ? e.getMessage() : Throwables.describe(e);
-            throw new LocalRunException(failed.get() + ": " + what + (misuse == null ? "" : usedAt(misuse)), e);
+            Optional<TaskOperators.Failure> inOperator = operators.failure();
+            Throwable cause = inOperator.map(TaskOperators.Failure::cause).orElse(e);
+            String prefix = inOperator
+                    .map(each -> each.description() + (currentLocation == null ? "" : " at " + currentLocation))
+                    .orElseGet(failed);
+            Object what = cause instanceof JobDefinitionException ? cause.getMessage() : Throwables.describe(cause);
+            throw new LocalRunException(prefix + ": " + what + (misuse == null ? "" : usedAt(misuse)), cause);
         }
         IllegalStateException misuse = Utf8.takeMisuse();
         if (misuse != null) {
@@ -128,7 +136,29 @@ final class LocalTask implements TaskContext {
         check();
     }
 
-    private void count(Stage functions, Object element) throws Exception {
+    TaskOperators operators() {
+        return operators;
+    }
+
+    /** A call of user code that takes no record. */
+    @FunctionalInterface
+    interface Action {
+        void run() throws Exception;
+    }
+
+    /** Opens, finishes or closes operators, with the same checks as {@link #call}. */
+    void callOperators(Action action) {
+        call(unused -> action.run(), action, () -> "an operator failed");
+    }
+
+    /** Closes the operators after a failure, and adds any further exception to that failure. */
+    void closeOperatorsAfter(Throwable thrown) {
+        try (CountingScope unused = CountingScope.open(graph.broadcastValues(), this::add)) {
+            operators.close().filter(closing -> closing != thrown).ifPresent(thrown::addSuppressed);
+        }
+    }
+
+    private void count(Operator<Object, Object> functions, Object element) throws Exception {
         CountingScope scope = CountingScope.open(graph.broadcastValues(), this::add);
         try {
             functions.accept(element);
@@ -184,7 +214,7 @@ final class LocalTask implements TaskContext {
     }
 
     /** What functions put out, for those after them. */
-    Collector<Object> output(Stage next) {
+    Collector<Object> output(Operator<Object, Object> next) {
         return new Collector<>() {
             @Override
             public void emit(Object element) {
@@ -213,7 +243,8 @@ final class LocalTask implements TaskContext {
         checkUse();
         if (currentLocation == null) {
             throw new IllegalStateException(
-                    method + " is not known after a grouping or a join: a key's values come from many places");
+                    method
+                            + " is not available after a grouping, a join or a transform: read it earlier and keep it in the record");
         }
         return currentLocation;
     }

@@ -66,7 +66,7 @@ interface RecordAccess {
         MethodHandle make = constructor.asType(constructor.type().changeReturnType(Object.class));
         MethodHandle checkKept = lookup.findVirtual(
                 RecordField.class,
-                "checkKept",
+                "checkUnchanged",
                 MethodType.methodType(void.class, Object.class, Object.class, Object.class));
         // Takes the record and all components, and returns the record.
         MethodHandle all = MethodHandles.dropArguments(

@@ -1,4 +1,10 @@
-/** TODO describe this package. */
+/**
+ * Encodes the components of records as order-preserving bytes, and converts them to and from tab-separated
+ * columns. This package is not part of the API.
+ *
+ * <p>The encodings are stored in named data sets, so they must never change. The package does not depend on
+ * {@code dev.jangada.api.type}, which assembles its codecs.
+ */
 @NullMarked
 package dev.jangada.api.internal.codec;
 

@@ -1,12 +1,12 @@
 package dev.jangada.engine.sink;
 
+import dev.jangada.api.function.Operator;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.Type;
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.TaskException;
-import dev.jangada.engine.user.Pipeline;
 import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.transform.NamedOutputRecord;
 import dev.jangada.planner.transform.Pair;
@@ -14,7 +14,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the records or pairs that functions give to a part, as the last stage of a pipeline. Owned by one thread. */
-public final class PartStage implements Pipeline.Stage {
+public final class PartStage implements Operator<Object, Object> {
 
     private static final int CHECK_MASK = (1 << 4) - 1;
 

@@ -1,5 +1,6 @@
 package dev.jangada.engine.sink;
 
+import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.internal.ElementTypes;
@@ -18,7 +19,6 @@ import dev.jangada.engine.task.RecordLocation;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.user.PairEmitter;
-import dev.jangada.engine.user.Pipeline;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.transform.Pair;
@@ -47,10 +47,10 @@ public abstract class StepResultWriter implements Closeable {
     }
 
     /** Takes records or pairs. */
-    public abstract Pipeline.Stage stage(TaskContext context, FailureLatch latch);
+    public abstract Operator<Object, Object> stage(TaskContext context, FailureLatch latch);
 
     /** Takes records or pairs that are made from the current record of a reader. */
-    public Pipeline.Stage stage(RecordLocation place, TaskContext context, FailureLatch latch) {
+    public Operator<Object, Object> stage(RecordLocation place, TaskContext context, FailureLatch latch) {
         return stage(context, latch);
     }
 
@@ -72,7 +72,7 @@ public abstract class StepResultWriter implements Closeable {
         }
 
         @Override
-        public Pipeline.Stage stage(TaskContext context, FailureLatch latch) {
+        public Operator<Object, Object> stage(TaskContext context, FailureLatch latch) {
             PairEmitter emitter = PairEmitter.of(
                     PairCollectors.encoding(sink.shuffle()), collector, context, environment.cancellation(), latch);
             PairFlatMapFunction<Object, Object, Object> function = sink.function();
@@ -114,13 +114,13 @@ public abstract class StepResultWriter implements Closeable {
         }
 
         @Override
-        public Pipeline.Stage stage(RecordLocation place, TaskContext context, FailureLatch latch) {
+        public Operator<Object, Object> stage(RecordLocation place, TaskContext context, FailureLatch latch) {
             located = types.hasLocations() ? place : null;
             return stage(context, latch);
         }
 
         @Override
-        public Pipeline.Stage stage(TaskContext context, FailureLatch latch) {
+        public Operator<Object, Object> stage(TaskContext context, FailureLatch latch) {
             Type<Object> valueType = types.valueType();
             if (types.keyType().isEmpty()) {
                 return record -> {

@@ -1,5 +1,6 @@
 package dev.jangada.engine.split;
 
+import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.api.function.TaskContext;
 import dev.jangada.engine.collect.PairCollectors;
@@ -42,8 +43,10 @@ public final class MapSampler {
             throws IOException, TaskException {
         MapBranch branch = plan.branches().get(probe.source());
         try (FailureLatch latch = new FailureLatch();
-                RecordReader reader = RecordSource.of(branch.source()).open(probe, environment, latch)) {
-            TaskContext context = new LocatedTaskContext(reader, tally, latch);
+                RecordReader reader = RecordSource.of(branch.source()).open(probe, environment, latch);
+                Pipeline pipeline = new Pipeline(branch.transforms(), latch)) {
+            TaskContext context =
+                    new LocatedTaskContext(Pipeline.locationAfter(branch.transforms(), reader), tally, latch);
             LimitingConsumer consumer = new LimitingConsumer(pairs);
             PairEmitter emitter = PairEmitter.of(
                     PairCollectors.encoding(plan.shuffle().orElseThrow()),
@@ -53,25 +56,28 @@ public final class MapSampler {
                     latch);
             PairFlatMapFunction<Object, Object, Object> function =
                     branch.function().orElseThrow();
-            Pipeline.Stage first =
-                    Pipeline.of(branch.transforms(), record -> function.map(record, emitter), context, latch);
+            Operator<Object, Object> first = pipeline.open(
+                    record -> function.map(record, emitter), new LocatedTaskContext(reader, tally, latch));
             while (consumer.taken < SourceInput.PAIRS_PER_PROBE
                     && reader.bytesRead() < SourceInput.BYTES_PER_PROBE
                     && reader.next()) {
-                accept(reader, first, latch);
+                accept(reader, pipeline, first, latch);
             }
+            pipeline.finish();
             latch.end();
             return reader.bytesRead();
         }
     }
 
-    private static void accept(RecordReader reader, Pipeline.Stage first, FailureLatch latch)
+    private static void accept(
+            RecordReader reader, Pipeline pipeline, Operator<Object, Object> first, FailureLatch latch)
             throws IOException, TaskException {
         try {
             first.accept(reader.record());
         } catch (Exception | StackOverflowError | LinkageError e) {
             // A sample does without it; the map task that meets it fails as it should, or skips it.
             latch.check();
+            pipeline.checkOperators(LocatedTaskContext.describe(reader));
         } catch (Throwable e) {
             latch.check();
             throw UserCodeException.of("the map function failed at " + LocatedTaskContext.describe(reader), e);

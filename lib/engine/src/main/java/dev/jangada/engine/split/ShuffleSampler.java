@@ -8,6 +8,7 @@ import dev.jangada.engine.user.KeyText;
 import dev.jangada.engine.user.PairEmitter;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.shuffle.ShuffleSpec;
+import dev.jangada.planner.transform.Transform;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -42,6 +43,9 @@ final class ShuffleSampler implements PairEmitter.PairConsumer {
                 plan.shuffle().filter(each -> !each.combinesOnMapSide()).isPresent();
         if (!isSentAsItIs || !plan.mergedSteps().isEmpty() || !plan.deterministic()) {
             return Optional.empty();
+        }
+        if (plan.branches().stream().anyMatch(branch -> Transform.anyUserDefined(branch.transforms()))) {
+            return Optional.empty(); // A preview must not trigger the side effects of an operator.
         }
         long start = System.nanoTime();
         ShuffleSampler pairs = new ShuffleSampler(plan.shuffle().get().spec());

@@ -6,6 +6,29 @@ import org.jspecify.annotations.Nullable;
 /** Locates the current input record; implemented by readers. */
 public interface RecordLocation {
 
+    /** The location of a record that has none. */
+    RecordLocation NONE = new RecordLocation() {
+        @Override
+        public boolean hasLocation() {
+            return false;
+        }
+
+        @Override
+        public @Nullable String fileOrNull() {
+            return null;
+        }
+
+        @Override
+        public long offset() {
+            return 0;
+        }
+
+        @Override
+        public long lineNumber() {
+            return 0;
+        }
+    };
+
     /** Whether the record has a location in an input. The result of a grouping or a join has none. */
     default boolean hasLocation() {
         return true;

@@ -1,76 +1,133 @@
 package dev.jangada.engine.user;
 
 import dev.jangada.api.function.Collector;
-import dev.jangada.api.function.Emitter;
-import dev.jangada.api.function.FlatMapFunction;
+import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.TaskContext;
 import dev.jangada.engine.task.FailureLatch;
+import dev.jangada.engine.task.RecordLocation;
+import dev.jangada.engine.task.SkipMode;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.engine.task.UserCodeException;
+import dev.jangada.planner.transform.TaskOperators;
 import dev.jangada.planner.transform.Transform;
+import java.io.IOException;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
-/** The steps between functions, each calling the next: before the shuffle or the output of a map task, and after a reduce. */
-public final class Pipeline {
+/**
+ * The chain of operators in one task attempt. In a map task it leads from the input to the shuffle or the output;
+ * in a reduce task it follows the reduce function. Owned by the task's thread.
+ *
+ * <p>Call {@link #open}, pass each record to the operator that it returns, and call {@link #finish} before the
+ * output is committed. Use try-with-resources, so that the operators are also closed after a failure.
+ */
+public final class Pipeline implements AutoCloseable {
+    private final List<Transform> transforms;
+    private final FailureLatch latch;
+    private final TaskOperators operators = new TaskOperators();
 
-    private Pipeline() {}
-
-    /** Takes records. */
-    @FunctionalInterface
-    public interface Stage {
-        void accept(Object record) throws Exception;
+    /** Creates a pipeline without running user code. */
+    public Pipeline(List<Transform> transforms, FailureLatch latch) {
+        this.transforms = transforms;
+        this.latch = latch;
     }
 
-    /** The first stage of steps that end in a last stage. */
-    public static Stage of(List<Transform> steps, Stage last, TaskContext context, FailureLatch latch) {
-        int located = stepsWithLocation(steps);
-        Stage next = last;
-        for (int i = steps.size() - 1; i >= 0; i--) {
-            next = before(steps.get(i), next, i < located ? context : new UnlocatedTaskContext(context), latch);
+    /** Returns the location of the records that leave a chain of transforms. */
+    public static RecordLocation locationAfter(List<Transform> transforms, RecordLocation input) {
+        return transforms.stream().allMatch(Transform::keepsLocation) ? input : RecordLocation.NONE;
+    }
+
+    /**
+     * Creates and opens the operators.
+     *
+     * @param sink receives the output of the last transform; it is not opened, finished or closed
+     * @param context the context of the input records
+     * @return the first operator
+     */
+    public Operator<Object, Object> open(Operator<Object, Object> sink, TaskContext context)
+            throws IOException, TaskException {
+        int lastLocated =
+                (int) transforms.stream().takeWhile(Transform::keepsLocation).count();
+        TaskContext unlocated = new UnlocatedTaskContext(context);
+        Operator<Object, Object> next = sink;
+        for (int i = transforms.size() - 1; i >= 0; i--) {
+            TaskContext own = i <= lastLocated ? context : unlocated;
+            Operator<Object, Object> operator = operators.create(transforms.get(i), next);
+            try {
+                operators.open(operator, own, collector(next, own));
+            } catch (Throwable e) {
+                throw failure(e);
+            }
+            next = operator;
         }
+        latch.check();
         return next;
     }
 
-    /** Returns the number of steps before the first join. */
-    private static int stepsWithLocation(List<Transform> steps) {
-        return (int) steps.stream()
-                .takeWhile(step ->
-                        !(step instanceof Transform.FlatMap flatMap && flatMap.function() instanceof Transform.Joining))
-                .count();
+    /** Returns a collector for user code that passes records to an operator. */
+    public Collector<Object> collector(Operator<Object, Object> next, TaskContext context) {
+        return new GuardedCollector(next, context, latch);
     }
 
-    /** Takes records for a stage. */
-    public static Collector<Object> output(Stage stage, TaskContext context, FailureLatch latch) {
-        return new StageOutput(stage, context, latch);
+    /**
+     * Returns the skip mode for a task with this pipeline. The listener lets a worker attribute a crash of the JVM to
+     * the current record. It is removed if a user-defined operator could have crashed on a buffered record.
+     */
+    public SkipMode restrict(SkipMode skipMode) {
+        return Transform.anyUserDefined(transforms)
+                ? new SkipMode(skipMode.positions(), SkipMode.Listener.NONE)
+                : skipMode;
     }
 
-    private static Stage before(Transform step, Stage next, TaskContext context, FailureLatch latch) {
-        if (step instanceof Transform.Filter filter) {
-            return record -> {
-                if (filter.condition().test(record)) {
-                    next.accept(record);
-                }
-            };
-        } else if (step instanceof Transform.Map map) {
-            return record -> next.accept(present(map.function().map(record)));
+    /**
+     * Throws if a user-defined operator, or a function after it, has failed. Call this before attributing a failure to
+     * the current record, because the operator may have failed on a record that it buffered earlier.
+     *
+     * @param current describes the current record or key
+     */
+    public void checkOperators(String current) throws UserCodeException {
+        Optional<TaskOperators.Failure> failure = operators.failure();
+        if (failure.isPresent()) {
+            throw UserCodeException.of(
+                    failure.get().description() + " at " + current,
+                    failure.get().cause());
         }
-        Collector<Object> output = new StageOutput(next, context, latch);
-        if (step instanceof Transform.ToPairs toPairs) {
-            Emitter<Object, Object> emitter = toPairs.emitter(output);
-            return record -> toPairs.function().map(record, emitter);
-        }
-        FlatMapFunction<Object, Object> function = ((Transform.FlatMap) step).function();
-        return record -> function.map(record, output);
     }
 
-    private static Object present(@Nullable Object result) {
-        if (result == null) {
-            throw new IllegalArgumentException(
-                    "a function returned null: leave the record out with filter or flatMap instead");
+    /** Finishes and closes the operators after the last record. */
+    public void finish() throws IOException, TaskException {
+        latch.check();
+        try {
+            operators.finish();
+        } catch (Throwable e) {
+            throw failure(e);
         }
-        return result;
+        Optional<Throwable> closing = operators.close();
+        if (closing.isPresent()) {
+            throw failure(closing.get());
+        }
+        latch.check();
     }
 
-    private record StageOutput(Stage next, TaskContext context, FailureLatch latch) implements Collector<Object> {
+    private UserCodeException failure(Throwable thrown) throws IOException, TaskException {
+        latch.check();
+        return operators
+                .failure()
+                .map(failure -> UserCodeException.of(failure.description(), failure.cause()))
+                .orElseGet(() -> UserCodeException.of("an operator failed", thrown));
+    }
+
+    /** Closes the operators, unless {@link #finish} has done so. */
+    @Override
+    public void close() throws UserCodeException {
+        Optional<Throwable> closing = operators.close();
+        if (closing.isPresent()) {
+            throw UserCodeException.of("an operator failed during close()", closing.get());
+        }
+    }
+
+    private record GuardedCollector(Operator<Object, Object> next, TaskContext context, FailureLatch latch)
+            implements Collector<Object> {
         @Override
         public void emit(Object record) {
             latch.checkThread();
@@ -82,7 +139,7 @@ public final class Pipeline {
         }
     }
 
-    /** Lets a checked exception of a later function pass through an earlier one, which cannot declare it. */
+    /** Lets a checked exception of a later function pass through {@code emit}, which cannot declare it. */
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     private static <E extends Exception> E unchecked(Exception e) throws E {
         throw (E) e;

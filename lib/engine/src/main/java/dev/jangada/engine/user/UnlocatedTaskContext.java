@@ -42,6 +42,7 @@ public final class UnlocatedTaskContext implements TaskContext {
 
     static IllegalStateException noLocation(String method) {
         return new IllegalStateException(
-                method + " is not known after a grouping or a join: a key's values come from many places");
+                method
+                        + " is not available after a grouping, a join or a transform: read it earlier and keep it in the record");
     }
 }

@@ -57,7 +57,10 @@ public final class LocationAnalysis {
         if (node instanceof Node.IterationInput input) {
             return List.of(input.start(), iterationResults.getOrDefault(input, input.start()));
         }
-        return node instanceof Node.Grouping ? List.of() : node.inputs();
+        boolean dropsLocations = node instanceof Node.Grouping
+                || (node instanceof Node.Transformed transformed
+                        && !transformed.transform().keepsLocation());
+        return dropsLocations ? List.of() : node.inputs();
     }
 
     private static Set<Node> reachable(List<Node> from, IdentityHashMap<Node, List<Node>> edges) {
