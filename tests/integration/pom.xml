@@ -180,6 +180,11 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <!-- SampleProjectIT runs the same Maven, and reads plugins from the same repository. -->
+          <systemPropertyVariables>
+            <maven.home>${maven.home}</maven.home>
+            <test.maven.repository>${settings.localRepository}</test.maven.repository>
+          </systemPropertyVariables>
           <environmentVariables>
             <HADOOP_HOME>${hadoop.home}</HADOOP_HOME>
           </environmentVariables>

@@ -199,14 +199,16 @@ final class PathChecks {
             byError.computeIfAbsent(error, first -> new ArrayList<>()).add(worker);
         }
         return byError.entrySet().stream()
-                .map(each -> each.getKey().isEmpty()
-                        ? Finding.ok(
-                                Check.PATHS, names(each.getValue()) + " can list " + place + ". Writing was not tried.")
-                        : Finding.failure(
-                                Check.PATHS,
-                                names(each.getValue()) + " could not list " + place + ": " + each.getKey(),
-                                "Check the address, the credentials and the permissions of the storage in the"
-                                        + " environment of these workers; see docs/operations.md."))
+                .map(
+                        each -> each.getKey().isEmpty()
+                                ? Finding.ok(
+                                        Check.PATHS,
+                                        names(each.getValue()) + " can list " + place + ". Writing was not tried.")
+                                : Finding.failure(
+                                        Check.PATHS,
+                                        names(each.getValue()) + " could not list " + place + ": " + each.getKey(),
+                                        "Check the address, the credentials and the permissions of the storage in the"
+                                                + " environment of these workers; see docs/guides/s3.md or docs/guides/hdfs.md."))
                 .toList();
     }
 

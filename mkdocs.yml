@@ -1,0 +1,130 @@
+# The documentation site. .ci/docs builds it; "mkdocs serve" previews it.
+site_name: Jangada
+site_description: A batch processing engine for Java with a replicated coordinator
+site_dir: target/site
+# Lets a reader browse the site from the file system, without a web server.
+use_directory_urls: false
+
+theme:
+  name: material
+  # Use the system's fonts, so that pages load none from other sites.
+  font: false
+  features:
+    - navigation.tabs
+    - navigation.top
+    - search.highlight
+  palette:
+    - media: "(prefers-color-scheme: light)"
+      scheme: default
+      primary: teal
+      toggle:
+        icon: material/weather-night
+        name: Switch to dark mode
+    - media: "(prefers-color-scheme: dark)"
+      scheme: slate
+      primary: teal
+      toggle:
+        icon: material/weather-sunny
+        name: Switch to light mode
+
+markdown_extensions:
+  - tables
+  - toc:
+      permalink: true
+  - pymdownx.highlight
+  - pymdownx.superfences:
+      custom_fences:
+        - name: mermaid
+          class: mermaid
+          format: !!python/name:pymdownx.superfences.fence_code_format
+
+nav:
+  - Home: index.md
+  - Tutorials:
+      - tutorials/first-job.md
+      - tutorials/joins-and-iteration.md
+      - tutorials/failover.md
+      - tutorials/first-cluster.md
+  - Guides:
+      - Writing jobs:
+          - guides/write-a-job.md
+          - guides/test-a-job.md
+          - guides/submit-a-job.md
+          - guides/joins.md
+          - guides/iteration.md
+      - Solving problems:
+          - guides/slow-jobs.md
+          - guides/skew.md
+          - guides/bad-records.md
+          - guides/chaos-testing.md
+      - Storage:
+          - guides/s3.md
+          - guides/hdfs.md
+          - guides/data-sets.md
+      - Extending Jangada:
+          - guides/add-an-operator.md
+          - guides/add-a-format.md
+          - guides/add-a-type.md
+          - guides/add-a-storage.md
+      - Coming from elsewhere:
+          - guides/from-spark.md
+          - guides/from-hadoop.md
+          - guides/course.md
+  - Operations:
+      - operations/deployment.md
+      - operations/processes.md
+      - security.md
+      - operations/monitoring.md
+      - operations/console.md
+      - Routines:
+          - Overview: operations/routines/README.md
+          - operations/routines/renew.md
+          - operations/routines/upgrade.md
+          - operations/routines/replace-a-master.md
+          - operations/routines/backup.md
+      - operations/troubleshooting.md
+      - operations/recovery.md
+  - Concepts:
+      - architecture.md
+      - concepts/execution-model.md
+      - concepts/fault-tolerance.md
+      - performance.md
+      - concepts/glossary.md
+  - Reference:
+      - reference/operators.md
+      - reference/types.md
+      - reference/inputs-and-outputs.md
+      - Formats:
+          - reference/formats/text.md
+          - reference/formats/tsv.md
+          - reference/formats/fixed-length.md
+          - reference/formats/whole-files.md
+          - reference/formats/compression.md
+      - reference/counters.md
+      - reference/built-in-jobs.md
+      - reference/cli.md
+      - reference/exit-codes.md
+      - reference/settings.md
+      - reference/metrics.md
+      - reference/limits.md
+      - reference/javadoc.md
+  - Internals:
+      - internals/core.md
+      - internals/states.md
+      - internals/master.md
+      - internals/worker.md
+      - internals/planner.md
+      - internals/engine.md
+      - internals/simulator.md
+      - internals/verification.md
+      - Storage and wire formats:
+          - internals/formats/log.md
+          - internals/formats/snapshot.md
+          - internals/formats/artifacts.md
+          - internals/formats/run-file.md
+          - internals/formats/data-port.md
+          - internals/formats/checkpoint.md
+          - internals/formats/output.md
+          - internals/formats/output-s3.md
+          - internals/formats/data-set.md
+      - decisions/README.md

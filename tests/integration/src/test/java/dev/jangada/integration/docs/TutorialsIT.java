@@ -1,0 +1,50 @@
+package dev.jangada.integration.docs;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the commands and programs of the tutorials, and compares their output with the pages. */
+class TutorialsIT {
+    private static final String FIRST_JOB = "docs/tutorials/first-job.md";
+
+    @TempDir
+    private Path directory;
+
+    /** The tutorials create a directory next to the clone, so they start in a temporary directory that looks like one. */
+    @BeforeEach
+    void linkClone() throws IOException {
+        Files.createDirectory(clonePath());
+        for (String name : List.of("bin", "cli")) {
+            Files.createSymbolicLink(clonePath().resolve(name), CodeBlock.PROJECT.resolve(name));
+        }
+    }
+
+    @Test
+    void jobTutorialsPrintTheOutputThatTheyShow() throws Exception {
+        new PageScript()
+                .follow(FIRST_JOB)
+                .follow("docs/tutorials/joins-and-iteration.md")
+                .run(clonePath(), Map.of());
+    }
+
+    @Test
+    @Tag("nightly")
+    void failoverTutorialEndsWithIdenticalOutputs() throws Exception {
+        new PageScript()
+                .follow(FIRST_JOB)
+                .add("trap 'jangada cluster stop --dir cluster || true' EXIT")
+                .follow("docs/tutorials/failover.md")
+                .run(clonePath(), Map.of());
+    }
+
+    private Path clonePath() {
+        return directory.resolve("clone");
+    }
+}
