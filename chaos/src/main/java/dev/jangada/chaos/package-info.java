@@ -1,4 +1,7 @@
-/** Faults, simulator, live driver and checkers. Nothing depends on this package. */
+/**
+ * Fault injection for real clusters: the {@code jangada chaos} command, a JUnit extension and a multi-host test bed. No
+ * production code depends on this module.
+ */
 @NullMarked
 package dev.jangada.chaos;
 

@@ -11,7 +11,7 @@ import java.lang.management.ThreadMXBean;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Runs many schedules, one seed after the other, until one fails. */
+/** Runs many schedules and accumulates their statistics and coverage. Not thread-safe. */
 public final class Campaign {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
@@ -25,21 +25,27 @@ public final class Campaign {
     private long traces;
     private long cpuNanos;
 
-    /** @param repeatEvery one schedule in so many is run twice, the second time looked at more closely; both runs must
-     *     have the same trace */
+    /**
+     * Creates a campaign.
+     *
+     * @param repeatEvery one in this many schedules is run a second time with thorough checks, and both runs must have
+     *     the same trace; 0 disables this
+     */
     public Campaign(int repeatEvery) {
         this.repeatEvery = repeatEvery;
     }
 
     /**
-     * A schedule that failed.
+     * A schedule that violated a check.
      *
      * @param schedule the schedule
-     * @param violation what does not hold
+     * @param violation the first violation
      */
     public record Failure(Schedule schedule, Violation violation) {}
 
-    /** Runs the schedules of {@code count} seeds from {@code first} on; returns the first failure. */
+    /**
+     * Runs the schedules of {@code count} consecutive seeds, starting at {@code first}, and stops at the first failure.
+     */
     public Optional<Failure> run(long first, long count, Schedule.Mode mode) {
         for (long seed = first; seed < first + count; seed++) {
             Optional<Failure> failure = run(ScheduleGenerator.generate(seed, mode));
@@ -50,7 +56,7 @@ public final class Campaign {
         return Optional.empty();
     }
 
-    /** Runs one schedule. */
+    /** Runs one schedule and returns its failure, if any. */
     public Optional<Failure> run(Schedule schedule) {
         long begin = System.nanoTime();
         long cpuBegin = THREADS.getCurrentThreadCpuTime();
@@ -75,17 +81,17 @@ public final class Campaign {
         return violation.map(found -> new Failure(schedule, found));
     }
 
-    /** What was reached in all runs together. */
+    /** Returns the coverage of all runs so far. */
     public Coverage.Counts coverage() {
         return coverage;
     }
 
-    /** How many schedules were run. */
+    /** Returns the number of schedules run. */
     public long runs() {
         return runs;
     }
 
-    /** Prints what was done. */
+    /** Prints the statistics and the coverage counts. */
     public void report(Consumer<String> line) {
         double seconds = nanos / 1e9;
         line.accept(String.format(

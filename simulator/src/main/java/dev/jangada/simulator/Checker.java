@@ -31,7 +31,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Holds everything that happens against what must hold. Each entry is looked at on every replica that applies it. */
+/**
+ * Checks the safety properties of a simulation. Masters and the storage call it on every election, log entry, snapshot
+ * restore and publication.
+ */
 final class Checker {
     private static final int STRIDE = 4;
 
@@ -51,7 +54,7 @@ final class Checker {
         this.operators = new JournalAndUsageChecker(sim);
     }
 
-    /** The log format of the latest entry. */
+    /** Returns the log format of the latest entry. */
     int format() {
         return format;
     }
@@ -60,7 +63,7 @@ final class Checker {
         return shadow;
     }
 
-    /** How many entries are known to be committed. */
+    /** Returns the number of entries that are known to be committed. */
     long committed() {
         return log.size();
     }
@@ -87,13 +90,15 @@ final class Checker {
         sim.cover(Coverage.UNCOMMITTED_SUFFIX_LOST);
     }
 
-    /** An entry of the library was passed. */
+    /** Checks a replica after it has applied one of Raft's own no-op entries. */
     void passed(SimMaster master, RaftEntry entry) {
         boolean isFirst = isFirst(entry);
         compare(master, entry.index(), isFirst);
     }
 
-    /** Whether this replica is the first to apply the entry; all must apply the same. */
+    /**
+     * Returns whether this replica is the first to apply the entry, and checks that all replicas apply the same entry.
+     */
     private boolean isFirst(RaftEntry entry) {
         int at = (int) entry.index() - 1;
         if (at == log.size()) {
@@ -105,7 +110,7 @@ final class Checker {
         return false;
     }
 
-    /** A replica applied an entry of the product. */
+    /** Checks a replica after it has applied an entry with commands. */
     void applied(SimMaster master, RaftEntry entry, AppliedCore.Outcome outcome) {
         boolean isFirst = isFirst(entry);
         if (isFirst) {
@@ -144,8 +149,8 @@ final class Checker {
     }
 
     /**
-     * Whether a replica that is not the first to apply an entry is looked at as closely as the first. What differs stays
-     * different, so a few entries later is soon enough; thorough runs look at every entry.
+     * Returns whether to check a replica that is not the first to apply an entry. Divergence persists, so checking
+     * every few entries is enough. Thorough runs check every entry.
      */
     private boolean isInspected(long index) {
         return sim.isThorough() || index % STRIDE == 0;
@@ -164,7 +169,7 @@ final class Checker {
         }
     }
 
-    /** A master took its state from a snapshot. */
+    /** Checks a master that has restored its state from a snapshot. */
     void restored(SimMaster master, long index) {
         wasRestored = true;
         long hash = master.core().digest().hash();
@@ -174,7 +179,7 @@ final class Checker {
                 master.id() + " has another state than it had when it wrote down the snapshot at " + index);
     }
 
-    /** A job has reached its last state. */
+    /** Checks a job that has reached a final state. */
     void ended(JobId id, ShadowState.ShadowJob account) {
         SimJobPlan plan = account.plan();
         switch (account.state()) {
@@ -206,7 +211,7 @@ final class Checker {
                 id + " did not succeed, and has an output");
     }
 
-    /** A PLAN attempt makes the place for a job's output, which may have been cleaned up already. */
+    /** Checks that a PLAN attempt does not create a staging directory after the job's cleanup. */
     void prepared(String job, WorkerToken planner, boolean isCleaned) {
         WorkerRef worker = new WorkerRef(new WorkerId(planner.getWorker()), planner.getEpoch());
         ShadowState.require(
@@ -215,7 +220,7 @@ final class Checker {
                 worker + " makes the staging directory of " + job + " after that was cleaned up");
     }
 
-    /** An output is about to be made visible. */
+    /** Checks an output just before it becomes visible. */
     void published(String job, String output, List<Winner> winners, Published now) {
         JobId id = new JobId(job);
         ShadowState.ShadowJob account = shadow.job(id);
@@ -271,7 +276,7 @@ final class Checker {
                 plan.name() + " (" + plan.kind() + ") published " + records + " and not " + right);
     }
 
-    /** The end of a run: looks at all that only then must hold. */
+    /** Runs the checks that apply only at the end of a run. */
     void finish(boolean mustHaveEnded) {
         if (log.isEmpty()) {
             return;
@@ -300,7 +305,7 @@ final class Checker {
         }
     }
 
-    /** Whether all masters have the latest log format, and a name for the life of the cluster. */
+    /** Returns whether all masters use the latest log format and the cluster's incarnation has a name. */
     boolean isFormatAgreed() {
         return sim.masters().stream()
                 .filter(master -> !master.isPermanentlyDown())
@@ -325,7 +330,9 @@ final class Checker {
         }
     }
 
-    /** What a worker still has although every job has ended; empty if nothing. */
+    /**
+     * Describes an attempt or output that a worker still holds, or returns empty. Call it after all jobs have ended.
+     */
     Optional<String> leak() {
         for (SimWorker worker : sim.workers()) {
             SimSession session = worker.session();
@@ -342,10 +349,10 @@ final class Checker {
         return Optional.empty();
     }
 
-    /** Applies the whole log to an empty core. */
+    /** Replays the whole log on an empty core and compares the hash. */
     private void replay() {
         if (!wasRestored) {
-            return; // replicas that began with the first entry have been compared at every entry
+            return; // Without snapshots, every replica has already replayed the whole log.
         }
         AppliedCore fresh = new AppliedCore(Simulation.CLUSTER);
         for (RaftEntry entry : log) {

@@ -22,15 +22,18 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Records for the {@link ShadowState} when jobs write checkpoints, which files these have, and how far jobs go back. */
+/**
+ * Checks that jobs write checkpoints on time, that the files stay complete, and that rollbacks return to the latest
+ * checkpoint. The {@link ShadowState} passes it every event.
+ */
 final class CheckpointChecker {
 
     private final Simulation sim;
 
-    /** By the job that was submitted, as long as it has steps to take. */
+    /** Keyed by the submitted job, while it has steps to run. */
     private final Map<JobId, JobCheckpoints> jobs = new LinkedHashMap<>();
 
-    /** How many parts the result of each step has. */
+    /** The number of parts in each step's result. */
     private final Map<JobId, Integer> parts = new HashMap<>();
 
     CheckpointChecker(Simulation sim) {
@@ -42,7 +45,7 @@ final class CheckpointChecker {
         private final Set<String> files = new HashSet<>();
         private @Nullable Step live;
 
-        /** The step that has written the latest checkpoint. */
+        /** The step that wrote the latest checkpoint. */
         private @Nullable Step writer;
 
         private long atRiskSince;
@@ -54,7 +57,7 @@ final class CheckpointChecker {
         }
     }
 
-    /** Takes in an event that happened at a time of the log. */
+    /** Processes an event with its log time. */
     void onEvent(Event event, long millis) {
         if (event instanceof Event.JobSubmitted job) {
             jobs.put(
@@ -163,7 +166,7 @@ final class CheckpointChecker {
         }
     }
 
-    /** All files are there to which a job may go back. */
+    /** Checks that all files of each job's latest checkpoint exist. */
     void checkFiles() {
         jobs.forEach((job, checkpoints) -> {
             Set<String> there = sim.storage().checkpoints().names(job.value());

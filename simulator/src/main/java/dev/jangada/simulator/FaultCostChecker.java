@@ -8,10 +8,11 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Checks what faults cost: a worker is fenced, and its finished tasks run again, only if a fault has touched it.
+ * Checks the cost of faults: a worker is fenced, or its finished tasks are rerun, only if a fault has touched that
+ * worker.
  *
- * <p>A fault touches a worker if it hits the worker's process, its disk or one of its links. No fault of a master does.
- * A worker stays touched for the rest of the run.
+ * <p>A fault touches a worker if it hits the worker's process, its disk or one of its links. A fault of a master
+ * touches no worker. A worker stays touched for the rest of the run.
  */
 final class FaultCostChecker {
     private static final long CUT_FOUND_WITHIN = 40 * EventQueue.SECOND;

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Makes the faults of a schedule happen, and undoes them. */
+/** Injects the timed faults of a schedule and heals them. */
 final class FaultInjector {
     private static final long REPLACE = 2 * EventQueue.SECOND;
     private static final long FOR_GOOD = Long.MAX_VALUE / 4;
@@ -41,8 +41,8 @@ final class FaultInjector {
     }
 
     /**
-     * A healthy core remains: somebody starts new processes where none is left, and ends the patience with those that
-     * drain, since a job may wait for other workers while they wait for the job.
+     * Keeps workers available once the faults have stopped. It restarts dead workers and replaces draining ones,
+     * because a job may wait for a new worker while the draining workers wait for the job.
      */
     private void heal() {
         sim.events().schedule(REPLACE, "heal", this::heal);
@@ -57,8 +57,8 @@ final class FaultInjector {
     }
 
     /**
-     * Whether it thinks so, or the masters do: a process that came back does not know that its incarnation drains, or that it was
-     * retired meanwhile, and waits for work until somebody starts another.
+     * Returns whether the worker itself or the masters consider it draining. A process that has reconnected does not
+     * know that it was drained or retired, and waits for tasks until it is replaced.
      */
     private boolean isDraining(SimWorker worker) {
         SimSession session = worker.session();
@@ -113,7 +113,7 @@ final class FaultInjector {
             case CUT_LEADER_FROM_WORKERS -> {
                 int leader = leader(fault).node();
                 for (int node = sim.masters().size(); node < sim.network().nodes(); node++) {
-                    if (node != sim.masters().size() + sim.firstWorkers().size()) { // not the clients
+                    if (node != sim.masters().size() + sim.firstWorkers().size()) { // Except the clients' node.
                         cut(leader, node, FOR_GOOD);
                         cut(node, leader, FOR_GOOD);
                     }
@@ -222,7 +222,7 @@ final class FaultInjector {
         sim.events().schedule(length, "operator", () -> operate(new Command.ResumeWorker(worker), worker));
     }
 
-    /** Asks all that think they lead, and does not wait for an answer. */
+    /** Sends an operator's command to every master that acts as leader, without waiting for a response. */
     private void operate(Command command, WorkerId worker) {
         ClusterEvent event = new ClusterEvent(EventKind.OPERATION, "worker/" + worker, "An operator asked.", false);
         for (SimMaster master : sim.masters()) {

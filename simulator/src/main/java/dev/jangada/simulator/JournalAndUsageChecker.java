@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A second book of what is kept for operators, made from the events: the journal, slot times, and who is drained. */
+/** Checks the journal, the slot usage and the drained workers against an independent model built from the events. */
 final class JournalAndUsageChecker {
     private static final Set<EventKind> COMPARED = EnumSet.of(
             EventKind.ELECTION,
@@ -51,7 +51,7 @@ final class JournalAndUsageChecker {
         this.sim = sim;
     }
 
-    /** Takes the decisions of one entry, and compares with the state after it. */
+    /** Processes the decisions of one entry, and compares the model with the state after that entry. */
     void record(List<Decision> decisions, ClusterState state) {
         now = state.timeMillis();
         isKept = state.format() >= LogFormat.V7;

@@ -10,9 +10,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One master's part in a small Raft (Ongaro and Ousterhout, ATC 2014): elections, replication, commitment by a majority
- * of synced copies, snapshots to those that lag. It stands for the library that the product uses; that is not simulated.
- * Messages are datagrams of the {@link SimNetwork}.
+ * A minimal Raft implementation (Ongaro and Ousterhout, ATC 2014) that replaces Ratis in the simulation. It has
+ * elections, log replication, commitment by a majority of synced copies, and snapshot installation. Messages are
+ * datagrams of the {@link SimNetwork}.
  */
 final class RaftNode {
     private static final long TICK = 100 * EventQueue.MILLI;
@@ -28,7 +28,7 @@ final class RaftNode {
     private final EventQueue events;
     private final long[] nextIndex;
     private final long[] matchIndex;
-    /** When the last message was sent that each other has answered. */
+    /** For each peer, the send time of the latest message that it has answered. */
     private final long[] heardFrom;
 
     private Role role = Role.FOLLOWER;
@@ -77,12 +77,15 @@ final class RaftNode {
         return commit;
     }
 
-    /** Who leads, as far as is known here; -1 for nobody. */
+    /** Returns the node number of the known leader, or -1 if there is none. */
     int leader() {
         return leader;
     }
 
-    /** Whether a majority has confirmed lately that this node leads: what a read waits for. */
+    /**
+     * Returns whether a majority has confirmed this node's leadership since {@code moment}. Linearizable reads require
+     * this.
+     */
     boolean isConfirmedSince(long moment) {
         if (role != Role.LEADER) {
             return false;
@@ -124,7 +127,7 @@ final class RaftNode {
         }
     }
 
-    /** Stands for election in the next term. */
+    /** Becomes a candidate in the next term. */
     void startElection() {
         if (role == Role.LEADER) {
             stepDown("it stands again");
@@ -174,7 +177,7 @@ final class RaftNode {
     private void onVote(SimMaster voter, long term, boolean isGiven) {
         updateTerm(term);
         if (role == Role.CANDIDATE && term == disk.term && isGiven) {
-            voters |= 1L << voter.node(); // the same vote may come twice
+            voters |= 1L << voter.node(); // A bit set, because a vote may arrive twice.
             if (Long.bitCount(voters) >= majority()) {
                 becomeLeader();
             }
@@ -261,7 +264,7 @@ final class RaftNode {
         long previous = nextIndex[to] - 1;
         long previousTerm = disk.termAt(previous);
         List<RaftEntry> entries = disk.from(nextIndex[to], MAX_ENTRIES_PER_MESSAGE);
-        nextIndex[to] += entries.size(); // goes on at once; an answer puts it right
+        nextIndex[to] += entries.size(); // Pipelined: a rejection resets the index.
         Append message = new Append(term, events.now(), previous, previousTerm, entries, committed);
         sim.network().datagram(self.node(), other, "append", () -> other.raft().onAppendEntries(self, message));
     }
@@ -275,7 +278,7 @@ final class RaftNode {
             return;
         }
         if (message.previous < disk.base()) {
-            answer(from, message.sentAt, true, commit); // old news: all up to the commit index is certainly here
+            answer(from, message.sentAt, true, commit); // A stale message. All entries up to the commit index are present.
             return;
         }
         if (disk.termAt(message.previous) != message.previousTerm) {
@@ -328,7 +331,7 @@ final class RaftNode {
         }
         if (index > commit) {
             if (disk.termAt(index) == message.entryTerm) {
-                commitUpTo(index); // the entries are here: no need for the snapshot
+                commitUpTo(index); // The log has these entries, so the snapshot is not needed.
             } else {
                 disk.install(index, message.entryTerm, message.state);
                 commit = index;
@@ -373,7 +376,7 @@ final class RaftNode {
         }
     }
 
-    /** What a majority has synced, and is of this term, is committed. */
+    /** Commits the latest entry that a majority has synced, if it is from the current term. */
     private void advanceCommitIndex() {
         long[] sorted = matchIndex.clone();
         Arrays.sort(sorted);

@@ -31,8 +31,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A second book of what the log has decided, kept from the events alone and by other code than the core's; what the core
- * decides is held against it.
+ * An independent model of the cluster state, built from the events alone and without the core's code. Every decision of
+ * the core is checked against it.
  */
 final class ShadowState {
     private final Simulation sim;
@@ -40,7 +40,7 @@ final class ShadowState {
     private final Map<JobId, ShadowJob> jobs = new LinkedHashMap<>();
     private final Map<String, JobId> tokens = new HashMap<>();
 
-    /** The last epoch of each worker that was retired without a fence, and may go on. */
+    /** The last epoch of each worker that was retired without being fenced, and can therefore be resumed. */
     private final Map<WorkerId, WorkerRef> drained = new HashMap<>();
 
     private final EventHandler entries = new EventHandler();
@@ -57,18 +57,18 @@ final class ShadowState {
         return steps;
     }
 
-    /** A later step is entered like a job; only its first one ends anything. */
+    /** Adds a later step. It is tracked like a job, but only the end of the first step triggers checks. */
     void open(Step step) {
         jobs.put(step.id(), new ShadowJob(of(step.first()).plan, true));
     }
 
-    /** Who runs a live attempt. */
+    /** Returns the worker of a live attempt, or null if the attempt is not live. */
     @Nullable
     WorkerRef holder(AttemptId attempt) {
         return of(attempt).live.get(attempt);
     }
 
-    /** Records the observations of a job. */
+    /** The modeled state of a job or step. */
     static final class ShadowJob {
         private final SimJobPlan plan;
         private final Map<TaskId, AttemptId> winners = new LinkedHashMap<>();
@@ -85,12 +85,12 @@ final class ShadowState {
             this.isLater = isLater;
         }
 
-        /** Whether it is a later step of another job. */
+        /** Returns whether this is a later step of another job. */
         boolean isLater() {
             return isLater;
         }
 
-        /** Whether an attempt of it is live. */
+        /** Returns whether the job has a live attempt. */
         boolean runs() {
             return !live.isEmpty();
         }
@@ -99,7 +99,7 @@ final class ShadowState {
             return plan;
         }
 
-        /** Whether the job has failed without the promise that nothing is published. */
+        /** Returns whether the job failed without the guarantee that nothing is published. */
         boolean admitsOutput() {
             return admitsOutput;
         }
@@ -123,7 +123,7 @@ final class ShadowState {
         return jobs.get(job);
     }
 
-    /** Whether nothing has voided a worker's epoch. */
+    /** Returns whether the worker's epoch is valid. */
     boolean isTrusted(WorkerRef worker) {
         return worker.equals(trusted.get(worker.worker()));
     }
@@ -132,12 +132,12 @@ final class ShadowState {
         return worker.equals(drained.get(worker.worker()));
     }
 
-    /** All jobs, by id. */
+    /** Returns all jobs and steps by id. */
     Map<JobId, ShadowJob> jobsById() {
         return jobs;
     }
 
-    /** Enters what became of one command, at a time of the log. */
+    /** Records and checks the decision on one command. {@code millis} is the log time. */
     void record(RaftEntry entry, Command command, Decision decision, long millis) {
         boolean isStale = entry.batch().leaderTerm() != entry.term();
         if (isStale) {
@@ -173,7 +173,7 @@ final class ShadowState {
         }
     }
 
-    /** The worker epoch in whose name a command is given; null if it is given in none. */
+    /** Returns the worker epoch that a command names, or null if it names none. */
     static @Nullable WorkerRef sender(Command command) {
         if (command instanceof Command.CommitAttempt commit) {
             return commit.worker();
@@ -239,7 +239,7 @@ final class ShadowState {
         return of(attempt.task().job());
     }
 
-    /** Takes in the events that the book is about; the others follow from them. */
+    /** Updates the model from the events that affect it. */
     private final class EventHandler {
         void onEvent(Event event) {
             if (event instanceof Event.AttemptAssigned assigned) {
@@ -352,7 +352,7 @@ final class ShadowState {
                 case DEADLINE_PASSED -> sim.cover(Coverage.DEADLINE_PASSED);
                 case PERMANENT_FAILURE -> sim.cover(Coverage.PERMANENT_FAILURE);
                 case CANCELLED, OUTCOME_UNKNOWN -> {
-                    // no budget was spent
+                    // No budget is involved.
                 }
             }
         }

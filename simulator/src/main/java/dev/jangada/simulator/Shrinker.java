@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Makes a failing schedule small: takes out faults, chance decisions, jobs, workers and masters as long as the same check
- * still fails. Lists are cut by delta debugging (Zeller and Hildebrandt, TSE 2002).
+ * Minimizes a failing schedule. It removes faults, jobs, workers and masters for as long as the same check still fails.
+ * Lists are reduced by delta debugging (Zeller and Hildebrandt, TSE 2002).
  */
 public final class Shrinker {
     private final SimCheck check;
@@ -25,9 +25,9 @@ public final class Shrinker {
     }
 
     /**
-     * The smallest schedule found that fails the same check.
+     * Returns the smallest schedule found that fails the same check.
      *
-     * @param budget how many runs it may take at most
+     * @param budget the approximate maximum number of runs
      */
     public static Schedule shrink(Campaign.Failure failure, int budget) {
         return new Shrinker(failure.violation().check(), budget).shrink(failure.schedule());
@@ -71,7 +71,7 @@ public final class Shrinker {
         return smallest;
     }
 
-    /** The same schedule with the chance decisions that it made written out, if it then still fails. */
+    /** Replaces the fault rates with the list of random faults that occurred, if the schedule then still fails. */
     private Schedule explicit(Schedule schedule) {
         if (schedule.isExplicit()) {
             return schedule;

@@ -36,7 +36,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/** One try of a task: takes virtual time, may go wrong in the ways of {@link RandomFault}, and works on real records. */
+/**
+ * A simulated task attempt. It takes virtual time, processes real records, and is subject to each {@link RandomFault}
+ * for attempts.
+ */
 final class SimAttempt {
     private static final long MIN_DURATION = 2 * EventQueue.MILLI;
     private static final long MAX_DURATION = 120 * EventQueue.MILLI;
@@ -85,7 +88,7 @@ final class SimAttempt {
         isOver = true;
     }
 
-    /** More is known of where map outputs are. */
+    /** Continues fetching after new map output locations have arrived. */
     void learned() {
         fetch.ifPresent(SimFetch::fetchRemaining);
     }
@@ -158,7 +161,7 @@ final class SimAttempt {
         }
     }
 
-    /** Reads some of the parts of its step, each from where it lies. */
+    /** Reads a range of the step's input parts, from the checkpoint or from workers. */
     private void read(int from, int to) {
         int stored = job.step().stored().size();
         for (int i = from; i < Math.min(to, stored); i++) {
@@ -234,7 +237,7 @@ final class SimAttempt {
         fetching.fetchRemaining();
     }
 
-    /** Whether its step reads the input of the job. */
+    /** Returns whether the step reads the job's input. */
     private boolean isOfInput() {
         return job.step().position() == 1;
     }
@@ -351,10 +354,10 @@ final class SimAttempt {
         commit(outcome.setMapped(MapOutcome.newBuilder().setOutputBytes(1 + mapped.size())));
     }
 
-    /** Leaves a run file with the worker. */
+    /** Stores a run file on the worker. */
     private void keep(RunFile file) {
         SimWorker.Output name = SimWorker.Output.of(executor.token().getEpoch(), attempt);
-        // A worker deletes what it has of a job that it is to forget once the job's last attempt there has ended.
+        // A real worker deletes the files of a forgotten job once the job's last attempt there has ended.
         if (executor.job(attempt.getJob()) == job) {
             boolean isCorrupt = occurs(RandomFault.CORRUPT_OUTPUT);
             if (isCorrupt) {
@@ -373,7 +376,7 @@ final class SimAttempt {
         }
     }
 
-    /** All that a reduce reads is here, or the part of a result that a map of a later step reads. */
+    /** Continues the attempt after all of its input has been fetched. */
     void fetched(List<Pair> ofWorkers, long consumedVersion) {
         if (copies()) {
             copy(ofWorkers);
@@ -450,7 +453,7 @@ final class SimAttempt {
                         .build());
     }
 
-    /** Whether it has a process of its own, since it is suspected. */
+    /** Returns whether the attempt has its own executor, because its task is suspected of a crash. */
     boolean isAlone() {
         return assignment.getAlone();
     }

@@ -20,8 +20,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client with one job: submits it until it hears that it is accepted, watches it, and cancels it if its plan says so.
- * It asks the masters in turn and repeats what was not answered.
+ * A simulated client with one job. It submits the job until it is acknowledged, polls its state, and cancels it if the
+ * schedule says so. It retries unanswered calls on the masters in turn.
  */
 final class SimClient {
     private static final long CALL_TIMEOUT = 1_500 * EventQueue.MILLI;
@@ -32,7 +32,7 @@ final class SimClient {
     private final SimJobPlan plan;
     private final int node;
     private int master;
-    /** The master of the call that ended last. Each sequence of retries goes through all masters by itself. */
+    /** The master of the most recently completed call. A retry goes to the master after it. */
     private int asked;
 
     private long calls;
@@ -57,7 +57,7 @@ final class SimClient {
         }
     }
 
-    /** Whether its job was acknowledged, and it has seen it end. */
+    /** Returns whether the client has seen its job end. */
     boolean isDone() {
         return isDone;
     }
@@ -103,7 +103,7 @@ final class SimClient {
         ShadowState.require(id.equals(job), SimCheck.ONE_JOB_PER_TOKEN, plan.token() + " gave " + job + " and " + id);
     }
 
-    /** Somebody else uses the same token for another job. */
+    /** Submits a different job with the same token, which must be refused. */
     private void reuseToken() {
         if (plan.number() % 2 == 1) {
             JobSpec own = plan.spec();
@@ -148,13 +148,13 @@ final class SimClient {
         });
     }
 
-    /** Reads its job from a leader that a majority has confirmed. */
+    /** Reads the job's state from a leader that a majority has confirmed. */
     private void poll() {
         JobId known = job;
         if (known == null || isDone) {
             return;
         }
-        long seenBefore = seenIndex; // a cancellation that is answered meanwhile may come after the read
+        long seenBefore = seenIndex; // A cancellation that is acknowledged during the read may be ordered after it.
         call(at -> read(at, known), (view, error) -> {
             if (view == null) {
                 retry(this::poll);
@@ -205,7 +205,7 @@ final class SimClient {
         });
     }
 
-    /** Asks the present master; {@code then} hears the answer, or neither answer nor error when none came in time. */
+    /** Calls the current master. {@code then} receives the response or the error, or two nulls after a timeout. */
     private <T> void call(
             Function<SimMaster, CompletableFuture<T>> request, BiConsumer<@Nullable T, @Nullable Throwable> then) {
         SimMaster to = sim.masters().get(master);
@@ -241,7 +241,7 @@ final class SimClient {
         });
     }
 
-    /** Ends once. */
+    /** A pending call. Only its first completion counts. */
     private static final class Call<T> {
         private final BiConsumer<@Nullable T, @Nullable Throwable> then;
         private boolean isOver;

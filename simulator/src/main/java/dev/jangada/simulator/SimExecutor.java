@@ -23,9 +23,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the attempts of one epoch of a worker, as many at once as it has slots, the others in order. */
+/** Runs the attempts of one worker epoch. It runs one attempt per slot and queues the rest in order. */
 final class SimExecutor {
-    /** A plan that is told to stop may go on for so long, and make the place for its job's output meanwhile. */
+    /** A stopped PLAN attempt may keep running for this long, and may still create its job's staging directory. */
     private static final long LONGEST_STOP = 300 * EventQueue.MILLI;
 
     private final SimWorker self;
@@ -40,7 +40,7 @@ final class SimExecutor {
     private final Set<AttemptRef> stopped = new HashSet<>();
     private boolean isOpen = true;
 
-    /** Holds what a worker was sent of a job. */
+    /** The description and map output locations that the worker has received for a job. */
     static final class KnownJob {
         private final SimJobPlan plan;
         private final MapOutputTable outputs;
@@ -66,7 +66,7 @@ final class SimExecutor {
             return step;
         }
 
-        /** Whether the job goes on after this step. */
+        /** Returns whether another step follows this one. */
         boolean hasNextStep() {
             return step.position() < plan.steps();
         }
@@ -152,7 +152,7 @@ final class SimExecutor {
         }
     }
 
-    /** Whether it has the attempt, and nobody has told it to stop it. */
+    /** Returns whether the executor has the attempt and has not been told to stop it. */
     boolean isStillRunning(AttemptRef attempt) {
         return find(attempt) != null && !stopped.contains(attempt);
     }
@@ -181,7 +181,7 @@ final class SimExecutor {
         }
     }
 
-    /** An attempt has ended, by itself or because it was told to. */
+    /** Ends an attempt that has finished or was stopped, and reports its outcome. */
     void end(SimAttempt attempt, Outcome outcome) {
         boolean was = running.remove(attempt.attempt(), attempt) || waiting.remove(attempt);
         if (!was || !isOpen) {
@@ -199,7 +199,7 @@ final class SimExecutor {
         wakeSession.run();
     }
 
-    /** The process of an attempt dies, and with it all attempts of the job that run there. */
+    /** Crashes the executor process of an attempt, which also ends the job's other attempts in that process. */
     void crash(SimAttempt culprit) {
         List<SimAttempt> victims = running.values().stream()
                 .filter(other ->

@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches the segments of one reduce attempt, by the rules of the product's {@code SegmentFetcher} and with its real
- * table of map outputs: files of the same machine are read where they lie, others come over the network.
+ * Simulates the shuffle for one attempt. It follows the rules of the worker's fetcher and uses the real table of map
+ * outputs. Files on the same host are read directly, and the others over the network.
  */
 final class SimFetch {
     private static final long LOCATION_TIMEOUT = 1_000 * EventQueue.MILLI;
@@ -37,7 +37,10 @@ final class SimFetch {
     private final Map<Integer, List<Pair>> segments = new LinkedHashMap<>();
     private long waits;
 
-    /** Of all maps of its step, or of {@code parts} of results of earlier ones: a step does not mix them. */
+    /**
+     * Fetches {@code parts} of earlier results or, if that list is empty, the outputs of all maps of the attempt's
+     * step.
+     */
     SimFetch(SimAttempt attempt, SimExecutor executor, long requiredVersion, List<MapOutputTable.Location> parts) {
         this.attempt = attempt;
         this.executor = executor;
@@ -51,7 +54,7 @@ final class SimFetch {
         return attempt.job().outputs();
     }
 
-    /** Asks for what it has not asked for yet, as far as it is known where that is. */
+    /** Requests every output that has a known location and has not been requested yet. */
     void fetchRemaining() {
         if (attempt.isOver()) {
             return;

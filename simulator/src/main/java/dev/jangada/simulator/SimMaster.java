@@ -37,14 +37,14 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A master's process: the real {@link LeaderTerm} while it leads, the real {@link AppliedCore} always, on a
- * {@link RaftNode} of the model.
+ * A simulated master process. It runs the real {@link AppliedCore} on a {@link RaftNode}, and the real
+ * {@link LeaderTerm} while it is the leader.
  */
 final class SimMaster extends SimProcess {
     private static final long START = 20 * EventQueue.MILLI;
     private static final long LONGEST_APPEND = 1_500;
     private static final long LONGEST_REPLY = 300;
-    /** Long enough for an election that nobody disturbs. */
+    /** Long enough for an uncontested election. */
     private static final long REGAIN = 5 * EventQueue.MILLI;
 
     private static final long LATE = 400 * EventQueue.MILLI;
@@ -102,12 +102,12 @@ final class SimMaster extends SimProcess {
         return core;
     }
 
-    /** The term in which a leader of the product acts here; 0 for none. */
+    /** Returns the term in which this master acts as leader, or 0 if it does not. */
     long leadingTerm() {
         return leading == null ? 0 : leadingTerm;
     }
 
-    /** Who leads, as this master knows; empty for nobody. */
+    /** Returns the id of the leader that this master knows of, or an empty string. */
     String leaderAddress() {
         int leader = raft().leader();
         return leader < 0 ? "" : sim.masters().get(leader).id();
@@ -117,7 +117,7 @@ final class SimMaster extends SimProcess {
         return readyTerm;
     }
 
-    /** The process starts, from what the disk has. */
+    /** Starts the process from the state on its disk. */
     void start() {
         markStarted();
         core = new AppliedCore(Simulation.CLUSTER, knownFormat);
@@ -129,7 +129,7 @@ final class SimMaster extends SimProcess {
         raft = new RaftNode(this, sim, disk);
     }
 
-    /** The process is killed; it starts again after {@code length}. */
+    /** Kills the process and restarts it after {@code length} microseconds. */
     void crash(long length) {
         if (!isAlive()) {
             return;
@@ -157,13 +157,13 @@ final class SimMaster extends SimProcess {
         });
     }
 
-    /** The process ends, and the one that starts after {@code length} is of this version. */
+    /** Kills the process and restarts it with the current version after {@code length} microseconds. */
     void upgrade(long length) {
         knownFormat = LogFormat.LATEST;
         crash(length);
     }
 
-    /** The latest log format that it knows. */
+    /** Returns the newest log format that this master supports. */
     int knownFormat() {
         return knownFormat;
     }
@@ -172,12 +172,12 @@ final class SimMaster extends SimProcess {
         skewMillis += micros / EventQueue.MILLI;
     }
 
-    /** Its raft log and snapshot. */
+    /** Returns the Raft log and snapshot. */
     RaftDisk disk() {
         return disk;
     }
 
-    /** Takes the state from the disk's snapshot, by the product's codec. */
+    /** Restores the state from the snapshot on disk, using the real codec. */
     void restore() {
         try {
             ClusterState state = ClusterState.of(StateCodec.decode(SavedState.parseFrom(disk.snapshot())));
@@ -228,7 +228,7 @@ final class SimMaster extends SimProcess {
         }
     }
 
-    /** The product's futures complete on one thread of their own, in order. */
+    /** Completes a future after a short delay. Like the real master, it preserves the order of completions. */
     private void reply(String what, Runnable then) {
         long now = sim.events().now();
         lastReplyAt = Math.max(
@@ -239,7 +239,7 @@ final class SimMaster extends SimProcess {
         sim.events().schedule(lastReplyAt - now, this, what, then);
     }
 
-    /** The node of this master leads {@code term} and has applied all before it. */
+    /** Called when this master leads {@code term} and has applied all earlier entries. */
     void ready(long term) {
         readyTerm = term;
         reply("ready", () -> {
@@ -258,7 +258,7 @@ final class SimMaster extends SimProcess {
             leadingTerm = term;
             leading = new LeaderTerm(term, 0, new SimReplicatedCore(this, sim), context, meters, event -> {
                 if (leadingTerm == term) {
-                    post(event); // what an earlier term hears late is no news to this one
+                    post(event); // Late events of an earlier term are dropped.
                 }
             });
             sim.checker().leading(this, term);
@@ -266,7 +266,7 @@ final class SimMaster extends SimProcess {
         });
     }
 
-    /** The node leads no more. */
+    /** Called when this master has lost the leadership. */
     void lostLeadership(String why) {
         if (readyTerm == 0) {
             return;
@@ -291,12 +291,15 @@ final class SimMaster extends SimProcess {
         }
     }
 
-    /** The time of the log, by the product's clock on a wall clock that may jump. */
+    /** Returns the log time, which the real log clock derives from a wall clock that may jump. */
     private long logMillis() {
         return clock.millis(core.read(ClusterState::timeMillis));
     }
 
-    /** Puts an event into the leader's inbox; one that comes when nobody leads here is answered as the product does. */
+    /**
+     * Adds an event to the leader's inbox. If this master is not the leader, the event is refused as in the real
+     * master.
+     */
     void post(LeaderEvent event) {
         if (leading == null) {
             refuse(event);
@@ -314,7 +317,7 @@ final class SimMaster extends SimProcess {
         }
     }
 
-    /** Has a command decided, if this master leads. */
+    /** Submits a command. The future fails if this master is not the leader. */
     CompletableFuture<CommandResult> submit(Command command) {
         CompletableFuture<CommandResult> answer = new CompletableFuture<>();
         post(new LeaderEvent.CommandSubmitted(command, answer));
@@ -356,7 +359,7 @@ final class SimMaster extends SimProcess {
         }
     }
 
-    /** The product's {@code RatisNode.propose}: into the local log's queue, if this master leads the term. */
+    /** Models {@code RatisNode.propose}: queues a batch for the local log, if this master leads {@code term}. */
     CompletableFuture<AppliedBatch> propose(long term, List<Command> batch) {
         if (!isAlive() || term != readyTerm) {
             return CompletableFuture.failedFuture(new NotLeadingException(id + " does not lead term " + term));

@@ -9,7 +9,7 @@ import dev.jangada.simulator.event.EventQueue;
 import dev.jangada.simulator.event.SimProcess;
 import java.util.function.Consumer;
 
-/** Answers the leader's requests for probes, with the connect timeout of the product's {@code LinkProber}. */
+/** Answers the leader's requests to probe links, with the same connect timeout as a real worker. */
 final class SimProbes {
     private static final long TIMEOUT = 2_000 * EventQueue.MILLI;
 

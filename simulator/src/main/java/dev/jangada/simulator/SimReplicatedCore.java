@@ -18,7 +18,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** The replicated core as the leader of one master sees it, on the model of Raft. */
+/** Implements the leader's view of the replicated core on top of the {@link RaftNode} model. */
 final class SimReplicatedCore implements ReplicatedCore {
     private static final long READ_WAIT = 150 * EventQueue.MILLI;
 
@@ -40,7 +40,10 @@ final class SimReplicatedCore implements ReplicatedCore {
         return self.core().read(reader);
     }
 
-    /** As by read-index: a majority must answer this leader after the call, and all committed before must be applied. */
+    /**
+     * Models Raft's read index: a majority must confirm the leader after the call, and all entries committed before it
+     * must be applied.
+     */
     @Override
     public CompletableFuture<Long> readPoint() {
         CompletableFuture<Long> point = new CompletableFuture<>();
@@ -73,7 +76,10 @@ final class SimReplicatedCore implements ReplicatedCore {
         return term < 0 ? OptionalLong.empty() : OptionalLong.of(term);
     }
 
-    /** Dead masters are not heard; a founder of the version before that comes too late is one that does not start. */
+    /**
+     * A dead master's format is unknown. During bootstrap it counts as known, because an older master that joins too
+     * late would refuse to start.
+     */
     @Override
     public FormatUpgrade.SupportedFormats knownFormats() {
         boolean isFounding = read(state -> state.terms().isEmpty());

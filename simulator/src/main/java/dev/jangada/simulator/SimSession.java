@@ -20,10 +20,13 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a worker's real {@link WorkerCore} and {@link LeaderConnection}, as the product's {@code Session} does. */
+/**
+ * Drives a worker's real {@link WorkerCore} and {@link LeaderConnection}, in place of the session thread of a real
+ * worker.
+ */
 final class SimSession implements Instruction.Visitor, SimStream.Caller {
     private static final long NANOS_PER_MICRO = 1_000;
-    /** How long a worker that drains lets attempts run before it gives them back. */
+    /** How long a draining worker lets its attempts run before it releases them. */
     private static final long GRACE = 1_500 * EventQueue.MILLI;
 
     private static final long LEAVE = 200 * EventQueue.MILLI;
@@ -78,7 +81,7 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
         return isDraining;
     }
 
-    /** The process is asked to drain. */
+    /** Starts draining the worker. */
     void drain() {
         if (!isDraining) {
             isDraining = true;
@@ -92,7 +95,10 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
         }
     }
 
-    /** Something has happened: sends what is due, and looks for a leader where there is none. */
+    /**
+     * Runs one iteration of the session loop: sends pending messages, or searches for the leader if there is no
+     * connection.
+     */
     void runOnce() {
         if (!isRunning) {
             return;
@@ -183,7 +189,7 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
         }
     }
 
-    /** What must hold once {@code message} is taken in. */
+    /** Checks the worker's state after it has processed {@code message}. */
     private void check(LeaderMessage message) {
         SimExecutor executing = current();
         long epoch = message.hasWelcome()
@@ -269,7 +275,7 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
 
     @Override
     public void reconnect(Instruction.Reconnect instruction) {
-        // the connection has done it
+        // The connection has already reconnected.
     }
 
     @Override

@@ -13,13 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Tells a worker which step of a job it works on, from the description that the leader has sent.
+ * A worker's view of a step, parsed from the leader's job description.
  *
- * @param position of the step in the job's definition, from 1 on; steps that were undone are taken again under other numbers
- * @param owner the job that has the output
- * @param results ids of the steps whose results it may read, oldest first
- * @param parts of the results that it does read from workers
- * @param stored those that it reads from the checkpoint; they come first
+ * @param position the step's position in the job definition, starting at 1; a step that is rerun after a rollback has
+ *     the same position but a new number
+ * @param owner the job that owns the output
+ * @param results the ids of the steps whose results it may read, oldest first
+ * @param parts the result parts that it reads from workers
+ * @param stored the result parts that it reads from the checkpoint, which precede {@code parts}
  */
 record SimStep(
         int position,
@@ -28,7 +29,7 @@ record SimStep(
         List<MapOutputTable.Location> parts,
         List<CheckpointPart> stored) {
 
-    /** The counter to which each planner adds the position of its step. */
+    /** The counter in which each PLAN attempt reports the position of its step. */
     static final String POSITION = "position";
 
     static SimStep of(SimJobPlan plan, JobDescription job) {
@@ -59,12 +60,12 @@ record SimStep(
         return new SimStep(position, job.getStep().getFirstJob(), results, parts, stored);
     }
 
-    /** How many parts it reads. */
+    /** Returns the number of parts that the step reads. */
     int count() {
         return stored.size() + parts.size();
     }
 
-    /** Where a part lies that is to be copied. */
+    /** Returns the location of a part that is to be copied into a checkpoint. */
     MapOutputTable.Location place(CheckpointPart part) {
         return parts.stream()
                 .filter(place -> place.attempt().getJob().equals(part.step())
@@ -87,7 +88,7 @@ record SimStep(
         }
     }
 
-    /** Where the next step begins, in the words of this planner. */
+    /** Returns the position of the next step, in the encoding of the simulated planner. */
     String next() {
         return Integer.toString(position + 1);
     }

@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The shared storage: for each job a staging directory with the parts of attempts, and published outputs. Publishing
- * assembles the winners and then renames, as the product's {@code LocalPublication} does; an output that a job has
- * published already is left as it is.
+ * The simulated shared storage, with a staging directory for each job and the published outputs. Like the local file
+ * system storage, it publishes by assembling the committed parts and renaming them. Publishing the same job twice has
+ * no effect.
  */
 final class SimStorage {
     private final Simulation sim;
@@ -33,7 +33,7 @@ final class SimStorage {
         private final Map<String, List<Pair>> assembled = new TreeMap<>();
     }
 
-    /** A part that won: its name, the number of the attempt that wrote it, and the step of which that was. */
+    /** Identifies a committed part by its name, attempt number and step. */
     record Winner(String name, int attempt, String step) {
         private String file() {
             return name + "@" + step + "@" + attempt;
@@ -41,20 +41,20 @@ final class SimStorage {
     }
 
     /**
-     * An output that can be seen.
+     * A published output.
      *
-     * @param job whose it is
-     * @param parts by name
+     * @param job the job that published it
+     * @param parts the records of each part, by name
      */
     record Published(String job, Map<String, List<Pair>> parts) {}
 
-    /** Makes the place for a job's parts, for a PLAN attempt of a worker; does nothing if it is there. */
+    /** Creates a job's staging directory for a PLAN attempt, unless it exists. */
     void prepare(String job, WorkerToken planner) {
         sim.checker().prepared(job, planner, cleaned.contains(job));
         stagings.computeIfAbsent(job, name -> new Staging());
     }
 
-    /** Writes a part of an attempt; false if the place for it is gone. */
+    /** Writes an attempt's part. Returns false if the staging directory is gone. */
     boolean write(String job, Winner part, List<Pair> records) {
         Staging staging = stagings.get(job);
         if (staging == null) {
@@ -68,7 +68,7 @@ final class SimStorage {
         return checkpoints;
     }
 
-    /** Removes all that a job has left, and returns whether its output is published. */
+    /** Removes a job's staged files, and returns whether its output is published. */
     boolean abort(String job) {
         stagings.remove(job);
         cleaned.add(job);
@@ -77,10 +77,10 @@ final class SimStorage {
     }
 
     /**
-     * Makes the winners visible as a job's output.
+     * Publishes the committed parts as a job's output.
      *
-     * @param isBroken whether it stops half-way
-     * @return what went wrong; empty when the output is there
+     * @param isBroken whether to fail halfway
+     * @return the error, or empty if the output is published
      */
     Optional<String> publish(String job, String output, List<Winner> winners, boolean isBroken) {
         Published known = published.get(output);

@@ -17,9 +17,11 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream between a worker's process and a master's: in order both ways, held up while a link is cut, reset at times.
- * Each end learns of the other's end in its own time. An end that is cut off or paused closes nothing: it is only silent.
- * The master's end follows the product's {@code WorkerService}: it holds Hellos, answers pings and relays sessions.
+ * A simulated gRPC stream between a worker and a master. It preserves order, stalls while the link is cut, and can be
+ * reset. Each end notices the other's closing after its own delay. An end that is cut off or paused is only silent.
+ *
+ * <p>The master's end behaves like the real worker service: it delays Hello messages during an election, answers pings
+ * and relays sessions to the leader.
  */
 final class SimStream implements MasterStream {
     private static final long RETRANSMIT = 100 * EventQueue.MILLI;
@@ -42,9 +44,9 @@ final class SimStream implements MasterStream {
     private boolean isMasterOpen;
     private boolean isCallerOpen = true;
 
-    /** The end that opened the stream: a worker, or a follower that relays for one. */
+    /** The end that opened the stream: a worker, or a follower that relays a worker's session. */
     interface Caller {
-        /** The master has accepted the connection. */
+        /** Called when the master has accepted the connection. */
         void ready();
 
         void received(SimStream from, LeaderMessage message);
@@ -61,14 +63,14 @@ final class SimStream implements MasterStream {
         this.toCaller = new Direction(master.node(), callerProcess, "to worker");
     }
 
-    /** Starts to connect. */
+    /** Creates a stream and starts to connect it. */
     static SimStream open(Simulation sim, SimMaster master, Caller caller, SimProcess callerProcess) {
         SimStream stream = new SimStream(sim, master, caller, callerProcess);
         stream.connect();
         return stream;
     }
 
-    /** One direction. */
+    /** One direction of the stream. */
     private final class Direction {
         private final int from;
         private final SimProcess to;
@@ -141,7 +143,7 @@ final class SimStream implements MasterStream {
                             () -> callerEnd(unavailable(why)));
             return;
         }
-        master.opened(this); // the kernel accepts it, also for a process that is paused
+        master.opened(this); // The kernel accepts the connection even if the process is paused.
         isMasterOpen = true;
         toMaster.send(() -> toCaller.send(() -> {
             isConnected = true;
@@ -182,7 +184,7 @@ final class SimStream implements MasterStream {
         }
     }
 
-    /** The master's process died, and its machine says so. */
+    /** Closes the stream after the master's process has died, as its kernel would. */
     void masterDied(SimMaster dead) {
         masterEnd.close();
         toCaller.close(() -> callerEnd(unavailable(dead.id() + " is gone")));
@@ -201,12 +203,12 @@ final class SimStream implements MasterStream {
         }
     }
 
-    /** The master's end. It is also the caller of the stream to the leader, if it relays the session. */
+    /** The master's end. If it relays the session, it is also the caller of a second stream to the leader. */
     private final class MasterEnd implements WorkerChannel, Caller {
         private final ArrayDeque<WorkerMessage> arrived = new ArrayDeque<>();
         private boolean isWanted = true;
         private @Nullable SimStream relay;
-        /** The term of the leader that took it in; 0: none has. */
+        /** The term of the leader that accepted the session, or 0 if none has. */
         private long term;
 
         void arrive(WorkerMessage message) {
@@ -272,7 +274,7 @@ final class SimStream implements MasterStream {
 
         @Override
         public void ready() {
-            // the model has no flow control towards the leader
+            // The model has no flow control towards the leader.
         }
 
         @Override

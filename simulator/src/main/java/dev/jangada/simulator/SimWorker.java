@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A worker's process and its disk. Several may run under one id. */
+/** A simulated worker process and its disk. Several of them may use the same worker id. */
 final class SimWorker extends SimProcess {
     private static final long START = 100 * EventQueue.MILLI;
 
@@ -26,7 +26,7 @@ final class SimWorker extends SimProcess {
     private boolean isGone;
     private long downSince;
 
-    /** Names an output: in which epoch and by which attempt it was made. */
+    /** Identifies a run file by the epoch and the attempt that wrote it. */
     record Output(long epoch, String job, TaskStage stage, int task, int number) {
         static Output of(long epoch, AttemptRef attempt) {
             return new Output(epoch, attempt.getJob(), attempt.getStage(), attempt.getIndex(), attempt.getNumber());
@@ -58,7 +58,7 @@ final class SimWorker extends SimProcess {
         return session;
     }
 
-    /** Whether it has been killed for good, was refused, or has drained and left. */
+    /** Returns whether the worker has exited and will not restart by itself. */
     boolean isGone() {
         return isGone;
     }
@@ -69,7 +69,7 @@ final class SimWorker extends SimProcess {
 
     private void start(boolean sameIncarnation) {
         markStarted();
-        disk.clear(); // a process that starts deletes what others before it have left
+        disk.clear(); // A new process deletes the files of earlier ones.
         if (!sameIncarnation) {
             incarnation = id + "-" + node() + "-" + generation();
         }
@@ -85,7 +85,7 @@ final class SimWorker extends SimProcess {
         session.start();
     }
 
-    /** The process is killed; another one starts after {@code length}. */
+    /** Kills the process and restarts it after {@code length} microseconds. */
     void crash(long length, boolean sameIncarnation) {
         if (!isAlive()) {
             return;
@@ -99,7 +99,7 @@ final class SimWorker extends SimProcess {
         });
     }
 
-    /** The process ends for good. */
+    /** Ends the process without restarting it. */
     void leave(String why) {
         isGone = true;
         if (isAlive()) {
@@ -119,7 +119,7 @@ final class SimWorker extends SimProcess {
         }
     }
 
-    /** Another process starts for good where nothing runs any more. */
+    /** Starts a new process if the worker is not running. */
     void revive() {
         isGone = false;
         if (!isAlive()) {
@@ -140,7 +140,7 @@ final class SimWorker extends SimProcess {
         return disk.get(output);
     }
 
-    /** Whether the process that runs here is in this epoch. */
+    /** Returns whether the worker is running in this epoch. */
     boolean serves(long epoch) {
         SimSession current = session;
         return current != null && current.core().token().getEpoch() == epoch;
@@ -161,12 +161,12 @@ final class SimWorker extends SimProcess {
         disk.keySet().removeIf(output -> output.epoch() == epoch);
     }
 
-    /** Whether all that it keeps was made in {@code epoch}. */
+    /** Returns whether all files on the disk are from {@code epoch}. */
     boolean keepsOnly(long epoch) {
         return disk.keySet().stream().allMatch(output -> output.epoch() == epoch);
     }
 
-    /** The jobs of which it keeps outputs. */
+    /** Returns the jobs that have files on the disk. */
     List<String> jobsKept() {
         return disk.keySet().stream().map(Output::job).distinct().toList();
     }

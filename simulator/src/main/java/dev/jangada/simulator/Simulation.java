@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One run of one schedule. */
+/**
+ * One run of one schedule. It creates the simulated processes, runs the events and returns the first violation. A run
+ * uses a single thread.
+ */
 public final class Simulation {
     /** The cluster's id. */
     static final String CLUSTER = "sim";
@@ -62,16 +65,16 @@ public final class Simulation {
     }
 
     /**
-     * Holds the result of a run.
+     * The result of a run.
      *
-     * @param violation the check that does not hold, if there is one
-     * @param trace a hash of all that happened
-     * @param events how many things happened
-     * @param entries how many log entries were committed
-     * @param jobsEnded how many jobs reached their last state
-     * @param coverage the rare things that happened
-     * @param choices what went wrong by chance
-     * @param lines the last lines of the story, if it was asked for
+     * @param violation the first violated check, if any
+     * @param trace a hash of all events
+     * @param events the number of events
+     * @param entries the number of committed log entries
+     * @param jobsEnded the number of jobs that reached a final state
+     * @param coverage the rare situations that were reached
+     * @param choices the random faults that occurred
+     * @param lines the last lines of the log, if the run was verbose
      */
     public record Result(
             Optional<Violation> violation,
@@ -88,17 +91,17 @@ public final class Simulation {
         return run(schedule, Inspection.NORMAL);
     }
 
-    /** Selects how closely a run is inspected, which does not change it. */
+    /** Selects how much is checked and logged. It does not affect the course of the run. */
     public enum Inspection {
-        /** Every entry on the first replica that applies it, one in a few on the others. */
+        /** Checks every entry on the first replica that applies it, and every fourth entry on the others. */
         NORMAL,
-        /** Every entry on every replica. */
+        /** Checks every entry on every replica. */
         THOROUGH,
-        /** As usual, and what happens is written down. */
+        /** Checks like {@link #NORMAL} and logs every event. */
         VERBOSE
     }
 
-    /** The same, looked at as closely as {@code look} says. */
+    /** Runs {@code schedule} with the given level of inspection. */
     public static Result run(Schedule schedule, Inspection look) {
         return new Simulation(schedule, look).run();
     }
@@ -179,7 +182,7 @@ public final class Simulation {
         return ended;
     }
 
-    /** Whether every replica is looked at after every entry. */
+    /** Returns whether every replica is checked after every entry. */
     boolean isThorough() {
         return isThorough;
     }
@@ -221,12 +224,12 @@ public final class Simulation {
         return masters;
     }
 
-    /** The workers that the schedule names. */
+    /** Returns the workers that the schedule defines. */
     List<SimWorker> firstWorkers() {
         return firstWorkers;
     }
 
-    /** All workers, those included that took the id of another. */
+    /** Returns all workers, including those started with a duplicate id. */
     List<SimWorker> workers() {
         return workers;
     }
@@ -240,7 +243,7 @@ public final class Simulation {
         throw new IllegalStateException("no worker is at node " + node);
     }
 
-    /** A second process under the id of {@code worker}, unless there was one already. */
+    /** Starts a second process with the id of {@code worker}, unless that was done before. */
     void startDuplicateWorker(SimWorker worker) {
         int node = worker.node() + schedule.workers() + 1;
         if (workers.stream().noneMatch(other -> other.node() == node)) {

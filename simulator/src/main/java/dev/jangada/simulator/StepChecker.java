@@ -19,19 +19,22 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Records for the {@link ShadowState} which steps jobs take, what the live ones may read, and who keeps that. */
+/**
+ * Checks multi-step jobs. It tracks each job's running step, the results that the step may read, and the workers that
+ * store them. The {@link ShadowState} passes it every event.
+ */
 final class StepChecker {
     private static final long DELETED_WITHIN = 200 * EventQueue.MILLI;
 
     private final Simulation sim;
     private final ShadowState shadow;
 
-    /** By the job that was submitted. */
+    /** Keyed by the submitted job. */
     private final Map<JobId, Step> live = new LinkedHashMap<>();
 
     private final Map<JobId, Integer> numbers = new HashMap<>();
 
-    /** By step. */
+    /** Keyed by step. */
     private final Map<JobId, Integer> maps = new HashMap<>();
 
     private final Map<JobId, Result> results = new HashMap<>();
@@ -46,7 +49,7 @@ final class StepChecker {
 
     private record Result(TaskKind madeBy, int size, Map<Integer, Part> parts) {}
 
-    /** Takes in an event before the rest of the ledger does. */
+    /** Processes an event. It must be called before the shadow state itself is updated. */
     void onEvent(Event event) {
         if (event instanceof Event.JobPlanned planned) {
             planned(planned);
@@ -118,7 +121,7 @@ final class StepChecker {
         shadow.open(step);
     }
 
-    /** All that live steps may read is there, on workers that nobody has given up. */
+    /** Checks that every result that a running step may read is complete and on workers with a valid epoch. */
     void checkResults() {
         for (Step step : live.values()) {
             for (JobId read : step.reads()) {
@@ -132,7 +135,7 @@ final class StepChecker {
         }
     }
 
-    /** A worker is told to read {@code place} in a step; that is where the log says it is, as long as the step is live. */
+    /** Checks that the location sent to a worker matches the log, if the step is still running. */
     void checkReadLocation(String step, MapOutputTable.Location place) {
         boolean isLive =
                 live.values().stream().anyMatch(other -> other.id().value().equals(step));
@@ -150,7 +153,7 @@ final class StepChecker {
         }
     }
 
-    /** Where nothing goes wrong, workers soon delete what nobody reads any more. */
+    /** Checks that workers soon delete released results. It applies only to runs without faults. */
     void checkReleased() {
         if (!sim.schedule().isFaultFree()) {
             return;
@@ -167,13 +170,13 @@ final class StepChecker {
         }
     }
 
-    /** The step that has made the output of a job. */
+    /** Returns the job's last step, which produces its output. */
     JobId last(JobId job) {
         int last = numbers.getOrDefault(job, 1);
         return last == 1 ? job : new JobId(job + "-" + last);
     }
 
-    /** How many maps a step was planned with. */
+    /** Returns the number of map tasks in a step's plan. */
     int maps(JobId step) {
         return maps.getOrDefault(step, 0);
     }

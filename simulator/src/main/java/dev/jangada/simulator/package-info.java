@@ -1,10 +1,11 @@
 /**
- * A whole cluster in one thread, decided by one seed: the real coordinator, the real leader and the real worker core, on
- * a virtual clock, a model of the network, a model of Raft and a model of the data plane that holds real records.
+ * Deterministic simulation of a whole cluster in one thread. It runs the real coordinator, leader and worker logic on a
+ * virtual clock, with models of the network, Raft and the storage. {@link dev.jangada.simulator.Simulation} runs one
+ * schedule, and {@link dev.jangada.simulator.Campaign} runs many.
  *
- * <p>Invariants: nothing here reads a clock, draws from a shared source of randomness, starts a thread or depends on the
- * order of a hash of an identity; so a {@link dev.jangada.simulator.schedule.Schedule} says everything about a run. What does not
- * belong here: faults against real processes.
+ * <p>A run must not read a clock, use shared randomness, start a thread or depend on identity hash codes. A
+ * {@link dev.jangada.simulator.schedule.Schedule} therefore determines it completely. Faults against real processes
+ * belong in the {@code chaos} module.
  */
 @NullMarked
 package dev.jangada.simulator;

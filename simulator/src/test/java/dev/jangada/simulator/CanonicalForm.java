@@ -14,12 +14,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A small world as bytes that are equal for worlds from which the same can follow. Left out are histories, reasons,
- * terms, budgets, and attempts that have ended, unless a commit of theirs is on its way; epochs and attempts have their
- * rank instead of their number; of a version of the map outputs it is said whether it is the last. Workers, and maps,
- * are alike: of all ways to number them, the one with the least bytes counts.
+ * Encodes a {@link ModelState} so that states with equivalent futures have equal bytes.
+ *
+ * <p>It omits histories, reasons, terms, budgets, and ended attempts without a commit in flight. Epochs and attempt
+ * numbers are replaced by their rank, and a map output version by whether it is current. Workers and maps are
+ * symmetric, so the lexicographically smallest encoding of all their orders is used.
  */
-@SuppressWarnings("EnumOrdinal") // forms are compared within one run
+@SuppressWarnings("EnumOrdinal") // Encodings are compared only within one run.
 final class CanonicalForm {
     private static final int[][] ORDERS = {{0, 1}, {1, 0}};
     private static final int END = 100;
@@ -28,7 +29,7 @@ final class CanonicalForm {
     private final ClusterImage.JobImage job;
     private final ModelState.Environment environment;
     private final boolean isDeterministic;
-    /** Of each worker, the epochs that something is of and that are over, the last first. */
+    /** For each worker, the past epochs that are still referenced, latest first. */
     private final List<List<Long>> pastEpochs = new ArrayList<>();
 
     private CanonicalForm(ClusterImage image, ModelState.Environment environment) {
@@ -59,7 +60,7 @@ final class CanonicalForm {
         epochs.get(ModelState.number(ref.worker())).add(ref.epoch());
     }
 
-    /** The form of a world. */
+    /** Returns the canonical encoding of a state. */
     static byte[] of(ClusterImage image, ModelState.Environment environment) {
         CanonicalForm form = new CanonicalForm(image, environment);
         byte[] least = form.numbered(ORDERS[0], ORDERS[0]);
@@ -70,7 +71,7 @@ final class CanonicalForm {
         return least;
     }
 
-    /** {@code workers} and {@code maps} say which of them comes at each place. */
+    /** Encodes the state with the workers and maps in the given orders. */
     private byte[] numbered(int[] workers, int[] maps) {
         ByteArrayOutputStream out = new ByteArrayOutputStream(128);
         out.write(environment.crashes());
@@ -119,13 +120,15 @@ final class CanonicalForm {
         return isLive(attempt) || attempt.state() == AttemptState.COMMITTED || isNamed(stage, task, attempt);
     }
 
-    /** Whether it matters whose it is: of what is in the output already it does not. */
+    /**
+     * Returns whether the attempt's worker affects the future. It does not once the attempt's part is in the storage.
+     */
     private boolean isOwned(
             ClusterImage.StageImage stage, ClusterImage.TaskImage task, ClusterImage.AttemptImage attempt) {
         return isLive(attempt) || stage.kind() == TaskKind.MAP || isNamed(stage, task, attempt);
     }
 
-    /** Whether a commit of it is on its way, or may be again. */
+    /** Returns whether a commit of the attempt is in flight or may be resent. */
     private boolean isNamed(
             ClusterImage.StageImage stage, ClusterImage.TaskImage task, ClusterImage.AttemptImage attempt) {
         for (ModelState.Sent sent : environment.sent()) {
@@ -175,7 +178,7 @@ final class CanonicalForm {
         }
     }
 
-    /** How many attempts of the task that matter were begun before it. */
+    /** Returns the number of earlier attempts of the task that are part of the encoding. */
     private int rank(AttemptId id) {
         int rank = 0;
         for (ClusterImage.StageImage stage : job.stages()) {

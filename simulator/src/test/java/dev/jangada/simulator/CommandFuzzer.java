@@ -49,10 +49,11 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * A leader without sense, and workers and clients without manners: any command that the types allow, at any time, from
- * one seed. Most make sense, so that the state gets somewhere; the others are what policies never propose, such as a
- * backup on the same worker. The core must refuse what must not be. Two replicas apply the same and must stay equal, one
- * of them by way of a snapshot now and then.
+ * Applies a seeded sequence of random commands to the core and checks each decision with {@link CommandRules}.
+ *
+ * <p>Most commands are sensible, so that jobs advance. The rest are commands that no policy proposes, such as a
+ * speculative attempt on the same worker, and the core must refuse them. A second replica applies the same commands
+ * through the codecs and occasional snapshots, and must stay equal.
  */
 final class CommandFuzzer {
     private static final int COMMANDS = 150;
@@ -73,11 +74,11 @@ final class CommandFuzzer {
         this.hasSteps = seed % 3 == 0;
     }
 
-    /** One run; what does not hold, if anything. */
+    /** Runs one seed and returns the first violation, if any. */
     static Optional<Violation> run(long seed) {
         try {
             new CommandFuzzer(seed).run();
-            if (seed == 20) { // once, for nothing in it is random; late, for most bugs are caught sooner and cheaper
+            if (seed == 20) { // Only once, because it is not random. Late, because most bugs are caught more cheaply.
                 QuotaProbe.run();
             }
             return Optional.empty();
@@ -110,7 +111,7 @@ final class CommandFuzzer {
         forgetWorkers();
     }
 
-    /** Ends all jobs by force. Then stops a new one while it publishes, and ends its cleanup in any way. */
+    /** Ends all jobs by force. Then cancels a new job while it publishes, and gives its cleanup a random outcome. */
     private void stopPublishers() {
         forceAll();
         apply(register(WORKERS, 0));
@@ -141,7 +142,7 @@ final class CommandFuzzer {
         ShadowState.require(core.state().liveJobs().isEmpty(), SimCheck.FORCE_ENDS_JOB, "a job is still live");
     }
 
-    /** Forgets workers in any state, and lets them register again. */
+    /** Tries to forget a worker in any state, and checks that it gets a new epoch when it registers again. */
     private void forgetWorkers() {
         WorkerId id = new WorkerId("w" + random.nextInt(WORKERS));
         WorkerRef old = ref(id);
@@ -153,7 +154,7 @@ final class CommandFuzzer {
         ShadowState.require(ref(id).epoch() > old.epoch(), SimCheck.EPOCHS_ARE_NEW, ref(id) + " follows " + old);
     }
 
-    /** Operators whose clocks differ. */
+    /** Revokes certificates with timestamps that are out of order. */
     private void revoke() {
         Map<String, Long> latest = new TreeMap<>();
         for (int i = 0; i < 4; i++) {
@@ -186,7 +187,7 @@ final class CommandFuzzer {
         }
     }
 
-    /** A leader of the term before says the same, too late: a replica that hears it must not change. */
+    /** Checks that a replica ignores an entry that was proposed in an earlier term. */
     private void applyInStaleTerm(Command command) {
         AppliedCore other = new AppliedCore(Simulation.CLUSTER);
         other.restore(ClusterState.of(core.state().image()), new AppliedCore.LogPosition(term, index));
@@ -292,7 +293,7 @@ final class CommandFuzzer {
         apply(new Command.AssignAttempt(stage.id(at), worker, "why not", isSpeculative));
     }
 
-    /** A task that runs, if any does. */
+    /** Returns the index of a running task if there is one, and otherwise a random index. */
     private int running(Stage stage) {
         int from = random.nextInt(stage.size());
         for (int i = 0; i < stage.size(); i++) {
@@ -334,7 +335,7 @@ final class CommandFuzzer {
         }
     }
 
-    /** Mostly its owner; now and then the next epoch of that, or another worker. */
+    /** Usually returns the attempt's worker, and sometimes another epoch or another worker. */
     private WorkerRef sender(Attempt attempt) {
         return switch (random.nextInt(12)) {
             case 0 -> ref(attempt.worker().worker());
@@ -369,7 +370,7 @@ final class CommandFuzzer {
         }
     }
 
-    /** A part of a result can't be read, if there is one. */
+    /** Reports a part of an earlier result as unreadable. Returns false if there is no such part. */
     private boolean reportResult(Attempt reader, WorkerRef by) {
         List<AttemptId> parts = new ArrayList<>();
         for (JobId result : reads(reader.id().task().job())) {
@@ -392,7 +393,7 @@ final class CommandFuzzer {
                 .orElse(List.of());
     }
 
-    /** Most plans go on, and some keep what is not theirs. */
+    /** Returns a next step for most plans. Some of them keep results that they may not read. */
     private Optional<NextStep> next(JobId step) {
         if (!hasSteps || random.nextInt(4) == 0) {
             return Optional.empty();

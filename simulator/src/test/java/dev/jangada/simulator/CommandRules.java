@@ -42,13 +42,13 @@ import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 
 /**
- * Checks the rules of each single decision, whoever proposed the command: the core does not rely on the sense of a
- * leader. Looks at the state before and after; knows nothing of how the core decides.
+ * Checks each decision by comparing the state before and after it, without using the core's decision code. The rules
+ * hold for any command, because the core must not rely on the leader proposing sensible ones.
  */
 public final class CommandRules {
     private CommandRules() {}
 
-    /** Holds the state before a decision, for comparison. */
+    /** The parts of the state before a decision that the rules need. */
     public static final class Before {
         private final long timeMillis;
         private final Optional<AttemptId> winner;
@@ -60,7 +60,7 @@ public final class CommandRules {
         private final StepRules steps;
         private final Map<JobId, JobState> jobs = new TreeMap<>(Comparator.comparing(JobId::value));
 
-        /** Of {@code state}, which is about to decide {@code command}. */
+        /** Captures {@code state} just before {@code command} is applied. */
         public Before(ClusterState state, Command command) {
             timeMillis = state.timeMillis();
             steps = new StepRules(state);
@@ -92,7 +92,7 @@ public final class CommandRules {
         }
     }
 
-    /** Throws {@link Violation} if {@code decision}, after which {@code state} is as it is, breaks a rule. */
+    /** Throws a {@link Violation} if {@code decision} breaks a rule. {@code state} is the state after the decision. */
     public static void check(
             Before before, EntryPosition position, Command command, Decision decision, ClusterState state) {
         try {
@@ -143,7 +143,7 @@ public final class CommandRules {
         return sum;
     }
 
-    /** Each end of an attempt spends the budget that it should, and no other. */
+    /** Checks that each ended attempt counts against the correct budget. */
     private static void count(Before before, Decision decision, ClusterState state) {
         int failures = before.failures;
         int losses = before.losses;
@@ -161,7 +161,7 @@ public final class CommandRules {
             } else if (event instanceof Event.RecordSkipped skipped) {
                 failures -= skipped.forgiven();
             } else if (event instanceof Event.JobForgotten || event instanceof Event.ResultReleased) {
-                return; // with its tasks, or those of a step
+                return; // The tasks were removed, so the sums cannot be compared.
             }
         }
         require(
@@ -195,7 +195,7 @@ public final class CommandRules {
     private static void moved(JobState from, Job job) {
         JobState to = job.state();
         require(!from.isEnded() || to == from, SimCheck.TERMINAL_IS_FINAL, job + " was " + from + " and is " + to);
-        boolean hasOutput = job.spec().output().isPresent() && !job.steps().isLaterStep(); // that is of the first step
+        boolean hasOutput = job.spec().output().isPresent() && !job.steps().isLaterStep(); // The output belongs to the first step.
         boolean mayHaveLeft = job.counts().started() > 0 && hasOutput;
         boolean isTried = job.stage(TaskKind.ABORT)
                 .map(stage -> stage.state(0))
@@ -280,7 +280,7 @@ public final class CommandRules {
         TaskId id = event.task();
         Optional<Job> found = state.job(id.job());
         if (found.isEmpty()) {
-            return; // a step that was undone in the same decision
+            return; // The step was rolled back in the same decision.
         }
         Job job = found.get();
         Task task = job.task(id).orElseThrow();
@@ -298,7 +298,7 @@ public final class CommandRules {
     private static void judge(JobId id, FailureCause failureCause, ClusterState state) {
         Optional<Job> found = state.job(id);
         if (found.isEmpty()) {
-            return; // a step that was undone in the same decision
+            return; // The step was rolled back in the same decision.
         }
         Job job = found.get();
         if (failureCause.kind() == FailureCause.Kind.RESULTS_LOST) {
@@ -323,7 +323,10 @@ public final class CommandRules {
                 id + " is late, and has " + deadline + " ms");
     }
 
-    /** All that a holder keeps is lost together; and one witness is not enough while another worker could try. */
+    /**
+     * Checks that a holder's outputs are lost together, and that one report is not enough while another worker could
+     * try.
+     */
     private static void lost(Event.MapOutputsLost event, Command command, Decision decision, ClusterState state) {
         boolean isCutOff = command instanceof Command.ReportOutputLost report
                 && report.errorKind() == FetchErrorKind.CUT_OFF

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Runs {@link CommandFuzzer}. */
+/** Searches for a planted bug with the {@link CommandFuzzer}. */
 public final class FuzzerTrial implements Trial.Detector {
-    /** Loaded by name. */
+    /** Called by reflection. */
     public FuzzerTrial() {}
 
     @Override

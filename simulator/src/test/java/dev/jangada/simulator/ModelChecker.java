@@ -19,9 +19,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Visits every state that a small world can reach, depth first; states of the same form are one. From each, a state in
- * which the job has ended must be reachable. Of the states that were left it remembers 128 bits of a hash: among n states,
- * two differ and are taken for one with a probability of about n^2 / 2^129.
+ * Explores every reachable {@link ModelState} depth first, and checks that the job can still end from each one.
+ *
+ * <p>States with the same {@link CanonicalForm} are merged. Visited states are stored as 128-bit hashes, so the
+ * probability of a collision among n states is about n^2 / 2^129.
  */
 final class ModelChecker {
     private static final int TELL_EVERY = 1_000_000;
@@ -40,7 +41,7 @@ final class ModelChecker {
         }
     }
 
-    /** A state whose followers are being visited. */
+    /** A state whose successors are being explored. */
     private static final class Visit {
         private final StateKey key;
         private final boolean isOver;
@@ -56,7 +57,7 @@ final class ModelChecker {
         }
     }
 
-    /** Visits all that follows from {@code first}; throws {@link Violation} where a check does not hold. */
+    /** Explores all states that are reachable from {@code first}. Throws a {@link Violation} if a check fails. */
     static ModelChecker from(ModelState first) {
         ModelChecker search = new ModelChecker();
         search.visitAll(first);
@@ -119,22 +120,22 @@ final class ModelChecker {
         seen.put(visit.key, sum);
     }
 
-    /** How many different states. */
+    /** Returns the number of distinct states. */
     long states() {
         return seen.size();
     }
 
-    /** How many actions were tried. */
+    /** Returns the number of actions explored. */
     long actions() {
         return actions;
     }
 
-    /** How many different ways lead from the first state to an end. */
+    /** Returns the number of distinct paths from the initial state to a final state. */
     BigInteger interleavings() {
         return BigInteger.valueOf(ways.high()).shiftLeft(64).add(new BigInteger(Long.toUnsignedString(ways.low())));
     }
 
-    /** In how many states the job has ended, by how it ended. */
+    /** Returns the number of final states for each outcome of the job. */
     Map<JobState, Integer> ends() {
         return ends;
     }

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Visits all of a small world with one crash and one change of the leader; {@code -Dworld.crashes=2 -Dworld.terms=2} visits
- * larger ones, and takes longer.
+ * Model-checks the core with one crash and one leader change. {@code -Dworld.crashes=2 -Dworld.terms=2} selects a
+ * larger model, which takes much longer.
  */
 class ModelCheckerSimTest {
     private static final int CRASHES = Integer.getInteger("world.crashes", 1);
@@ -34,7 +34,7 @@ class ModelCheckerSimTest {
         assertThat(all.ends()).containsKey(JobState.SUCCEEDED);
     }
 
-    /** Of two states with the same form, whatever follows from one has the form of what follows from the other. */
+    /** Validates the state reduction: states with the same canonical form must have successors with the same forms. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     @Tag("nightly")

@@ -40,19 +40,20 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * One job of two maps and a reduce on two workers of one slot: the real core, and of everything else only what decides
- * what may come next. Immutable but for the caller's own copy.
+ * A state of the small model that the {@link ModelChecker} explores: one job with two maps and one reduce, on two
+ * workers with one slot each. It combines the real core with a minimal model of its environment, and is not changed
+ * once it is built.
  *
- * <p>An action is one command that the core decides, or one thing that happens to a worker:
+ * <p>The possible actions are:
  *
  * <ul>
- *   <li>the leader assigns a ready task to a worker with a free slot;
- *   <li>an attempt has run: its commit, with the version of the outputs that it read, is on its way;
- *   <li>a commit that is on its way arrives; it may do so after its worker is dead, fenced or back;
- *   <li>a worker's process dies, with its outputs and what it runs; or the leader fences a worker that lives;
- *   <li>the leader fences a dead worker; a process registers under its id;
- *   <li>a reduce reports an output that is gone;
- *   <li>another leader begins a term; workers send again what was not acknowledged, and what was.
+ *   <li>The leader assigns a ready task to a worker with a free slot.
+ *   <li>An attempt finishes and sends its commit, with the version of the map outputs that it read.
+ *   <li>A commit arrives, possibly after its worker has died, been fenced or returned.
+ *   <li>A worker process dies and loses its outputs and attempts, or the leader fences a running worker.
+ *   <li>The leader fences a dead worker, or a new process registers with its id.
+ *   <li>A reduce reports a lost output.
+ *   <li>A new leader begins a term, and workers resend their commits, including acknowledged ones.
  * </ul>
  */
 final class ModelState {
@@ -70,8 +71,8 @@ final class ModelState {
     }
 
     /**
-     * A state of the core, and what commands have made of it as long as anybody needs that: worlds that differ only in
-     * what is around the core share it, and what is decided once need not be decided and checked again.
+     * A state of the core, with a weak cache of its successors. Model states that differ only in their environment
+     * share it, so a command is decided and checked only once.
      */
     private static final class Core {
         private final ClusterImage image;
@@ -100,13 +101,13 @@ final class ModelState {
     }
 
     /**
-     * Simulates the surroundings of the core.
+     * The modeled state outside the core.
      *
-     * @param crashes how many more crashes there may be
-     * @param terms how many more changes of the leader
-     * @param processes the process of each worker: its number, or -1 after a crash
-     * @param sent commits on their way; sorted
-     * @param acknowledged commits that arrived and may be sent again to the next leader; sorted
+     * @param crashes the number of crashes that may still occur
+     * @param terms the number of leader changes that may still occur
+     * @param processes each worker's process number, or -1 after a crash
+     * @param sent the commits in flight
+     * @param acknowledged the commits that have arrived and may be resent to the next leader
      */
     record Environment(
             int crashes, int terms, List<Integer> processes, TreeSet<Sent> sent, TreeSet<Sent> acknowledged) {
@@ -120,7 +121,7 @@ final class ModelState {
         }
     }
 
-    /** A commit on its way. */
+    /** A commit in flight. */
     record Sent(AttemptId attempt, WorkerRef by, long read) implements Comparable<Sent> {
         @Override
         public int compareTo(Sent other) {
@@ -130,7 +131,7 @@ final class ModelState {
         }
     }
 
-    /** Planned, with both workers registered. */
+    /** Returns the initial state, in which both workers are registered and the job is planned. */
     static ModelState begin(boolean isDeterministic, int crashes, int terms) {
         Coordinator core = new Coordinator(new ClusterState());
         List<Command> commands = List.of(
@@ -164,7 +165,7 @@ final class ModelState {
         return new Command.RegisterWorker(new WorkerId("w" + worker), "p" + worker + "-" + process, profile);
     }
 
-    /** Whether the job has ended. */
+    /** Returns whether the job has ended. */
     boolean isOver() {
         return image.jobs().get(0).state().isEnded();
     }
@@ -173,7 +174,7 @@ final class ModelState {
         return image.jobs().get(0).state();
     }
 
-    /** Every state that one action leads to. */
+    /** Returns all states that one action can lead to. */
     List<ModelState> next() {
         List<ModelState> next = new ArrayList<>();
         if (!isOver()) {
@@ -260,7 +261,7 @@ final class ModelState {
         };
     }
 
-    /** Committed map outputs whose process is dead or replaced. */
+    /** Returns the committed map attempts whose worker process is dead or replaced. */
     private List<Attempt> gone(Job job) {
         List<Attempt> gone = new ArrayList<>();
         Stage maps = job.stage(TaskKind.MAP).orElseThrow();
@@ -333,12 +334,12 @@ final class ModelState {
         }
     }
 
-    /** Equal for states from which the same can follow. */
+    /** Returns bytes that are equal for states with equivalent futures. */
     byte[] canonicalForm() {
         return CanonicalForm.of(image, environment);
     }
 
-    /** Tells more states apart than {@link #canonicalForm}: leaves out histories, reasons and terms only. */
+    /** Returns a finer key than {@link #canonicalForm}. It ignores only histories, reasons and terms. */
     long key() {
         StableHash hash = new StableHash();
         hash.add(environment.crashes()).add(environment.terms());

@@ -14,13 +14,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A bug that is planted on purpose: text of the product's source that is replaced.
+ * A deliberately planted bug, defined as replacements in the production source code.
  *
- * @param name short, of one word with hyphens
- * @param breaks what it breaks
- * @param mask the mutant that drops the other fence, if one stands behind the one that this drops: then it can be caught
- *     only together with that one
- * @param edits what is replaced
+ * @param name a short, hyphenated name
+ * @param breaks a description of the bug
+ * @param mask the mutant that removes a second safeguard, if this bug is visible only without that safeguard
+ * @param edits the replacements
  */
 record Mutant(String name, String breaks, Optional<String> mask, List<Edit> edits) {
     Mutant {
@@ -31,20 +30,20 @@ record Mutant(String name, String breaks, Optional<String> mask, List<Edit> edit
         return mask.isPresent();
     }
 
-    /** The files that it changes. */
+    /** Returns the files that the mutant changes. */
     Set<String> files() {
         return edits.stream().map(Edit::file).collect(Collectors.toSet());
     }
 
     /**
-     * One replacement. Texts are the same if they differ in white space only, so that formatting does not matter.
+     * One replacement. Matching ignores differences in white space, so that formatting does not matter.
      *
-     * @param file from the root of the repository
-     * @param old occurs in it once
-     * @param now stands there instead
+     * @param file the path from the repository root
+     * @param old the text to replace, which must occur exactly once
+     * @param now the replacement
      */
     record Edit(String file, String old, String now) {
-        /** {@code source} with the replacement. */
+        /** Returns {@code source} with the replacement applied. */
         String in(String source) {
             StringBuilder pattern = new StringBuilder();
             for (String word : old.strip().split("\\s+")) {
@@ -62,7 +61,7 @@ record Mutant(String name, String breaks, Optional<String> mask, List<Edit> edit
         }
     }
 
-    /** The changed sources by file, when all of {@code mutants} are planted; they must not touch the same text. */
+    /** Returns the changed sources by file, with all {@code mutants} applied. The mutants must not overlap. */
     static Map<String, String> sources(Path root, List<Mutant> mutants) throws IOException {
         Map<String, String> sources = new LinkedHashMap<>();
         for (Mutant mutant : mutants) {
@@ -76,9 +75,9 @@ record Mutant(String name, String breaks, Optional<String> mask, List<Edit> edit
     }
 
     /**
-     * Reads a list of mutants: each begins with {@code == name: what it breaks}, or {@code =~ name behind other: what}
-     * if it is masked; then {@code @ file}, lines that begin with {@code -} for the old text and with {@code +} for the
-     * new.
+     * Parses a list of mutants. Each starts with {@code == name: description}, or with
+     * {@code =~ name behind other: description} if it is masked. Then follow a line {@code @ file}, lines of old text
+     * that start with {@code -}, and lines of new text that start with {@code +}.
      */
     static List<Mutant> read(String text) {
         List<Mutant> mutants = new ArrayList<>();

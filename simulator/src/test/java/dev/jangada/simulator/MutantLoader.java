@@ -19,14 +19,14 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
 /**
- * Has classes of its own for the core and for all that links to it, some of them compiled from changed sources. The
- * messages of the protocol, which know nothing of the core, and libraries are those of everybody.
+ * Loads a private copy of the core and of all classes that depend on it, with some classes compiled from mutated
+ * sources. Protocol messages and libraries come from the parent loader.
  */
 final class MutantLoader extends ClassLoader {
     private static final List<String> OWN =
             List.of("dev.jangada.core.", "dev.jangada.master.", "dev.jangada.worker.", "dev.jangada.simulator.");
 
-    /** One for all mutants of a thread, for as long as it lives: opening the jars takes longer than compiling a file. */
+    /** Reused for all mutants of a thread, because opening the jars takes longer than compiling a file. */
     private static final ThreadLocal<JavaFileManager> FILES = ThreadLocal.withInitial(
             () -> ToolProvider.getSystemJavaCompiler().getStandardFileManager(null, null, null));
 
@@ -37,12 +37,14 @@ final class MutantLoader extends ClassLoader {
         this.changed = changed;
     }
 
-    /** The loader of a program that has {@code changed} instead of what it had, by class. */
+    /** Returns a loader that uses the bytecode in {@code changed}, keyed by class name, instead of the original. */
     static MutantLoader of(Map<String, byte[]> changed) {
         return new MutantLoader(changed);
     }
 
-    /** The classes that {@code sources}, by file, are compiled to; what does not compile is no mutant. */
+    /**
+     * Compiles {@code sources}, keyed by file, and returns the bytecode by class name. A compile error is an exception.
+     */
     static Map<String, byte[]> compile(Map<String, String> sources) {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         StringWriter said = new StringWriter();
@@ -101,7 +103,7 @@ final class MutantLoader extends ClassLoader {
         }
     }
 
-    /** Keeps what is compiled. */
+    /** Keeps the compiled classes in memory. */
     private static final class InMemory extends ForwardingJavaFileManager<JavaFileManager> {
         private final Map<String, ByteArrayOutputStream> written = new HashMap<>();
 

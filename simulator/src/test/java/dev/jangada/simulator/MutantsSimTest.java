@@ -19,9 +19,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * Tests whether the checks detect planted bugs: plants those of {@code mutants.txt}, each by itself, and looks with the
- * simulator and with a misled leader. Singly and in short here; {@code -Dmutants.full=true} looks longer, plants all
- * pairs, too, and writes the table of docs/internals/verification.md anew.
+ * Tests that the checks detect bugs. It plants each mutant from {@code mutants.txt} and searches for it with the
+ * simulator and the command fuzzer.
+ *
+ * <p>With {@code -Dmutants.full=true} it searches longer, also plants all pairs, and rewrites the table on the
+ * verification page.
  */
 class MutantsSimTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
@@ -35,7 +37,7 @@ class MutantsSimTest {
 
     @Test
     void everyMutantIsCaught() throws IOException {
-        List<String> missed = mutants().parallelStream() // each is loaded by a class loader of its own
+        List<String> missed = mutants().parallelStream() // Each mutant has its own class loader.
                 .filter(mutant -> !isCaught(mutant))
                 .map(Mutant::name)
                 .toList();
@@ -51,7 +53,7 @@ class MutantsSimTest {
         }
     }
 
-    /** Long, for it has to find all that sees a mask alone. */
+    /** Slow, because it must find every check that catches the mask alone. */
     @Test
     @Tag("nightly")
     void maskedMutantIsCaughtByACheckThatDoesNotSeeItsMask() throws IOException {
@@ -98,7 +100,7 @@ class MutantsSimTest {
         assertThat(table.missed()).as("what no check sees").isEmpty();
     }
 
-    /** Whether they change different text. */
+    /** Returns whether the two mutants change different text. */
     private static boolean isApart(List<Mutant> pair) {
         try {
             Mutant.sources(ROOT, pair);
@@ -108,7 +110,7 @@ class MutantsSimTest {
         }
     }
 
-    /** One bug may hide the other from all but a few schedules. */
+    /** Searches longer if necessary, because one bug may hide the other from most schedules. */
     private static Optional<Trial.Detection> caughtInTheEnd(List<Mutant> pair) throws IOException {
         Optional<Trial.Detection> soon = caught(pair);
         return soon.isPresent()
@@ -129,7 +131,7 @@ class MutantsSimTest {
         Supplier<Optional<Trial.Detection>> bySimulator =
                 () -> Trial.detect(planted, SimulatorTrial.class, Trial.seeds(SCHEDULES), except);
         boolean isLeftToSimulator = walks.isEmpty() && !schedules.isEmpty();
-        // First the seeds that caught it when the table was written: most still do.
+        // Try the seeds from the table first. Most of them still catch their mutant.
         Optional<Trial.Detection> soon = Trial.detect(planted, FuzzerTrial.class, walks, except)
                 .or(() -> Trial.detect(planted, SimulatorTrial.class, schedules, except))
                 .or(() -> Trial.detect(planted, SimulatorTrial.class, List.of(Trial.Detector.SAVED), except));
@@ -152,7 +154,7 @@ class MutantsSimTest {
                 .toList();
     }
 
-    /** What catches a masked mutant together with its mask, and never that one alone. */
+    /** Returns a check that catches a masked mutant together with its mask, but never catches the mask alone. */
     private static Optional<Trial.Detection> unmasked(Mutant mutant) throws IOException {
         Mutant mask = mask(mutant);
         Set<String> ofMask = new HashSet<>();

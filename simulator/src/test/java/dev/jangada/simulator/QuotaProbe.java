@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Submits small jobs, and large ones, until the core refuses: the limits of a person are beyond the reach of random commands. */
+/** Submits jobs until the core refuses, to check the quotas per submitter. Random commands never reach these limits. */
 final class QuotaProbe {
     private static final JobSpec.Argument LARGE = new JobSpec.Argument("text", "x".repeat(65_000));
 
@@ -26,10 +26,10 @@ final class QuotaProbe {
         this.arguments = arguments;
     }
 
-    /** Throws {@link Violation} unless the share of a person is what the documents say. */
+    /** Throws a {@link Violation} unless the quotas are the documented ones. */
     static void run() {
         new QuotaProbe(0).expect(500);
-        new QuotaProbe(16).expect(32); // of a MiB each
+        new QuotaProbe(16).expect(32); // Each job takes 1 MiB.
     }
 
     private void expect(int share) {

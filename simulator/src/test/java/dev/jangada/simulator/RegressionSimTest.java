@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Runs every schedule that has failed once: {@code jangada chaos sim --save} puts them there. */
+/** Runs the saved schedules of past failures. {@code jangada chaos sim --save} writes such files. */
 class RegressionSimTest {
     private static final Path REGRESSIONS = Path.of("src/test/resources/regressions");
 
@@ -29,7 +29,7 @@ class RegressionSimTest {
         return tests;
     }
 
-    /** Saved schedules by the names of their files. */
+    /** Returns the saved schedules by file name. */
     static Map<String, Schedule> saved() {
         Map<String, Schedule> saved = new TreeMap<>();
         try (Stream<Path> files = Files.list(REGRESSIONS)) {

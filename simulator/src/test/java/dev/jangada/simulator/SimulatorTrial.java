@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
-/** Runs schedules of the simulator. */
+/** Searches for a planted bug with the simulator. */
 public final class SimulatorTrial implements Trial.Detector {
     private static final Collection<Schedule> SAVED_SCHEDULES =
             RegressionSimTest.saved().values();
 
-    /** Loaded by name. */
+    /** Called by reflection. */
     public SimulatorTrial() {}
 
     @Override
@@ -32,7 +32,7 @@ public final class SimulatorTrial implements Trial.Detector {
                 .orElse("");
     }
 
-    /** What was saved with this seed, and what it draws today. */
+    /** Returns the saved schedules with this seed, and the schedule that the seed generates now. */
     private static Stream<Schedule> schedules(long seed) {
         Stream<Schedule> saved = SAVED_SCHEDULES.stream();
         return seed == SAVED

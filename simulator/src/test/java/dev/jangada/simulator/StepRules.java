@@ -16,12 +16,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The rules of {@link CommandRules} for jobs that go on in steps. */
+/** The part of {@link CommandRules} that checks multi-step jobs. */
 final class StepRules {
     private final Map<JobId, NextStep> plans = new TreeMap<>(Comparator.comparing(JobId::value));
     private final Map<JobId, Integer> numbers = new TreeMap<>(Comparator.comparing(JobId::value));
 
-    /** Of {@code state}, before a decision. */
+    /** Captures {@code state} just before a decision. */
     StepRules(ClusterState state) {
         for (Job job : state.jobs()) {
             job.steps().next().ifPresent(next -> plans.put(job.id(), next));
@@ -29,7 +29,7 @@ final class StepRules {
         }
     }
 
-    /** Throws {@link Violation} if {@code decision}, after which {@code state} is as it is, breaks a rule. */
+    /** Throws a {@link Violation} if {@code decision} breaks a rule. {@code state} is the state after the decision. */
     void check(Decision decision, ClusterState state) {
         boolean isUndone = false;
         for (Event event : decision.events()) {

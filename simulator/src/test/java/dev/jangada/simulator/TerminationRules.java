@@ -12,11 +12,11 @@ import dev.jangada.core.value.FailureCause;
 import dev.jangada.simulator.check.SimCheck;
 import dev.jangada.simulator.check.Violation;
 
-/** The rules of {@link CommandRules} for the final state of a job that was stopped. */
+/** The part of {@link CommandRules} that checks the final state of a stopped job. */
 final class TerminationRules {
     private TerminationRules() {}
 
-    /** Throws {@link Violation} if {@code command} has ended the job in a state that the evidence does not support. */
+    /** Throws a {@link Violation} if the job's final state does not match the result of its cleanup. */
     static void check(Event.JobStateChanged moved, Command command, Job job) {
         if (!moved.to().isEnded() || job.stage(TaskKind.ABORT).isEmpty()) {
             return;

@@ -12,24 +12,24 @@ import java.util.function.BiFunction;
 import java.util.stream.LongStream;
 
 /**
- * Plants mutants and has somebody look for them.
+ * Plants mutants and runs a {@link Detector} on the mutated code.
  *
- * @param mutants planted together
- * @param root of the repository, whose sources are changed in memory only
+ * @param mutants the mutants to plant together
+ * @param root the repository root; its sources are changed in memory only
  */
 record Trial(List<Mutant> mutants, Path root) {
-    /** What a mutant is compiled to, so that mutants in different files need not be compiled for each pair. */
+    /** Caches each mutant's bytecode, so that pairs in different files need no further compilation. */
     private static final Map<String, Map<String, byte[]>> COMPILED = new ConcurrentHashMap<>();
 
     /**
-     * Names the check that found the bug.
+     * A detected bug.
      *
-     * @param check the first check that did not hold
-     * @param runs how many runs it took
+     * @param check the first check that failed
+     * @param runs the seed with which it failed
      */
     record Detection(String check, long runs) {}
 
-    /** The loader of a program that has the mutants. */
+    /** Returns a class loader with the mutants planted. */
     MutantLoader plant() throws IOException {
         List<Set<String>> files = mutants.stream().map(Mutant::files).toList();
         long distinct = files.stream().flatMap(Set::stream).distinct().count();
@@ -48,17 +48,17 @@ record Trial(List<Mutant> mutants, Path root) {
         return MutantLoader.of(classes);
     }
 
-    /** Looks with {@code how}, a trial of this package, for at most {@code runs} runs. */
+    /** Runs the detector {@code how} with the seeds up to {@code runs}. */
     static Optional<Detection> detect(ClassLoader planted, Class<? extends Detector> how, long runs) {
         return detect(planted, how, seeds(runs), Set.of());
     }
 
-    /** The seeds of so many runs: those of saved schedules, which only the simulator has, and 1 and so on. */
+    /** Returns {@link Detector#SAVED} and the seeds from 1 to {@code runs}. */
     static List<Long> seeds(long runs) {
         return LongStream.rangeClosed(Detector.SAVED, runs).boxed().toList();
     }
 
-    /** The same with these seeds, and goes on where a check of {@code except} is the one that does not hold. */
+    /** Runs the detector with the given seeds, and ignores failures of the checks in {@code except}. */
     static Optional<Detection> detect(
             ClassLoader planted, Class<? extends Detector> how, List<Long> seeds, Set<String> except) {
         try {
@@ -77,11 +77,11 @@ record Trial(List<Mutant> mutants, Path root) {
     }
 
     /**
-     * Looks for a bug with some seeds, in whatever class loader it is loaded by: gives the check that failed first and its
-     * seed, or nothing. Checks that it is given are passed over.
+     * Searches for a bug with the given seeds, ignoring the given checks. It returns the failed check and its seed, or
+     * an empty string. Only JDK types appear in the signature, because it is called across class loaders.
      */
     interface Detector extends BiFunction<List<Long>, Set<String>, String> {
-        /** Stands for the seeds of all saved schedules. */
+        /** Represents all saved schedules. Only the simulator has any. */
         long SAVED = 0;
     }
 }

@@ -3,8 +3,8 @@ package dev.jangada.simulator;
 import java.util.Arrays;
 
 /**
- * States that were seen, by 128 bits of the SHA-256 of their form, and in how many ways each can go on to an end: 32 bytes
- * a state, in arrays. The number of ways has 127 bits; 0 as long as it is not known.
+ * A hash table from visited states to the number of paths that lead from them to a final state. An entry takes 32
+ * bytes: 128 bits of the SHA-256 of the canonical form, and a 127-bit count that is 0 until it is known.
  */
 final class VisitedStates {
     private static final int SHARDS = 256;
@@ -14,10 +14,10 @@ final class VisitedStates {
     private final long[][] shards = new long[SHARDS][LONGS * FIRST_SIZE];
     private final int[] counts = new int[SHARDS];
 
-    /** A key; never twice 0. */
+    /** A 128-bit key. Zero marks an empty cell. */
     record StateKey(long high, long low) {}
 
-    /** A number of ways. */
+    /** A 127-bit number of paths. */
     record PathCount(long high, long low) {
         static final PathCount NONE = new PathCount(0, 0);
 
@@ -32,7 +32,7 @@ final class VisitedStates {
         }
     }
 
-    /** Adds {@code key}, unless it is there; says whether it was added. */
+    /** Adds {@code key} and returns true, unless it is already present. */
     boolean add(StateKey key) {
         int shard = shard(key);
         long[] cells = shards[shard];
@@ -48,14 +48,14 @@ final class VisitedStates {
         return true;
     }
 
-    /** The ways of a key that was added. */
+    /** Returns the path count of a key that is present. */
     PathCount ways(StateKey key) {
         long[] cells = shards[shard(key)];
         int at = find(cells, key);
         return new PathCount(cells[at + 2], cells[at + 3]);
     }
 
-    /** Says the ways of a key that was added. */
+    /** Sets the path count of a key that is present. */
     void put(StateKey key, PathCount ways) {
         long[] cells = shards[shard(key)];
         int at = find(cells, key);
@@ -82,7 +82,7 @@ final class VisitedStates {
         return (int) (key.high >>> 56);
     }
 
-    /** Where {@code key} is, or should be. */
+    /** Returns the cell that holds {@code key}, or the empty cell where it belongs. */
     private static int find(long[] cells, StateKey key) {
         int mask = cells.length / LONGS - 1;
         int slot = (int) key.low & mask;

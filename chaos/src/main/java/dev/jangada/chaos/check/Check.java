@@ -1,26 +1,26 @@
 package dev.jangada.chaos.check;
 
-/** Checks one property that must hold in every run. */
+/** The properties that every chaos run checks. Reports identify them by the letters A to J. */
 public enum Check {
-    /** A job that was acknowledged is never forgotten, and ends one way. */
+    /** An acknowledged job is never lost and has exactly one outcome. */
     JOBS_KEPT('A', "every acknowledged job is there and comes to one end"),
-    /** Nothing is missing, doubled or wrong in an output. */
+    /** An output has no missing, duplicate or wrong records. */
     OUTPUT_CORRECT('B', "an output equals what a single process makes, record for record"),
-    /** A repeated submit is the same job. */
+    /** A repeated submission returns the same job. */
     ONE_JOB_PER_TOKEN('C', "at most one job for each token"),
-    /** What a client was told at the end of a job stays so. */
+    /** A job's final status never changes. */
     RESULTS_ARE_FINAL('D', "the result of a job that has ended never changes"),
-    /** All masters have the same state at the same place in the log. */
+    /** All masters have the same state at the same log index. */
     REPLICAS_AGREE('E', "masters at the same log index have the same state hash"),
-    /** Faults end, and work goes on soon after. */
+    /** The cluster recovers soon after a fault is healed. */
     RECOVERS_IN_TIME('F', "the cluster is whole, and a new job done, within a bound after a fault"),
-    /** Nothing is left of jobs that have ended. */
+    /** Finished jobs leave no files, processes or occupied slots. */
     NOTHING_LEAKS('G', "no process, file or slot is left behind"),
-    /** A fault of the system, or of one job, fails no other job. */
+    /** Neither a fault nor another job causes a job to fail. */
     OTHERS_UNHARMED('H', "a job ends as its own code deserves, whatever else goes on"),
-    /** A fault costs no more than what it has hit. */
+    /** A fault costs work only on the workers that it touched. */
     COST_IS_EXPLAINED('I', "no worker is fenced, and no finished task runs again, unless a fault touched that worker"),
-    /** Jobs do not wait for a fault to end. */
+    /** Jobs make progress during a fault. */
     JOBS_PROGRESS('J', "jobs make progress while a majority of the masters and one worker are usable");
 
     private final char letter;
@@ -31,12 +31,12 @@ public enum Check {
         this.description = description;
     }
 
-    /** A to J. */
+    /** Returns the letter, from A to J. */
     public char letter() {
         return letter;
     }
 
-    /** What has to hold. */
+    /** Returns the property as it appears in reports. */
     public String description() {
         return description;
     }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Counts how often each check was made, and keeps what it found. Thread-safe. */
+/** Counts how often each check was performed, and collects the violations. Thread-safe. */
 public final class CheckResults {
     private static final int MAX_VIOLATIONS = 200;
 
@@ -17,10 +17,10 @@ public final class CheckResults {
     private final Consumer<Violation> listener;
 
     /**
-     * Something that did not hold.
+     * A failed check.
      *
-     * @param check which check
-     * @param message which job, node or file, and how
+     * @param check the check
+     * @param message the affected job, node or file, and what was wrong
      */
     public record Violation(Check check, String message) {
         @Override
@@ -29,17 +29,17 @@ public final class CheckResults {
         }
     }
 
-    /** Nothing yet; the listener is told of each violation at once. */
+    /** Creates empty results. The listener is called for each new violation. */
     public CheckResults(Consumer<Violation> listener) {
         this.listener = listener;
     }
 
-    /** The check was made; it held unless a violation is reported as well. */
+    /** Counts one execution of a check, whether or not it passed. */
     public synchronized void performed(Check check) {
         performed.merge(check, 1, Integer::sum);
     }
 
-    /** A check did not hold. The same sentence counts once. */
+    /** Records a violation. Duplicates are ignored. */
     public void violated(Check check, String message) {
         Violation violation = new Violation(check, message);
         synchronized (this) {
@@ -50,12 +50,12 @@ public final class CheckResults {
         listener.accept(violation);
     }
 
-    /** How often a check was made. */
+    /** Returns how often a check was performed. */
     public synchronized int timesPerformed(Check check) {
         return performed.getOrDefault(check, 0);
     }
 
-    /** What did not hold, in the order of discovery; at most 200. */
+    /** Returns the first 200 violations, in the order in which they were found. */
     public synchronized List<Violation> violations() {
         return new ArrayList<>(violations);
     }

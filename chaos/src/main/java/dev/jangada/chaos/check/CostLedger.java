@@ -16,8 +16,8 @@ import java.util.Set;
  */
 public final class CostLedger {
     /**
-     * How long after its end a fault still explains a loss. TCP waits up to as long as a cut has lasted before it sends
-     * again, and a lease runs out 5 s later.
+     * How long a fault still explains a loss after it is healed. TCP may wait as long as the cut lasted before it
+     * retransmits, and a lease expires 5 s later.
      */
     static final Duration GRACE_PERIOD = Duration.ofSeconds(15);
 
@@ -54,7 +54,7 @@ public final class CostLedger {
     }
 
     /**
-     * Notes that a fault has begun. Faults do not overlap.
+     * Records that a fault has begun. Faults do not overlap.
      *
      * @param touched the workers that it touches
      */
@@ -66,7 +66,7 @@ public final class CostLedger {
         findings.performed(Check.COST_IS_EXPLAINED);
     }
 
-    /** Notes that the latest fault has ended. */
+    /** Records that the latest fault was healed. */
     public void healed(Duration time) {
         accounts.get(accounts.size() - 1).healed = Optional.of(time);
     }
@@ -100,7 +100,7 @@ public final class CostLedger {
         }
     }
 
-    /** The cost of each fault, oldest first; of the last 20,000 at most. */
+    /** Returns the cost of each of the last 20,000 faults, oldest first. */
     public List<FaultCost> costs() {
         return accounts.stream()
                 .map(account -> new FaultCost(account.fault, account.touched, account.losses))

@@ -55,10 +55,10 @@ public final class CostMeter {
     }
 
     /**
-     * Charges what was lost since the last reading.
+     * Charges the losses since the last reading.
      *
-     * @param jobs the ids of the jobs to look at
-     * @throws dev.jangada.client.JangadaException if no leader answers; the next reading then makes up for this one
+     * @param jobs the ids of the jobs to examine
+     * @throws dev.jangada.client.JangadaException if no leader answers; the next reading then includes these losses
      */
     public void read(List<String> jobs) {
         Duration now = clock.get();

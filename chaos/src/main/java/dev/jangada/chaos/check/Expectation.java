@@ -7,16 +7,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Describes the end that a job must come to.
+ * The expected outcome of a job.
  *
- * @param ends the ends that are right; cancelling may come too late, so that there are two then
- * @param output the check of what it publishes if it succeeds; empty if that is left to others
+ * @param ends the acceptable final states
+ * @param output the check for the output of a successful job; empty if the output is not checked
  */
 public record Expectation(Set<JobState> ends, Optional<OutputCheck> output) {
-    /** Looks at an output. */
+    /** Verifies a job's output. */
     @FunctionalInterface
     public interface OutputCheck {
-        /** What is wrong with the parts in a directory; empty if nothing. */
+        /** Returns a description of the error in the output directory, or empty if the output is correct. */
         Optional<String> problem(Path output);
     }
 
@@ -25,27 +25,27 @@ public record Expectation(Set<JobState> ends, Optional<OutputCheck> output) {
         ends = Set.copyOf(ends);
     }
 
-    /** Success with a certain output. */
+    /** Expects the job to succeed with an output that passes the check. */
     public static Expectation success(OutputCheck output) {
         return new Expectation(Set.of(JobState.SUCCEEDED), Optional.of(output));
     }
 
-    /** Failure by the job's own code. */
+    /** Expects the job to fail. */
     public static Expectation failure() {
         return new Expectation(Set.of(JobState.FAILED), Optional.empty());
     }
 
-    /** Cancelled, unless it was done before. */
+    /** Expects the job to be cancelled, or to succeed if the cancellation comes too late. */
     public static Expectation cancelled() {
         return new Expectation(Set.of(JobState.CANCELLED, JobState.SUCCEEDED), Optional.empty());
     }
 
-    /** Anything: what the job does is not known here. */
+    /** Accepts any final state. */
     public static Expectation anyEnd() {
         return new Expectation(Set.of(JobState.SUCCEEDED, JobState.FAILED, JobState.CANCELLED), Optional.empty());
     }
 
-    /** What is wrong with the end of a job; empty if nothing. */
+    /** Returns a message if the job's final state is not an expected one. */
     Optional<String> problemWithEnd(JobStatus end) {
         return ends.contains(end.state())
                 ? Optional.empty()

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What one fault has cost.
+ * The cost of one fault.
  *
- * @param fault its name and what was done
+ * @param fault its name and description
  * @param touched the workers that it touched
  * @param losses the fences and the repeated work that followed it
  */
@@ -17,7 +17,7 @@ public record FaultCost(String fault, Set<String> touched, List<Loss> losses) {
         losses = List.copyOf(losses);
     }
 
-    /** How many fences, repeated tasks or rollbacks there were. */
+    /** Returns the number of fences, repeated tasks or rollbacks. */
     public int count(Loss.Kind kind) {
         return losses.stream()
                 .filter(loss -> loss.kind() == kind)

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Describes the health of a cluster as its clients see it. Thread-safe. */
+/** Checks the health of a cluster through the client API. Thread-safe. */
 public final class HealthProbe {
     private static final Duration CALL_TIMEOUT = Duration.ofMillis(1_500);
     private static final long POLL_MILLIS = 250;
@@ -29,11 +29,11 @@ public final class HealthProbe {
     private final List<String> workers;
 
     /**
-     * Of a cluster that should have these nodes.
+     * Creates a probe for a cluster with the given nodes.
      *
-     * @param addresses where its masters are
-     * @param masters their ids
-     * @param workers the ids of its workers
+     * @param addresses the addresses of the masters
+     * @param masters the ids of the masters
+     * @param workers the ids of the workers
      */
     public HealthProbe(String addresses, List<String> masters, List<String> workers) {
         this.addresses = addresses;
@@ -41,12 +41,15 @@ public final class HealthProbe {
         this.workers = List.copyOf(workers);
     }
 
-    /** A client with little patience. */
+    /** Opens a client with a short timeout. */
     private Jangada connect() {
         return Jangada.over(MasterAddresses.parse(addresses), CALL_TIMEOUT, CALL_TIMEOUT);
     }
 
-    /** The masters as one of them sees them: the one that knows of the leader of the latest term; empty if none answers. */
+    /**
+     * Returns the status of the masters, from the master that knows the most recent leader. It is empty if no master
+     * answers.
+     */
     public Optional<MastersStatus> masters() {
         MasterAddresses all = MasterAddresses.parse(addresses);
         List<MastersStatus> views = new ArrayList<>();
@@ -62,7 +65,10 @@ public final class HealthProbe {
                         status -> leader(status).map(Master::term).orElse(0L)));
     }
 
-    /** Whether every master has just told the one who was asked what it is: then the others can add nothing. */
+    /**
+     * Returns whether this view has a leader and a current role for every master, so that no other master needs to be
+     * asked.
+     */
     private static boolean isComplete(MastersStatus view) {
         return leader(view).isPresent()
                 && view.masters().stream().allMatch(master -> master.alive() && ACTIVE_ROLES.contains(master.role()));
@@ -72,7 +78,7 @@ public final class HealthProbe {
         try (Jangada client = Jangada.over(one, CALL_TIMEOUT, CALL_TIMEOUT)) {
             return Optional.of(client.masters());
         } catch (JangadaException e) {
-            return Optional.empty(); // down, or cut off
+            return Optional.empty(); // The master is down or unreachable.
         }
     }
 
@@ -82,7 +88,7 @@ public final class HealthProbe {
                 .max(Comparator.comparingLong(Master::term));
     }
 
-    /** Who is who now, as far as any master knows. One that was cut off may still call itself leader: the term decides. */
+    /** Returns the current roles. If several masters claim to be the leader, the one with the highest term counts. */
     public Roles roles() {
         Optional<String> leader = masters().flatMap(HealthProbe::leader).map(Master::id);
         List<String> followers = new ArrayList<>(masters);
@@ -90,7 +96,7 @@ public final class HealthProbe {
         return new Roles(leader, followers, workers);
     }
 
-    /** What is not as it should be, a few words each; empty if the cluster is whole. */
+    /** Returns a short description of each problem. The list is empty if the cluster is healthy. */
     public List<String> problems() {
         List<String> missing = new ArrayList<>();
         try (Jangada client = connect()) {
@@ -116,9 +122,9 @@ public final class HealthProbe {
     }
 
     /**
-     * Waits until nothing is missing.
+     * Waits until the cluster is healthy.
      *
-     * @return what is still missing when the patience is over; empty if the cluster is whole
+     * @return the problems that remain at the timeout; empty if the cluster is healthy
      */
     public List<String> awaitHealthy(Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();

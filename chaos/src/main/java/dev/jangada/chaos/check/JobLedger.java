@@ -15,15 +15,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Every job that was acknowledged, and what was seen of it: checks A to D and H. Each job's name is its token, so that
- * two jobs for one token would be noticed. Thread-safe.
+ * Tracks every acknowledged job and its observed states, for checks A to D and H. Each job's name equals its token, so
+ * two jobs for one token are detected. Thread-safe.
  */
 public final class JobLedger {
     private final CheckResults findings;
     private final Map<String, Entry> byToken = new TreeMap<>();
     private final Map<String, Entry> byId = new HashMap<>();
 
-    /** Records the observations of one job. Guarded by the ledger. */
+    /** The observations of one job. Guarded by the ledger's monitor. */
     private static final class Entry {
         private final String token;
         private final Expectation expectation;
@@ -43,7 +43,7 @@ public final class JobLedger {
         }
     }
 
-    /** Holds the facts of an ended job that must not change any more. */
+    /** The parts of a finished job's status that must never change. */
     private record FinalStatus(
             String state, String reason, SortedMap<String, Long> counters, List<OutputPart> parts, String finished) {
         static FinalStatus of(JobStatus job) {
@@ -55,7 +55,7 @@ public final class JobLedger {
                     job.times().finished().toString());
         }
 
-        /** Lists of jobs leave the parts out, so these are compared only where both were seen. */
+        /** Job listings omit the output parts, so parts are compared only if both observations have them. */
         boolean contradicts(FinalStatus other) {
             boolean isAboutParts = !parts.isEmpty() && !other.parts.isEmpty();
             return !state.equals(other.state)
@@ -65,23 +65,23 @@ public final class JobLedger {
                     || (isAboutParts && !parts.equals(other.parts));
         }
 
-        /** The one of both that knows the parts. */
+        /** Returns the observation that includes the output parts. */
         FinalStatus or(FinalStatus other) {
             return parts.isEmpty() ? other : this;
         }
     }
 
-    /** An empty ledger. */
+    /** Creates an empty ledger. */
     public JobLedger(CheckResults findings) {
         this.findings = findings;
     }
 
-    /** A job is about to be submitted. */
+    /** Registers a job before it is submitted. */
     public synchronized void expect(String token, Expectation expectation, Optional<Path> output) {
         byToken.putIfAbsent(token, new Entry(token, expectation, output));
     }
 
-    /** The masters have acknowledged it; may be told more than once, for submits are repeated. */
+    /** Records that the masters acknowledged a job. It may be called again for a repeated submission. */
     public synchronized void acknowledged(String token, String id) {
         Entry entry = byToken.get(token);
         if (entry == null) {
@@ -97,21 +97,21 @@ public final class JobLedger {
     }
 
     /**
-     * Holds the observations of one moment. Who asks for jobs takes this first: what others learn until the answer is
-     * there must not be held against the answer.
+     * The ledger's contents at one moment. A caller takes it before querying the cluster, so that later observations by
+     * other threads are not held against the response.
      *
-     * @param acknowledged the ids of all jobs that were acknowledged
-     * @param ended the ids of those that had been seen to end
+     * @param acknowledged the ids of all acknowledged jobs
+     * @param ended the ids of the jobs that were seen to end
      */
     public record Snapshot(List<String> acknowledged, Set<String> ended) {
-        /** Copies both. */
+        /** Copies the collections. */
         public Snapshot {
             acknowledged = List.copyOf(acknowledged);
             ended = Set.copyOf(ended);
         }
     }
 
-    /** What is known now. */
+    /** Returns the current contents. */
     public synchronized Snapshot snapshot() {
         Set<String> ended = byId.values().stream()
                 .filter(entry -> entry.ending.isPresent())
@@ -120,16 +120,16 @@ public final class JobLedger {
         return new Snapshot(acknowledged(), ended);
     }
 
-    /** {@link #compare(Snapshot, List)} while nobody else submits or looks. */
+    /** Calls {@link #compare(Snapshot, List)} with the current contents. No other thread may be using the ledger. */
     public void compare(List<JobStatus> listed) {
         compare(snapshot(), listed);
     }
 
     /**
-     * All jobs as the leader lists them: none that was acknowledged is missing, none is there twice, and none that had ended
-     * goes on.
+     * Checks the leader's list of all jobs: no acknowledged job is missing, none appears twice, and no finished job is
+     * running again.
      *
-     * @param before what was known before the list was asked for
+     * @param before a snapshot taken before the list was requested
      */
     public void compare(Snapshot before, List<JobStatus> listed) {
         Map<String, String> ids = new HashMap<>();
@@ -153,20 +153,23 @@ public final class JobLedger {
         return byToken.containsKey(token);
     }
 
-    /** The ids of all jobs acknowledged so far. */
+    /** Returns the ids of all acknowledged jobs. */
     public synchronized List<String> acknowledged() {
         return new ArrayList<>(byId.keySet());
     }
 
-    /** {@link #observe(Snapshot, JobStatus)} of a job that has ended, or while nobody else looks. */
+    /**
+     * Calls {@link #observe(Snapshot, JobStatus)} with the current contents. The job must have ended, or no other
+     * thread may be using the ledger.
+     */
     public void observe(JobStatus job) {
         observe(snapshot(), job);
     }
 
     /**
-     * Looks at a job: judges its end when it is first seen, and that it stays so when it is seen again.
+     * Checks a job's outcome when it is first seen, and afterwards checks that it does not change.
      *
-     * @param before what was known before the job was asked for
+     * @param before a snapshot taken before the status was requested
      */
     public void observe(Snapshot before, JobStatus job) {
         if (!job.isTerminal()) {
@@ -206,7 +209,7 @@ public final class JobLedger {
         }
     }
 
-    /** Reads files, so not under the lock. */
+    /** Reads files, so it runs outside the lock. */
     private void checkFinalStatus(Entry entry, JobStatus end) {
         findings.performed(Check.OTHERS_UNHARMED);
         entry.expectation
@@ -224,7 +227,7 @@ public final class JobLedger {
         }
     }
 
-    /** Acknowledged jobs whose end was not seen yet, for people. */
+    /** Describes the acknowledged jobs that have not been seen to end. */
     public synchronized List<String> open() {
         return byId.values().stream()
                 .filter(entry -> entry.ending.isEmpty())
@@ -233,7 +236,7 @@ public final class JobLedger {
                 .toList();
     }
 
-    /** How many jobs were seen to end, by the state in which they did. */
+    /** Returns the number of finished jobs for each final state. */
     public synchronized Map<String, Integer> ends() {
         Map<String, Integer> ends = new TreeMap<>();
         byId.values().forEach(entry -> entry.ending.ifPresent(ending -> ends.merge(ending.state(), 1, Integer::sum)));

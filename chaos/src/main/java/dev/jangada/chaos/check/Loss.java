@@ -10,13 +10,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A fence, or finished work that has to be done again, as the cluster's replicated records tell it.
+ * A fence, or finished work that must be repeated, as recorded in the cluster's journal or a job's history.
  *
- * @param kind what was lost
- * @param count how many of that kind
- * @param workers the workers that the record names: the one that lost something, and any that reported it. Empty if it
- *     names none
- * @param text the record, for people
+ * @param kind the kind of loss
+ * @param count the number of fences, tasks or rollbacks
+ * @param workers the workers that the record names, as holder or as reporter; may be empty
+ * @param text the record's message
  */
 public record Loss(Kind kind, int count, Set<String> workers, String text) {
     /** Records name a worker with its epoch, as in {@code w1@3}. */
@@ -24,13 +23,13 @@ public record Loss(Kind kind, int count, Set<String> workers, String text) {
 
     private static final Pattern COUNT = Pattern.compile("[0-9][0-9,]*");
 
-    /** What was lost. */
+    /** The kind of loss. */
     public enum Kind {
         /** A worker was fenced. */
         FENCE,
         /** Finished tasks of the current step have to run again. */
         TASKS,
-        /** A job goes back to a checkpoint or to its beginning, so whole steps run again. */
+        /** A job was rolled back, so whole steps run again. */
         ROLLBACK
     }
 

@@ -13,22 +13,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Check J: jobs make progress. A job does so when it finishes a task, begins another step or ends. An attempt that only
- * starts or fails is no progress. Used by one thread.
+ * Check J: jobs make progress. Finishing a task, starting a step and ending all count as progress. Starting or failing
+ * an attempt does not. Used by one thread.
  */
 public final class ProgressCheck {
     private static final long POLL_MILLIS = 200;
 
-    /** Cleaning up is left out, because it may have to wait for one particular worker. */
+    /** Cleanup is excluded, because it may have to wait for one particular worker. */
     private static final Set<JobState> WORKING =
             Set.of(JobState.SUBMITTED, JobState.PLANNING, JobState.RUNNING, JobState.PUBLISHING);
 
-    /** The jobs that have not made progress since the first look, as they were last seen. */
+    /** The latest progress of each job that has not advanced since the first poll. */
     private final Map<String, JobProgress> waiting = new TreeMap<>();
 
     private boolean hasLooked;
 
-    /** How far a job is. */
+    /** A job's current step and its number of finished tasks. */
     record JobProgress(String step, int finishedTasks) {
         boolean isBeyond(JobProgress earlier) {
             return !step.equals(earlier.step) || finishedTasks > earlier.finishedTasks;
@@ -38,10 +38,10 @@ public final class ProgressCheck {
     ProgressCheck() {}
 
     /**
-     * Waits until each job that is working now has made progress.
+     * Waits until each currently working job has made progress.
      *
-     * @param jobs asks the leader for the jobs; may throw {@link JangadaException}
-     * @return what has not made progress within the timeout, a sentence each; empty if all have
+     * @param jobs queries the leader for the jobs; may throw {@link JangadaException}
+     * @return a message for each job that made no progress within the timeout
      */
     public static List<String> await(Supplier<List<JobStatus>> jobs, Duration timeout) throws InterruptedException {
         ProgressCheck progress = new ProgressCheck();
@@ -73,7 +73,9 @@ public final class ProgressCheck {
         return marks;
     }
 
-    /** Takes the marks of the working jobs by id, and describes the jobs that have not advanced since the first look. */
+    /**
+     * Takes the progress of the working jobs by id, and describes the jobs that have not advanced since the first call.
+     */
     List<String> update(Map<String, JobProgress> marks) {
         if (!hasLooked) {
             waiting.putAll(marks);

@@ -6,13 +6,16 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Check E: the state hashes of the masters, compared over all samples. Used by one thread. */
+/**
+ * Check E: masters have the same state hash at the same log index. Hashes are compared across all samples. Used by one
+ * thread.
+ */
 public final class ReplicaHashCheck {
     private static final int MAX_SAMPLES = 20_000;
 
     private final CheckResults findings;
 
-    /** By log index: the first hash seen, and of whom. The oldest are forgotten. */
+    /** The first hash seen at each log index, and its master. The oldest entries are dropped. */
     private final Map<Long, Seen> seen = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
@@ -24,17 +27,17 @@ public final class ReplicaHashCheck {
 
     private record Seen(String hash, String master) {}
 
-    /** Nothing seen yet. */
+    /** Creates a check without samples. */
     public ReplicaHashCheck(CheckResults findings) {
         this.findings = findings;
     }
 
-    /** Takes a sample. Returns whether all masters are at one index, so that all were compared with each other. */
+    /** Adds a sample. Returns whether all masters are at the same index, so that all were compared with each other. */
     public boolean sample(MastersStatus masters) {
         Map<Long, Integer> indices = new HashMap<>();
         for (MastersStatus.Master master : masters.masters()) {
             if (master.stateHash().isEmpty() || master.appliedIndex() <= 0) {
-                continue; // unreachable at the moment
+                continue; // The master is currently unreachable.
             }
             indices.merge(master.appliedIndex(), 1, Integer::sum);
             Seen first = seen.putIfAbsent(master.appliedIndex(), new Seen(master.stateHash(), master.id()));
@@ -52,7 +55,7 @@ public final class ReplicaHashCheck {
         return indices.size() == 1 && indices.containsValue(masters.masters().size());
     }
 
-    /** Says where each master is, for a message. */
+    /** Returns each master's applied index, for messages. */
     public static String indices(MastersStatus masters) {
         return masters.masters().stream()
                 .map(master -> master.id() + " at " + master.appliedIndex())

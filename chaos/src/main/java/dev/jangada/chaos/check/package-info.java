@@ -1,6 +1,6 @@
 /**
- * What has to hold whatever is broken: checks A to J over what clients see of a cluster. They know nothing of how a cluster
- * is run or broken.
+ * The checks A to J, which must hold under any fault. They use only the client API, and do not depend on how the
+ * cluster is run or how faults are injected.
  */
 @NullMarked
 package dev.jangada.chaos.check;

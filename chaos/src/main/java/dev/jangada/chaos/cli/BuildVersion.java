@@ -4,10 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Identifies the version of Jangada that was tested: the commit of the clone that it was started from, otherwise its
- * version.
- */
+/** Identifies the tested build by its Git commit, or by its version if it does not run from a Git clone. */
 final class BuildVersion {
     private BuildVersion() {}
 
@@ -23,7 +20,7 @@ final class BuildVersion {
                     return commit;
                 }
             } catch (IOException e) {
-                return version(); // no git here
+                return version(); // Git is not installed.
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

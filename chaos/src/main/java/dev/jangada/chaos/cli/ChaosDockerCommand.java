@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code jangada chaos docker}, which docker/chaos-test calls. */
+/**
+ * The {@code jangada chaos docker} command, which runs a chaos test on containers. The script {@code docker/chaos-test}
+ * calls it.
+ */
 @Command(
         name = "docker",
         description =

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code jangada chaos run}. */
+/** The {@code jangada chaos run} command, which runs a chaos test on local processes or on the multi-host test bed. */
 @Command(
         name = "run",
         description =

@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code jangada chaos sim}. */
+/** The {@code jangada chaos sim} command, which runs the deterministic simulator. */
 @Command(
         name = "sim",
         description = {

@@ -2,7 +2,10 @@ package dev.jangada.chaos.cli;
 
 import dev.jangada.chaos.fault.ChaosTarget;
 
-/** Ends a target also when this process is told to end in the middle of a run: its processes have sessions of their own. */
+/**
+ * Closes a target if this JVM is terminated during a run. The target's processes have their own sessions and would
+ * otherwise keep running.
+ */
 final class ShutdownHook implements AutoCloseable {
     private final Thread hook;
 
@@ -29,7 +32,7 @@ final class ShutdownHook implements AutoCloseable {
         try {
             boolean unused = Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            // The process ends already: the hook is at work.
+            // The JVM is already shutting down, so the hook is running.
         }
     }
 }

@@ -1,4 +1,4 @@
-/** {@code jangada chaos}: the command line of this module. What it does is in the other packages. */
+/** The {@code jangada chaos} command line. It parses options and delegates to the other packages. */
 @NullMarked
 package dev.jangada.chaos.cli;
 

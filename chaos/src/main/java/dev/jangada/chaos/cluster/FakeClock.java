@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The wall clock of processes that are started with it, by libfaketime; it can be set while they run. The monotonic clock
- * stays right, as it does when an operator sets a clock. Used by one thread.
+ * Shifts the wall clock of child processes with libfaketime. The offset can be changed while they run. The monotonic
+ * clock is unaffected, as when an operator sets the time. Used by one thread.
  */
 public final class FakeClock {
     private static final Path LIBRARIES = Path.of("/usr/lib");
@@ -36,17 +36,17 @@ public final class FakeClock {
         }
     }
 
-    /** A right clock that is kept in a file; empty where there is no libfaketime. */
+    /** Returns a clock with offset zero that is stored in {@code file}, or empty if libfaketime is not installed. */
     public static Optional<FakeClock> in(Path file) {
         return library().map(found -> new FakeClock(found, file.toAbsolutePath()));
     }
 
-    /** Why there is no such clock; empty if there is. */
+    /** Returns why fake clocks cannot be used on this machine, or empty if they can. */
     public static Optional<String> unavailableReason() {
         return library().isPresent() ? Optional.empty() : Optional.of("libfaketime is not installed");
     }
 
-    /** Lets the clock be off by so much from now on, also in processes that run. */
+    /** Sets the offset. It also affects running processes. */
     public void set(Duration offset) {
         Path next = file.resolveSibling(file.getFileName() + ".next");
         try {
@@ -57,22 +57,22 @@ public final class FakeClock {
         }
     }
 
-    /** What the environment of a process has to hold. */
+    /** Returns the environment variables that make a process use this clock. */
     public Map<String, String> variables() {
         return Map.of(
                 "LD_PRELOAD",
                 library.toString(),
                 "FAKETIME_TIMESTAMP_FILE",
                 file.toString(),
-                "FAKETIME_CACHE_DURATION", // in seconds; without it each look at the clock would read the file
+                "FAKETIME_CACHE_DURATION", // In seconds. Otherwise every clock read opens the file.
                 "1",
                 "FAKETIME_DONT_FAKE_MONOTONIC",
                 "1",
-                "FAKETIME_FORCE_MONOTONIC_FIX", // with it timed waits of a JVM end at once, and it spins
+                "FAKETIME_FORCE_MONOTONIC_FIX", // If enabled, a JVM's timed waits return at once and spin.
                 "0");
     }
 
-    /** A node that is started with this clock. */
+    /** Returns {@code options} with this clock's environment variables added. */
     public NodeOptions on(NodeOptions options) {
         NodeOptions changed = options;
         for (Map.Entry<String, String> variable : variables().entrySet()) {

@@ -12,12 +12,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Finds files and processes that jobs should have removed: looked for in the files and processes of a cluster on this
- * machine.
- */
+/** Finds files and processes that finished jobs have left behind in a local cluster. */
 public final class LeakDetector {
-    /** Beside an output: see docs/internals/formats/output.md. */
+    /** The name of a staging directory, which is created beside the output. */
     private static final Pattern STAGING = Pattern.compile("\\..+\\.jangada-.+");
 
     private final ProcessCluster cluster;
@@ -26,7 +23,7 @@ public final class LeakDetector {
         this.cluster = cluster;
     }
 
-    /** What is there now of any job, a sentence each; meant for a moment when none is live. */
+    /** Describes each leaked file or process. Call it only while no job is live. */
     List<String> find(Path outputs) throws IOException {
         List<String> found =
                 files(outputs, cluster.workers().stream().map(cluster::home).toList());
@@ -35,10 +32,10 @@ public final class LeakDetector {
     }
 
     /**
-     * Describes the staging directories and the workers' files of jobs, in a list that the caller may change.
+     * Describes the leaked staging directories and worker files, in a mutable list.
      *
-     * @param outputs the directory that the outputs are in, or whose directory {@code out} they are in
-     * @param workerHomes the directories of the workers
+     * @param outputs the directory that contains the outputs, directly or in its subdirectory {@code out}
+     * @param workerHomes the workers' directories
      */
     public static List<String> files(Path outputs, List<Path> workerHomes) throws IOException {
         List<String> found = new ArrayList<>();
@@ -70,7 +67,7 @@ public final class LeakDetector {
         }
     }
 
-    /** Processes that were started for this cluster, by their command lines, and have no node above them. */
+    /** Finds processes whose command line refers to this cluster but that do not descend from a node. */
     private void strayProcesses(List<String> found) {
         Map<String, Long> nodes = cluster.pids();
         Set<Long> known = new HashSet<>(nodes.values());

@@ -29,12 +29,12 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Masters and workers as processes of their own, each behind a proxy and open to hooks. Every operation returns when
- * the process has been told; {@link #health} says when all is well. Thread-safe, except that one node is not to be
- * started by two threads at once.
+ * A local cluster whose masters and workers are separate processes, each behind a proxy and prepared for hooks.
+ * Operations do not wait for the cluster to recover; use {@link #health} for that. Thread-safe, except that two threads
+ * must not start the same node.
  *
- * <p>The nodes listen on 127.0.0.2 and are said to be on 127.0.0.1, where the proxies listen on the same ports. So this
- * needs a system on which all of 127.0.0.0/8 is loopback, such as Linux; elsewhere ask for no proxies.
+ * <p>Nodes bind to 127.0.0.2 and advertise 127.0.0.1, where the proxies listen on the same ports. This requires a
+ * system on which all of 127.0.0.0/8 is loopback, such as Linux. On other systems, disable the proxies.
  */
 public final class ProcessCluster implements AutoCloseable {
     private static final String BIND_HOST = "127.0.0.2";
@@ -51,18 +51,18 @@ public final class ProcessCluster implements AutoCloseable {
     private final UnaryOperator<NodeOptions> defaultOptions;
 
     /**
-     * Holds the size and options of a cluster.
+     * The configuration of a cluster.
      *
-     * @param size how many of what
-     * @param isProxied whether there are proxies before its ports
-     * @param defaultOptions what to change about how each process is started
+     * @param size the numbers of masters, workers and slots
+     * @param isProxied whether a proxy is placed in front of each port
+     * @param defaultOptions adjusts the launch options of every node
      */
     public record Config(LocalCluster.Size size, boolean isProxied, UnaryOperator<NodeOptions> defaultOptions) {}
 
     /**
-     * Plans a cluster in an empty directory; nothing runs yet.
+     * Prepares a cluster in an empty directory without starting it.
      *
-     * @param progress told what is being done
+     * @param progress receives progress messages
      */
     public ProcessCluster(Path directory, Config config, Consumer<String> progress) {
         this.cluster = LocalCluster.openOrCreate(directory, config.size(), true, progress);
@@ -89,8 +89,8 @@ public final class ProcessCluster implements AutoCloseable {
                 nodes.put(HostPort.parse(address).port(), master.id());
             }
         }
-        // Not port 0: a proxy holds its port on its own host only, and on the hidden one the system would give it away
-        // again.
+        // Port 0 would not work: a proxy reserves its port only on its own address, and the system could hand out the
+        // same port on the nodes' address.
         List<Integer> free =
                 new ArrayList<>(FreePorts.find(nodes.size() + workers().size(), cluster.directory()));
         free.removeAll(nodes.keySet());
@@ -108,7 +108,7 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     private NodeOptions options(String node) {
-        // Off unless the form turns it on, because a worker in a sandbox cannot write to its hook files.
+        // Off unless the configuration turns it on, because a sandboxed worker cannot write to its hook files.
         NodeOptions options = defaultOptions.apply(NodeOptions.NONE.withVariable("JANGADA_SANDBOX", "none"));
         for (String option : HookAgentJar.options(agentJar(), hooks(node))) {
             options = options.withJvm(option);
@@ -123,52 +123,52 @@ public final class ProcessCluster implements AutoCloseable {
         return overrides.getOrDefault(node, UnaryOperator.identity()).apply(options);
     }
 
-    /** Starts one node differently from its next start on. */
+    /** Changes a node's launch options, from its next start on. */
     public void overrideOptions(String node, UnaryOperator<NodeOptions> change) {
         overrides.put(node, change);
     }
 
-    /** Starts one node as usual again, from its next start on. */
+    /** Restores a node's default launch options, from its next start on. */
     public void resetOptions(String node) {
         overrides.remove(node);
     }
 
-    /** Starts everything and waits until a leader has all workers. */
+    /** Starts all nodes and waits until all workers are connected to a leader. */
     public void start() {
         cluster.start(START_TIMEOUT);
     }
 
-    /** Gives it certificates whatever {@code JANGADA_SECURITY} says; before it starts. */
+    /** Enables certificates regardless of {@code JANGADA_SECURITY}. Call it before {@link #start}. */
     public void secure() {
         cluster.secure(true);
     }
 
-    /** The ids of the masters. */
+    /** Returns the ids of the masters. */
     public List<String> masters() {
         return cluster.plan().masters().stream().map(MasterNode::id).toList();
     }
 
-    /** The ids of the workers. */
+    /** Returns the ids of the workers. */
     public List<String> workers() {
         return cluster.plan().workers();
     }
 
-    /** The ids of all. */
+    /** Returns the ids of all nodes. */
     public List<String> nodes() {
         return cluster.plan().names();
     }
 
-    /** Where clients find the masters. */
+    /** Returns the addresses of the masters, for clients. */
     public String masterAddresses() {
         return cluster.masters();
     }
 
-    /** Where one master is reached by clients. */
+    /** Returns the address of one master, for clients. */
     public String masterAddress(String master) {
         return cluster.security().masters(master(master).api());
     }
 
-    /** All addresses of a master. */
+    /** Returns all addresses of a master. */
     public MasterNode master(String master) {
         return cluster.plan().masters().stream()
                 .filter(node -> node.id().equals(master))
@@ -176,7 +176,7 @@ public final class ProcessCluster implements AutoCloseable {
                 .orElseThrow(() -> new IllegalArgumentException("there is no master '" + master + "'"));
     }
 
-    /** The links between the nodes. */
+    /** Returns the proxies, which control the links between the nodes. */
     public Proxies links() {
         if (!isProxied) {
             throw new IllegalStateException("this cluster was planned without proxies, so its links cannot be changed");
@@ -184,48 +184,48 @@ public final class ProcessCluster implements AutoCloseable {
         return proxies;
     }
 
-    /** The hooks of a node. */
+    /** Returns the hook file of a node. */
     public HookFile hooks(String node) {
         return new HookFile(hookDirectory.resolve(node));
     }
 
-    /** The directory of the whole cluster. */
+    /** Returns the cluster's root directory. */
     public Path directory() {
         return cluster.directory();
     }
 
-    /** The data of a node. */
+    /** Returns a node's data directory. */
     public Path home(String node) {
         return cluster.home(node);
     }
 
-    /** The log of a node. */
+    /** Returns a node's log file. */
     public Path log(String node) {
         return cluster.log(node);
     }
 
-    /** The process of a node, if it runs. */
+    /** Returns a node's process id, or empty if it is not running. */
     public Optional<Long> pid(String node) {
         return cluster.pid(node);
     }
 
-    /** The processes of all nodes that run. */
+    /** Returns the process ids of all running nodes. */
     public Map<String, Long> pids() {
         Map<String, Long> pids = new TreeMap<>();
         nodes().forEach(node -> pid(node).ifPresent(pid -> pids.put(node, pid)));
         return pids;
     }
 
-    /** Ends a node by SIGKILL and waits until it is gone. */
+    /** Kills a node with SIGKILL and waits until it has exited. */
     public void kill(String node) {
         cluster.kill(node);
     }
 
     /**
-     * Whether a node that runs does what its hooks say now. Only a process that began with hooks has an agent from its start
-     * on; any other gets one here.
+     * Returns whether a running node has installed its current hooks. Attaches the agent if the node was started
+     * without it.
      *
-     * @throws IllegalArgumentException when it cannot, with the reason
+     * @throws IllegalArgumentException if the node cannot install a hook
      */
     public boolean isArmed(String node) {
         HookFile hooks = hooks(node);
@@ -235,12 +235,12 @@ public final class ProcessCluster implements AutoCloseable {
                 && hooks.isArmed();
     }
 
-    /** Waits until a node does what its hooks say; false if it does not come to that. */
+    /** Waits until a node has installed its hooks. Returns false on timeout. */
     public boolean awaitArmed(String node, Duration timeout) {
         return await(() -> isArmed(node), timeout);
     }
 
-    /** Waits until a node has ended by itself; false if it still runs then. */
+    /** Waits until a node has exited. Returns false on timeout. */
     public boolean awaitEnd(String node, Duration timeout) {
         return await(() -> pid(node).isEmpty(), timeout);
     }
@@ -261,30 +261,30 @@ public final class ProcessCluster implements AutoCloseable {
         }
     }
 
-    /** Tells a node to end (SIGTERM), and does not wait for that. */
+    /** Sends SIGTERM to a node without waiting for it to exit. */
     public void terminate(String node) {
         boolean unused =
                 ProcessHandle.of(running(node)).map(ProcessHandle::destroy).orElse(false);
     }
 
-    /** Starts a node unless it runs. */
+    /** Starts a node unless it is running. */
     public void launch(String node) {
         cluster.launch(node);
     }
 
-    /** Has the masters that run write what their threads do into their logs. */
+    /** Makes each running master write a thread dump to its log. */
     public void printStacksOfMasters() {
         for (String master : masters()) {
             pid(master).ifPresent(Signals::printStacks);
         }
     }
 
-    /** Makes a node stand still (SIGSTOP); what it started goes on. */
+    /** Pauses a node with SIGSTOP. Its child processes keep running. */
     public void pause(String node) {
         Signals.stop(running(node));
     }
 
-    /** Lets a node go on that stood still. */
+    /** Resumes a paused node. */
     public void resume(String node) {
         Signals.resume(running(node));
     }
@@ -293,34 +293,34 @@ public final class ProcessCluster implements AutoCloseable {
         return pid(node).orElseThrow(() -> new IllegalStateException(node + " does not run: start it first"));
     }
 
-    /** Cuts a node off from all others, but not from clients. */
+    /** Cuts a node off from all other nodes, but not from clients. */
     public void isolate(String node) {
         List<String> others = new ArrayList<>(nodes());
         others.remove(node);
         links().between(List.of(node), others, LinkRule.HOLD);
     }
 
-    /** How the cluster is, as clients see it. */
+    /** Returns a probe for the cluster's health. */
     public HealthProbe health() {
         return new HealthProbe(masterAddresses(), masters(), workers());
     }
 
-    /** The nodes that do not run. */
+    /** Returns the nodes that are not running. */
     public List<String> dead() {
         Map<String, Long> running = pids();
         return nodes().stream().filter(node -> !running.containsKey(node)).toList();
     }
 
     /**
-     * What is there of any job, a sentence each; meant for a moment when none is live.
+     * Describes each file or process that jobs have leaked. Call it only while no job is live.
      *
-     * @param outputs the directory that the outputs are in, or its directory {@code out}
+     * @param outputs the directory that contains the outputs, directly or in its subdirectory {@code out}
      */
     public List<String> leftovers(Path outputs) throws IOException {
         return new LeakDetector(this).find(outputs);
     }
 
-    /** Undoes everything that was done to links, hooks and processes, and starts what does not run. */
+    /** Heals all links, removes all hooks, resumes paused nodes and restarts dead ones. */
     public void restore() {
         if (isProxied) {
             proxies.heal();
@@ -330,7 +330,7 @@ public final class ProcessCluster implements AutoCloseable {
         dead().forEach(this::launch);
     }
 
-    /** Ends everything, whatever state it is in. */
+    /** Stops all nodes, including paused ones. */
     public void stop() {
         if (isProxied) {
             proxies.heal();

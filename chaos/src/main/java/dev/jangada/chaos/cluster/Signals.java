@@ -3,23 +3,23 @@ package dev.jangada.chaos.cluster;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
-/** Signals that Java does not send: by the command {@code kill} of POSIX. */
+/** Sends the signals that Java has no API for, using the POSIX {@code kill} command. */
 public final class Signals {
     private static final int TIMEOUT_SECONDS = 10;
 
     private Signals() {}
 
-    /** Makes a process stand still, wherever it is. */
+    /** Pauses a process with SIGSTOP. */
     public static void stop(long pid) {
         send("STOP", pid);
     }
 
-    /** Lets it go on. */
+    /** Resumes a process with SIGCONT. */
     public static void resume(long pid) {
         send("CONT", pid);
     }
 
-    /** Has a JVM print to its log what its threads do. */
+    /** Makes a JVM print a thread dump, with SIGQUIT. */
     public static void printStacks(long pid) {
         send("QUIT", pid);
     }

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Finds the process that holds the other end of a loopback connection, from {@code /proc}; so it works on Linux, and for
- * processes of the same user. Elsewhere everybody is {@link Link#CLIENT}. Thread-safe.
+ * Finds the node at the other end of a loopback connection by reading {@code /proc}. This works on Linux, for processes
+ * of the same user. Any other caller is reported as {@link Link#CLIENT}. Thread-safe.
  */
 final class SocketOwners implements Proxies.Callers {
     private static final List<Path> TABLES = List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
@@ -26,9 +26,9 @@ final class SocketOwners implements Proxies.Callers {
     private final Supplier<Map<String, Long>> processes;
 
     /**
-     * Looks among some processes and their descendants.
+     * Searches the given processes and their descendants.
      *
-     * @param processes their ids by the names of their nodes, as they are now
+     * @param processes supplies the current process id of each node
      */
     SocketOwners(Supplier<Map<String, Long>> processes) {
         this.processes = processes;
@@ -55,13 +55,16 @@ final class SocketOwners implements Proxies.Callers {
                     return inode;
                 }
             } catch (IOException | UncheckedIOException e) {
-                // no such table here: nobody is found in it
+                // This system has no such table.
             }
         }
         return Optional.empty();
     }
 
-    /** The nodes themselves first, then this process: to list descendants means to read about every process there is. */
+    /**
+     * Checks the nodes and this process first, because listing descendants requires reading every process on the
+     * machine.
+     */
     private Optional<String> owner(String socket) {
         Map<String, Long> nodes = processes.get();
         Optional<String> node = first(nodes, pid -> holds(pid, socket));
@@ -86,7 +89,7 @@ final class SocketOwners implements Proxies.Callers {
         try (Stream<Path> files = Files.list(Path.of("/proc", String.valueOf(pid), "fd"))) {
             return files.anyMatch(file -> leadsTo(file, socket));
         } catch (IOException | UncheckedIOException e) {
-            return false; // it has just ended, or belongs to somebody else
+            return false; // The process has exited or belongs to another user.
         }
     }
 
@@ -94,7 +97,7 @@ final class SocketOwners implements Proxies.Callers {
         try {
             return Files.readSymbolicLink(file).toString().equals(socket);
         } catch (IOException e) {
-            return false; // closed in the meantime
+            return false; // The descriptor was closed in the meantime.
         }
     }
 }

@@ -1,6 +1,6 @@
 /**
- * A cluster of processes on this machine that can be broken from outside: signals, links through proxies, hooks. It knows
- * nothing of schedules or checks.
+ * A cluster of local processes that can be disturbed with signals, proxies and hooks. It has no knowledge of fault
+ * schedules.
  */
 @NullMarked
 package dev.jangada.chaos.cluster;

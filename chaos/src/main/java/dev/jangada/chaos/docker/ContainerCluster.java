@@ -16,11 +16,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Masters and workers in containers of one network, known by host name as in docker/compose.yaml. What they keep is below a
- * directory of the host, so that it can be looked at. Used by one thread.
+ * A cluster whose masters and workers run in containers on one Docker network. They use host names, as in
+ * {@code docker/compose.yaml}. Their data is stored in a host directory, where it can be inspected. Used by one thread.
  */
 final class ContainerCluster implements AutoCloseable {
-    /** The user of the image: see docker/Dockerfile. */
+    /** The user id in {@code docker/Dockerfile}. */
     private static final int USER = 7100;
 
     private static final int RAFT_PORT = 7101;
@@ -40,20 +40,20 @@ final class ContainerCluster implements AutoCloseable {
     private final List<String> workers;
 
     /**
-     * Holds the size and options of a cluster of containers.
+     * The configuration of a container cluster.
      *
-     * @param image the image
-     * @param masters how many
-     * @param workers how many
-     * @param slots attempts that each worker runs at once
+     * @param image the Docker image
+     * @param masters the number of masters
+     * @param workers the number of workers
+     * @param slots the number of slots per worker
      */
     record Config(String image, int masters, int workers, int slots) {}
 
     /**
-     * A cluster that is not there yet.
+     * Prepares a cluster without creating it.
      *
-     * @param name begins the names of its containers and is that of its network; nothing else may use it
-     * @param directory where everything is kept; the containers see it under the same name
+     * @param name a unique name for the network, which is also the prefix of the container names
+     * @param directory the host directory for all data
      */
     ContainerCluster(DockerEngine engine, String name, Path directory, Config config) {
         this.engine = engine;
@@ -90,17 +90,17 @@ final class ContainerCluster implements AutoCloseable {
         return network;
     }
 
-    /** The name of a node's container. */
+    /** Returns the name of a node's container. */
     String container(String node) {
         return network + "-" + node;
     }
 
-    /** A node's address now; empty if it has none. */
+    /** Returns a node's current IP address, or an empty string if it has none. */
     String address(String node) {
         return engine.address(container(node), network);
     }
 
-    /** Where clients find the masters, with an operator's certificate; valid once the cluster has started. */
+    /** Returns the masters' addresses with an operator's certificate. It is valid once the cluster has started. */
     String masterAddresses() {
         return authority().place("user", "operator") + "@" + apiAddresses();
     }
@@ -130,12 +130,12 @@ final class ContainerCluster implements AutoCloseable {
         return masters.stream().map(id -> id + ":" + API_PORT).collect(Collectors.joining(","));
     }
 
-    /** Where inputs and outputs are, under this name for everybody. */
+    /** Returns the directory for inputs and outputs. It has the same path on the host and in the containers. */
     Path data() {
         return directory.resolve("data");
     }
 
-    /** Where a node keeps its files, as the host sees it. */
+    /** Returns the host path of a node's data directory. */
     Path home(String node) {
         return directory.resolve("nodes").resolve(node);
     }
@@ -144,9 +144,9 @@ final class ContainerCluster implements AutoCloseable {
         return new HealthProbe(masterAddresses(), masters, workers);
     }
 
-    /** Starts everything and waits until a leader has all workers. */
+    /** Starts all containers and waits until all workers are connected to a leader. */
     void start() throws IOException {
-        HostsFile unused = HostsFile.ofThisProcess(); // or fail before anything is started
+        HostsFile unused = HostsFile.ofThisProcess(); // Fails before anything is started.
         authority()
                 .create(network)
                 .issue(
@@ -179,7 +179,7 @@ final class ContainerCluster implements AutoCloseable {
         }
     }
 
-    /** The directory, made if it is missing, for the user that runs in the containers. */
+    /** Creates the directory if necessary, and makes the container user its owner. */
     private static void giveToUser(Path path) throws IOException {
         changeOwner(Files.createDirectories(path));
     }
@@ -189,7 +189,10 @@ final class ContainerCluster implements AutoCloseable {
         Files.setAttribute(path, "unix:gid", USER);
     }
 
-    /** On what has a cluster already, {@code --bootstrap} does nothing: a container keeps its command. */
+    /**
+     * A container keeps its command across restarts. That is safe, because {@code --bootstrap} does nothing on an
+     * existing cluster.
+     */
     private List<String> command(String node) {
         String role = masters.contains(node) ? "master" : "worker";
         List<String> command = new ArrayList<>(List.of(role, "--id", node, "--directory", HOME + "/" + node));
@@ -221,7 +224,7 @@ final class ContainerCluster implements AutoCloseable {
         return environment;
     }
 
-    /** Tells this process where everybody is now. */
+    /** Updates this JVM's hosts file with the containers' current addresses. */
     void refreshHosts() throws IOException {
         Map<String, String> addresses = new LinkedHashMap<>();
         for (String node : nodes()) {
@@ -230,17 +233,17 @@ final class ContainerCluster implements AutoCloseable {
         HostsFile.ofThisProcess().write(addresses);
     }
 
-    /** SIGKILL of a node. */
+    /** Kills a node with SIGKILL. */
     void kill(String node) {
         engine.kill(container(node));
     }
 
-    /** SIGTERM of a node, and SIGKILL when it takes too long. */
+    /** Sends SIGTERM to a node, and SIGKILL if it does not exit in time. */
     void stop(String node) {
         engine.stop(container(node), STOP_GRACE);
     }
 
-    /** Starts nodes again; those that run are left alone. */
+    /** Starts the nodes that are not running. */
     void launch(List<String> nodes) throws IOException {
         for (String node : nodes) {
             engine.start(container(node));
@@ -248,7 +251,7 @@ final class ContainerCluster implements AutoCloseable {
         refreshHosts();
     }
 
-    /** Writes the logs of all nodes, which hold all their runs. */
+    /** Writes each node's log, which covers all of its runs. */
     void collectLogs(Path into) throws IOException {
         Files.createDirectories(into);
         for (String node : nodes()) {
@@ -261,7 +264,7 @@ final class ContainerCluster implements AutoCloseable {
         }
     }
 
-    /** Removes containers and network; the files stay. */
+    /** Removes the containers and the network, but not the files. */
     @Override
     public void close() {
         for (String node : nodes()) {

@@ -5,10 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * Finds files and processes that jobs in containers should have removed: in the files of a cluster of containers, and
- * among their processes.
- */
+/** Finds files and processes that finished jobs have left behind in a container cluster. */
 final class ContainerLeakDetector {
     private final ContainerCluster cluster;
 
@@ -16,7 +13,7 @@ final class ContainerLeakDetector {
         this.cluster = cluster;
     }
 
-    /** What is there now of any job, a sentence each; meant for a moment when none is live. */
+    /** Describes each leaked file or process. Call it only while no job is live. */
     List<String> find() throws IOException {
         List<Path> homes = cluster.workers().stream()
                 .map(worker -> cluster.home(worker).resolve(worker))
@@ -28,7 +25,7 @@ final class ContainerLeakDetector {
         return found;
     }
 
-    /** Process 1 of a container has one child of its own; what it has beside that was left by somebody who is gone. */
+    /** A container's process 1 starts one child. Any further child is an orphan. */
     private void strays(String node, List<String> found) {
         String container = cluster.container(node);
         long first = cluster.engine().pid(container);

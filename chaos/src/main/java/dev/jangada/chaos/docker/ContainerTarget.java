@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A cluster of containers that a chaos run breaks. The ways to do each kind of fault are dealt like cards, shuffled by the
- * seed, so that none comes again before all others of its kind have come.
+ * A chaos target that runs in Docker containers. Each fault kind has several variants. The seed shuffles them, and all
+ * variants of a kind are used before any is repeated.
  */
 public final class ContainerTarget implements ChaosTarget {
     private final DockerEngine engine;
@@ -35,7 +35,7 @@ public final class ContainerTarget implements ChaosTarget {
         variants(cluster).forEach((kind, variants) -> variantsByKind.put(kind, new ShuffledCycle<>(variants, random)));
     }
 
-    /** All ways to do each kind of fault. */
+    /** Returns the variants of each fault kind. */
     static Map<FaultKind, List<FaultVariant>> variants(ContainerCluster cluster) {
         StallFaults stalls = new StallFaults(cluster);
         Map<FaultKind, List<FaultVariant>> variants = new EnumMap<>(FaultKind.class);
@@ -47,12 +47,12 @@ public final class ContainerTarget implements ChaosTarget {
     }
 
     /**
-     * A cluster of three masters and three workers that is not there yet.
+     * Prepares a cluster of three masters and three workers without starting it.
      *
-     * @param image the image, which the engine must have
-     * @param directory where everything is kept; new or empty
-     * @param seed determines in which order the ways to do each kind of fault come
-     * @throws IOException when no engine answers, or it does not have the image
+     * @param image the image, which must be present in the Docker engine
+     * @param directory a new or empty directory for all data
+     * @param seed determines the order of the variants
+     * @throws IOException if Docker is unreachable or does not have the image
      */
     public static ContainerTarget of(String image, Path directory, long seed) throws IOException {
         String obstacle = DockerEngine.unavailableReason();
@@ -128,7 +128,7 @@ public final class ContainerTarget implements ChaosTarget {
         return begun;
     }
 
-    /** Each kind as often as there are ways to do it, so that a round uses every way once. */
+    /** Lists each kind once per variant, so that a round uses every variant once. */
     @Override
     public List<FaultKind> round(Set<FaultKind> kinds) {
         return variantsByKind.entrySet().stream()
@@ -137,12 +137,12 @@ public final class ContainerTarget implements ChaosTarget {
                 .toList();
     }
 
-    /** The kinds that can be done to containers. */
+    /** Returns the fault kinds that containers support. */
     public Set<FaultKind> kinds() {
         return EnumSet.copyOf(variantsByKind.keySet());
     }
 
-    /** How often each scenario of the list in docs/internals/verification.md was played, by its id. */
+    /** Returns how often each scenario of the verification page was run, by scenario id. */
     public Map<String, Integer> scenarios() {
         return Collections.unmodifiableMap(scenarios);
     }

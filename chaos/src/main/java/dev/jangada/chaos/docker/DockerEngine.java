@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Talks to a Docker engine, as far as a chaos run needs it. Containers are known by their names. Thread-safe. */
+/** The Docker operations that a chaos run needs. Containers are identified by name. Thread-safe. */
 final class DockerEngine implements AutoCloseable {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(90);
     private static final int LOG_SECONDS = 30;
@@ -39,7 +39,7 @@ final class DockerEngine implements AutoCloseable {
 
     private final DockerClient docker;
 
-    /** The engine that the environment names, or that of this machine. */
+    /** Uses the engine configured in the environment, or the local one. */
     DockerEngine() {
         DefaultDockerClientConfig config =
                 DefaultDockerClientConfig.createDefaultConfigBuilder().build();
@@ -53,10 +53,10 @@ final class DockerEngine implements AutoCloseable {
                         .build());
     }
 
-    /** A process of a container, by its number on the host. */
+    /** A process in a container, with its process ids on the host. */
     record ContainerProcess(long pid, long parent, String command) {}
 
-    /** The version of the engine, which also shows that one answers. */
+    /** Returns the engine's version. It throws if the engine is unreachable. */
     String version() {
         return String.valueOf(docker.versionCmd().exec().getVersion());
     }
@@ -78,10 +78,10 @@ final class DockerEngine implements AutoCloseable {
     }
 
     /**
-     * Makes a container, which does not run yet.
+     * Creates a container without starting it.
      *
-     * @param network the network in which the others find it by its host name
-     * @param binds directories of the host, as {@code HOST:CONTAINER}
+     * @param network the network on which other containers resolve its host name
+     * @param binds host directories to mount, as {@code HOST:CONTAINER}
      */
     void create(
             String name,
@@ -108,32 +108,35 @@ final class DockerEngine implements AutoCloseable {
                 .exec();
     }
 
-    /** Starts a container; does nothing if it runs. */
+    /** Starts a container unless it is running. */
     void start(String name) {
         try {
             docker.startContainerCmd(name).exec();
         } catch (NotModifiedException e) {
-            return; // it runs
+            return; // Already running.
         }
     }
 
-    /** SIGKILL, with everything in it; does nothing if it has ended. */
+    /** Kills all processes of a container with SIGKILL, if it is running. */
     void kill(String name) {
         if (isRunning(name)) {
             docker.killContainerCmd(name).exec();
         }
     }
 
-    /** SIGTERM, and SIGKILL when it has not ended in time. */
+    /** Sends SIGTERM, and SIGKILL after the grace period. */
     void stop(String name, Duration grace) {
         try {
             docker.stopContainerCmd(name).withTimeout((int) grace.toSeconds()).exec();
         } catch (NotModifiedException e) {
-            return; // it does not run
+            return; // Already stopped.
         }
     }
 
-    /** Freezes a container. Returns whether that went: the kernel gives up where too much is going on, and is asked again. */
+    /**
+     * Freezes a container and returns whether that succeeded. It retries, because the kernel may give up under heavy
+     * load.
+     */
     boolean pause(String name) {
         boolean isFrozen = false;
         for (int attempt = 0; !isFrozen && attempt < FREEZE_ATTEMPTS; attempt++) {
@@ -170,7 +173,7 @@ final class DockerEngine implements AutoCloseable {
                 .exec();
     }
 
-    /** Gives a container so much of one processor. */
+    /** Limits a container to a fraction of one CPU. */
     void limitCpu(String name, double processors) {
         docker.updateContainerCmd(name)
                 .withCpuPeriod(PERIOD_MICROS)
@@ -186,13 +189,13 @@ final class DockerEngine implements AutoCloseable {
         return Boolean.TRUE.equals(inspect(name).getState().getRunning());
     }
 
-    /** Its first process, as the host numbers it; 0 if it does not run. */
+    /** Returns the host's id of the container's first process, or 0 if it is not running. */
     long pid(String name) {
         Long pid = inspect(name).getState().getPidLong();
         return pid == null ? 0 : pid;
     }
 
-    /** Its address in a network; empty if it has none at the moment. */
+    /** Returns the container's address on a network, or an empty string if it has none. */
     String address(String name, String network) {
         ContainerNetwork found =
                 inspect(name).getNetworkSettings().getNetworks().get(network);
@@ -204,7 +207,7 @@ final class DockerEngine implements AutoCloseable {
         return docker.inspectContainerCmd(name).exec();
     }
 
-    /** The processes in a container. */
+    /** Returns the processes in a container. */
     List<ContainerProcess> processes(String name) {
         String[][] rows = docker.topContainerCmd(name)
                 .withPsArgs("-eo pid,ppid,args")
@@ -218,7 +221,7 @@ final class DockerEngine implements AutoCloseable {
         return processes;
     }
 
-    /** Writes what a container has said so far. */
+    /** Writes a container's output so far to a file. */
     void writeLog(String name, Path file) throws IOException, InterruptedException {
         try (OutputStream out = Files.newOutputStream(file)) {
             ResultCallback.Adapter<Frame> writer = new ResultCallback.Adapter<>() {
@@ -239,7 +242,7 @@ final class DockerEngine implements AutoCloseable {
         }
     }
 
-    /** Removes a container, running or not; does nothing if there is none. */
+    /** Removes a container if it exists, even if it is running. */
     void remove(String name) {
         try {
             docker.removeContainerCmd(name)
@@ -247,11 +250,11 @@ final class DockerEngine implements AutoCloseable {
                     .withRemoveVolumes(true)
                     .exec();
         } catch (com.github.dockerjava.api.exception.NotFoundException e) {
-            return; // that is what was asked for
+            return; // Already removed.
         }
     }
 
-    /** Whether an engine answers; empty if it does, else why not. */
+    /** Returns why Docker is unreachable, or an empty string if it is reachable. */
     static String unavailableReason() {
         try (DockerEngine engine = new DockerEngine()) {
             String unused = engine.version();
@@ -259,7 +262,7 @@ final class DockerEngine implements AutoCloseable {
         } catch (IOException | DockerException e) {
             return String.valueOf(e.getMessage());
         } catch (RuntimeException e) {
-            return e.toString(); // the transport wraps what went wrong with the socket
+            return e.toString(); // The transport wraps socket errors.
         }
     }
 

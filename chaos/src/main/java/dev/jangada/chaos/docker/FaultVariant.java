@@ -8,20 +8,20 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * One way to break containers.
+ * One way to inject a kind of fault into containers.
  *
- * @param scenario the id of the scenario that it stands for in the list of docs/internals/verification.md; empty if none
- * @param injector how it is done
+ * @param scenario the id of the verification scenario that it covers; empty if there is none
+ * @param injector starts the fault
  */
 record FaultVariant(String scenario, Injector injector) {
-    /** Begins a fault. */
+    /** Starts a fault. */
     @FunctionalInterface
     interface Injector {
-        /** The fault, or empty if there is nothing that it could hit now, or the engine refuses. */
+        /** Returns the active fault, or empty if there is currently no target or Docker refuses. */
         Optional<Injection> begin(Random random, Roles roles) throws Exception;
     }
 
-    /** A fault under way. */
+    /** Wraps a fault that has been started. */
     static Optional<Injection> begun(String description, Impact impact, ActiveFault.Healing healing) {
         return Optional.of(new ActiveFault(description, impact, healing));
     }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * iptables in the network namespace of a container, entered from the host with nsenter: the containers themselves need
- * neither the command nor the right. Rules are of the container's present run; they go when it ends. Needs root.
+ * Adds iptables rules to a container's network namespace. It enters the namespace from the host with nsenter, so the
+ * containers need neither iptables nor privileges. The rules disappear when the container stops. Requires root.
  */
 final class Firewall {
     private static final int TIMEOUT_SECONDS = 20;
@@ -19,13 +19,13 @@ final class Firewall {
         this.engine = engine;
     }
 
-    /** Names the treatment of a packet. */
+    /** The action for matching packets. */
     enum Action {
-        /** It is lost, and nobody is told. */
+        /** Drops them silently. */
         DROPPED("-j DROP"),
-        /** Three of ten are lost. */
+        /** Drops 30% of them. */
         LOSSY("-m statistic --mode random --probability 0.3 -j DROP"),
-        /** The connection is reset. */
+        /** Resets the connection. */
         RESET("-p tcp -j REJECT --reject-with tcp-reset");
 
         private final String rule;
@@ -35,12 +35,12 @@ final class Firewall {
         }
     }
 
-    /** Lets something happen to what a container receives from an address. */
+    /** Applies an action to the packets that a container receives from an address. */
     void incoming(String container, String fromAddress, Action action) throws IOException, InterruptedException {
         rule(container, "INPUT", "-s", fromAddress, action);
     }
 
-    /** Lets something happen to what a container sends to an address. */
+    /** Applies an action to the packets that a container sends to an address. */
     void outgoing(String container, String toAddress, Action action) throws IOException, InterruptedException {
         rule(container, "OUTPUT", "-d", toAddress, action);
     }
@@ -52,7 +52,7 @@ final class Firewall {
         iptables(container, words);
     }
 
-    /** Takes all rules away; does nothing if the container does not run, for then it has none. */
+    /** Removes all rules. A container that is not running has none. */
     void clear(String container) throws IOException, InterruptedException {
         if (engine.pid(container) > 0) {
             iptables(container, List.of("-F"));

@@ -4,14 +4,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
-/** Something that comes and goes, once a second, until it is stopped. It has a thread of its own. */
+/** Applies and reverts a fault once per second, on its own thread, until it is stopped. */
 final class FlappingFault {
     private static final long HALF_PERIOD_MILLIS = 500;
 
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final FutureTask<Boolean> work;
 
-    /** One direction of the change. */
+    /** Applies or reverts the fault. */
     @FunctionalInterface
     interface Change {
         void run() throws Exception;
@@ -30,7 +30,7 @@ final class FlappingFault {
         });
     }
 
-    /** Begins, with the change there. */
+    /** Starts by applying the fault. */
     static FlappingFault start(Change there, Change gone) {
         FlappingFault flapping = new FlappingFault(there, gone);
         Thread thread = new Thread(flapping.work, "flapping");
@@ -39,7 +39,7 @@ final class FlappingFault {
         return flapping;
     }
 
-    /** Ends, with the change gone; throws what went wrong on the way. */
+    /** Stops with the fault reverted, and rethrows any exception from the thread. */
     void stop() throws Exception {
         stopping.countDown();
         boolean unused = work.get();

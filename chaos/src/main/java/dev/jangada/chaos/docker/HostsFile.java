@@ -8,21 +8,21 @@ import java.nio.file.StandardCopyOption;
 import java.util.Map;
 
 /**
- * Lets this JVM find containers by the names under which they find each other. Masters refer clients to one another by
- * these names, the engine's name server answers inside its networks only, and addresses change, so the JDK is told to look
- * names up in a file ({@code jdk.net.hosts.file}), which it reads at every lookup.
+ * Lets this JVM resolve the host names of containers. Masters redirect clients by these names, but Docker's DNS server
+ * answers only inside its networks, and addresses change. The JVM therefore uses a hosts file
+ * ({@code jdk.net.hosts.file}), which it reads on every lookup.
  */
 final class HostsFile {
     private static final String PROPERTY = "jdk.net.hosts.file";
 
     private final Path file;
 
-    /** That file, which need not be there yet. */
+    /** The file need not exist yet. */
     HostsFile(Path file) {
         this.file = file;
     }
 
-    /** The file that this JVM was started with. */
+    /** Returns the hosts file with which this JVM was started. */
     static HostsFile ofThisProcess() throws UnknownHostException {
         String name = System.getProperty(PROPERTY, "");
         if (name.isEmpty()) {
@@ -32,7 +32,7 @@ final class HostsFile {
         return new HostsFile(Path.of(name));
     }
 
-    /** Says where each name is, all at once; names without an address are left out. */
+    /** Atomically replaces the file. Names without an address are omitted. */
     void write(Map<String, String> addresses) throws IOException {
         StringBuilder text = new StringBuilder("127.0.0.1 localhost\n");
         addresses.forEach((name, address) -> {

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-/** Containers, or processes in them, that end. */
+/** Faults that kill containers or processes in them. */
 final class KillFaults {
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(15);
     private static final long POLL_MILLIS = 50;
@@ -57,7 +57,7 @@ final class KillFaults {
                 "SIGKILL of " + who + " " + String.join(", ", nodes), Impact.on(nodes), () -> cluster.launch(nodes));
     }
 
-    /** The leader, then the next as soon as it leads, and a third; those before are started again, or nobody could lead. */
+    /** Kills three leaders in a row. Earlier victims are restarted, so that a majority remains. */
     private Optional<Injection> leaderAfterLeader(Random random, Roles roles) throws Exception {
         List<String> victims = new ArrayList<>();
         Optional<String> next = Optional.of(leader(random, roles));
@@ -86,17 +86,17 @@ final class KillFaults {
         return leader;
     }
 
-    /** SIGTERM and a new start, one master after the other, as in an upgrade. */
+    /** Restarts the masters one by one with SIGTERM, as in an upgrade. */
     private Optional<Injection> rollingRestart() throws Exception {
         for (String master : cluster.masters()) {
             cluster.stop(master);
             cluster.launch(List.of(master));
-            List<String> unused = cluster.health().awaitHealthy(ELECTION_TIMEOUT); // judged after the fault
+            List<String> unused = cluster.health().awaitHealthy(ELECTION_TIMEOUT); // Health is checked after the fault.
         }
         return FaultVariant.begun("rolling restart of all masters", Impact.NONE, () -> {});
     }
 
-    /** A JVM that runs the code of a job: a child of the worker's. */
+    /** Kills an executor, which is a child JVM of the worker. */
     private Optional<Injection> executor(Random random, Roles roles) {
         Optional<String> worker = roles.worker(random);
         if (worker.isEmpty()) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** Links between containers that carry nothing, or not everything. The links to this process are not touched. */
+/** Faults that cut or degrade the links between containers. */
 final class NetworkFaults {
     private final ContainerCluster cluster;
     private final Firewall firewall;
@@ -67,7 +67,7 @@ final class NetworkFaults {
                 () -> firewall.clear(node(leader)));
     }
 
-    /** The leader and one follower do not see each other; the other follower sees both. */
+    /** Cuts the link between the leader and one follower. The other follower still reaches both. */
     private Optional<Injection> bridge(Random random, Roles roles) throws Exception {
         String leader = leader(random, roles);
         List<String> others = others(leader);
@@ -128,7 +128,7 @@ final class NetworkFaults {
                 () -> firewall.clear(node(leader)));
     }
 
-    /** Taken out of the network by the Docker API, and back in, perhaps under another address. */
+    /** Disconnects a container through the Docker API. It may get a new address when it is reconnected. */
     private Optional<Injection> disconnected(String who, String node) {
         cluster.engine().disconnect(node(node), cluster.network());
         return FaultVariant.begun(who + " " + node + " disconnected from the network", Impact.on(node), () -> {
@@ -137,7 +137,7 @@ final class NetworkFaults {
         });
     }
 
-    /** Nothing passes between a node and others, in either direction. */
+    /** Drops all packets between a node and the others, in both directions. */
     private void cut(String node, List<String> others) throws IOException, InterruptedException {
         for (String other : others) {
             String address = cluster.address(other);

@@ -7,15 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** {@code scenarios.json}: which scenarios of the list in docs/internals/verification.md a run has played, for programs. */
+/** Writes {@code scenarios.json}, a machine-readable list of the verification scenarios that a run has covered. */
 public final class ScenarioFile {
     private ScenarioFile() {}
 
     /**
-     * Writes it.
+     * Writes the file into {@code directory}.
      *
-     * @param hasHeld whether every check of the run held
-     * @param played how often each scenario was played, by its id
+     * @param hasHeld whether all checks passed
+     * @param played how often each scenario was run, by id
      */
     public static void write(Path directory, long seed, boolean hasHeld, Map<String, Integer> played)
             throws IOException {

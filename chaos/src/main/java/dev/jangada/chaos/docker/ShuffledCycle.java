@@ -5,12 +5,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/** Deals its cards one after the other, and when all are dealt, the same again in the same order. Not thread-safe. */
+/** Returns the items of a shuffled list in order, and then starts over in the same order. Not thread-safe. */
 final class ShuffledCycle<T> {
     private final List<T> items;
     private int position;
 
-    /** Shuffles the cards, of which there must be some. */
+    /** Shuffles the items. There must be at least one. */
     ShuffledCycle(List<T> items, Random random) {
         if (items.isEmpty()) {
             throw new IllegalArgumentException("a deck needs at least one card");

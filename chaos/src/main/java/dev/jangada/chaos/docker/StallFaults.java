@@ -5,7 +5,7 @@ import dev.jangada.chaos.fault.Injection;
 import java.util.List;
 import java.util.Optional;
 
-/** Containers that stand still for a while, or crawl. */
+/** Faults that pause containers or limit their CPU time. */
 final class StallFaults {
     private static final double SLOW_WORKER = 0.05;
     private static final double SLOW_MASTER = 0.2;
@@ -16,7 +16,7 @@ final class StallFaults {
         this.cluster = cluster;
     }
 
-    /** Everything in a container stands still, as under SIGSTOP: {@code docker pause}. */
+    /** Returns the variants that freeze a whole container with {@code docker pause}. */
     List<FaultVariant> pauses() {
         return List.of(
                 new FaultVariant(
@@ -31,7 +31,7 @@ final class StallFaults {
                                 roles.followers().stream().findFirst().flatMap(id -> paused("follower", id))));
     }
 
-    /** A small part of one processor: {@code docker update --cpus}. */
+    /** Returns the variants that limit a container to a fraction of a CPU with {@code docker update --cpus}. */
     List<FaultVariant> limits() {
         return List.of(
                 new FaultVariant(

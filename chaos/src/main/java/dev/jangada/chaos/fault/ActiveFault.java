@@ -4,12 +4,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * A fault under way.
+ * An {@link Injection} that is defined by callbacks.
  *
- * @param description what was done to whom
- * @param impact the nodes that it hits
- * @param healing ends it
- * @param reactionCheck says what is wrong with how the cluster has reacted; see {@link Injection#checkReaction}
+ * @param description the action and its target
+ * @param impact the affected nodes
+ * @param healing ends the fault
+ * @param reactionCheck implements {@link Injection#checkReaction}
  */
 public record ActiveFault(String description, Impact impact, Healing healing, Supplier<Optional<String>> reactionCheck)
         implements Injection {
@@ -19,12 +19,12 @@ public record ActiveFault(String description, Impact impact, Healing healing, Su
         void run() throws Exception;
     }
 
-    /** One that only the checks judge. */
+    /** Creates a fault that requires no particular reaction from the cluster. */
     public ActiveFault(String description, Impact impact, Healing healing) {
         this(description, impact, healing, Optional::empty);
     }
 
-    /** The same, and the cluster has to react in a certain way. */
+    /** Returns a copy that requires a particular reaction from the cluster. */
     public ActiveFault withReactionCheck(Supplier<Optional<String>> newJudge) {
         return new ActiveFault(description, impact, healing, newJudge);
     }

@@ -8,63 +8,59 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A cluster that a chaos run breaks. Everything else about a run - jobs, schedule, checks, report - is the same whatever
- * the cluster is made of. Used by one thread, but for {@link #masterAddresses} and the paths.
+ * A cluster into which a chaos run injects faults. The jobs, schedule, checks and report are the same for every kind of
+ * target. Used by one thread, except for {@link #masterAddresses} and the paths.
  */
 public interface ChaosTarget extends AutoCloseable {
-    /** What it is, in a few words, for the report. */
+    /** Returns a short description for the report. */
     String description();
 
-    /** Starts everything; returns once a leader has all workers. */
+    /** Starts the cluster and waits until all workers are connected to a leader. */
     void start() throws Exception;
 
-    /** The ids of the masters. */
+    /** Returns the ids of the masters. */
     List<String> masters();
 
-    /** The ids of the workers. */
+    /** Returns the ids of the workers. */
     List<String> workers();
 
-    /** Where clients in this process find the masters. */
+    /** Returns the masters' addresses for clients in this process. */
     String masterAddresses();
 
-    /** A directory for inputs and outputs that this process and all workers see. */
+    /** Returns a directory for inputs and outputs that this process and all workers can access. */
     Path data();
 
-    /** How workers call a file below {@link #data}. */
+    /** Returns the path by which workers access a file under {@link #data}. */
     default String inCluster(Path file) {
         return file.toString();
     }
 
-    /** The kinds that it cannot do here, each with the reason. */
+    /** Returns the fault kinds that this target cannot inject on this machine, each with the reason. */
     Map<FaultKind, String> unavailable();
 
-    /**
-     * The kinds of a schedule, of which each comes once in every round: a kind that is there twice comes twice as often.
-     */
+    /** Returns the kinds in one round of the schedule. A kind that is listed twice occurs twice as often. */
     default List<FaultKind> round(Set<FaultKind> kinds) {
         return kinds.stream().sorted().toList();
     }
 
     /**
-     * Begins a fault.
+     * Starts a fault.
      *
-     * @param roles who is who now
-     * @return the fault, or empty if there is nothing it could hit at this moment
+     * @param roles the current roles of the nodes
+     * @return the active fault, or empty if there is currently no suitable target
      */
     Optional<Injection> inject(PlannedFault fault, Roles roles) throws Exception;
 
-    /**
-     * What is left of jobs while none is live: staging directories, map outputs, processes of user code; a sentence each.
-     */
+    /** Describes each leaked staging directory, map output or executor process. Call it only while no job is live. */
     List<String> leftovers() throws IOException;
 
-    /** Has every master that runs print to its log what its threads do, where that is possible. */
+    /** Makes each running master write a thread dump to its log, if the target supports that. */
     default void printStacksOfMasters() {}
 
-    /** Brings the logs of all processes into a directory. */
+    /** Copies the logs of all nodes into a directory. */
     void collectLogs(Path directory) throws IOException;
 
-    /** Ends everything. Anything that cannot be ended is an error. */
+    /** Stops the cluster. It throws if a part of the cluster cannot be stopped. */
     @Override
     void close() throws Exception;
 }

@@ -6,31 +6,31 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The kinds of faults. */
+/** The kinds of fault that a chaos run can inject. */
 public enum FaultKind {
-    /** SIGKILL of a leader, a follower, a worker, an executor's JVM, or several of them. */
+    /** SIGKILL of a leader, a follower, a worker, an executor, or several of them. */
     KILL("processes are killed"),
-    /** Leadership is handed to another master, as before maintenance. */
+    /** A transfer of leadership to another master, as before maintenance. */
     TRANSFER("leadership is handed over"),
-    /** SIGSTOP for longer than a lease or an election takes, then SIGCONT. */
+    /** SIGSTOP, followed by SIGCONT when the fault ends. */
     PAUSE("processes stand still, then go on"),
-    /** Links that carry nothing, in one direction or both, or that swallow, or that are reset. */
+    /** Links that are cut in one or both directions, discard data or are reset. */
     PARTITION("nodes cannot talk to each other"),
-    /** Links that are slow or narrow. */
+    /** Links with high latency or low bandwidth. */
     DELAY("messages come late"),
-    /** A node gets a small part of a processor. */
+    /** A node gets only a small fraction of a CPU. */
     SLOW("a node is slow"),
-    /** The disk of one process has no room. */
+    /** A node's disk is full. */
     DISK_FULL("a disk is full"),
-    /** The sync of a log fails once with an I/O error. */
+    /** A sync of a master's log fails once, or every sync is slow. */
     FSYNC_ERROR("a sync to disk fails"),
-    /** The system calls of a process that sync or write its log fail. */
+    /** The system calls that write or sync a master's log fail. */
     IO_ERROR("the kernel fails writes and syncs"),
-    /** The wall clock of a process is an hour off. */
+    /** A node's wall clock is off by an hour. */
     CLOCK("a clock is wrong"),
     /** A flipped bit in a map output or in the log of a stopped master. */
     CORRUPT("a bit is flipped on a disk"),
-    /** What was written and not synced is lost together with the process. */
+    /** A node is killed and loses all data that it had not synced. */
     POWER_CUT("a machine loses its power");
 
     private final String description;
@@ -39,17 +39,17 @@ public enum FaultKind {
         this.description = description;
     }
 
-    /** What happens, for people. */
+    /** Returns a description for reports. */
     public String description() {
         return description;
     }
 
-    /** As on the command line, such as {@code disk-full}. */
+    /** Returns the name on the command line, such as {@code disk-full}. */
     public String option() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Reads names divided by commas. */
+    /** Parses a comma-separated list of names. */
     public static Set<FaultKind> parse(String list) {
         Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
         for (String word : list.split(",", -1)) {

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * An endless list of faults that a seed determines, one at a time. Not thread-safe.
+ * An endless sequence of faults that is determined by a seed. Not thread-safe.
  *
- * <p>A fault lasts one to eight seconds: shorter and longer than an election (about a second) and a worker's lease (5 s).
- * The pauses between leave time for recovery, but not always enough for all jobs to end.
+ * <p>A fault lasts one to eight seconds, so some are shorter and some are longer than an election (about 1 s) and a
+ * worker's lease (5 s). The pauses between faults allow recovery, but jobs often span several faults.
  */
 public final class FaultSchedule {
     private static final int SHORTEST_MILLIS = 1_000;
@@ -25,10 +25,10 @@ public final class FaultSchedule {
     private int number;
 
     /**
-     * Begins a schedule.
+     * Creates a schedule.
      *
-     * @param seed determines everything
-     * @param kinds what to choose from; at least one. A kind that is given twice comes twice as often
+     * @param seed determines the whole sequence
+     * @param kinds the kinds to choose from; at least one. A kind that is listed twice occurs twice as often
      */
     public FaultSchedule(long seed, Collection<FaultKind> kinds) {
         this.random = new Random(seed);
@@ -38,7 +38,7 @@ public final class FaultSchedule {
         }
     }
 
-    /** The next fault. Each kind comes before any comes again, so that a short run has all of them. */
+    /** Returns the next fault. Every kind occurs once per round, so that a short run covers all of them. */
     public PlannedFault next() {
         if (number % kinds.size() == 0) {
             shuffle();

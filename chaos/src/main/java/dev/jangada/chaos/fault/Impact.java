@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The nodes that a fault hits. It decides what the fault may cost, and whether jobs must make progress while it lasts.
- * A fault of a master, or of all links of a master, touches no worker.
+ * The nodes that a fault affects. It determines which losses the fault explains, and whether jobs must make progress
+ * during it. A fault of a master, or of all of its links, touches no worker.
  *
  * @param touched the nodes that may be fenced or lose finished work
- * @param unusable the nodes that the cluster has to do without; a subset of {@code touched}
- * @param isSlowdown whether the nodes go on working, but so slowly that no deadline for progress would be fair
+ * @param unusable the nodes that are out of service; a subset of {@code touched}
+ * @param isSlowdown whether the nodes keep working, but too slowly for any deadline on progress
  */
 public record Impact(Set<String> touched, Set<String> unusable, boolean isSlowdown) {
     /** The impact of an event that no node should notice for long, such as a transfer of leadership. */
@@ -23,29 +23,29 @@ public record Impact(Set<String> touched, Set<String> unusable, boolean isSlowdo
         unusable = Set.copyOf(unusable);
     }
 
-    /** A fault that takes one node out of the cluster. */
+    /** Returns the impact of a fault that takes one node out of service. */
     public static Impact on(String node) {
         return on(List.of(node));
     }
 
-    /** A fault that takes these nodes out of the cluster. */
+    /** Returns the impact of a fault that takes these nodes out of service. */
     public static Impact on(Collection<String> nodes) {
         return new Impact(Set.copyOf(nodes), Set.copyOf(nodes), false);
     }
 
-    /** A fault that makes these nodes or their links slow. */
+    /** Returns the impact of a fault that slows down these nodes or their links. */
     public static Impact slowing(Collection<String> nodes) {
         return new Impact(Set.copyOf(nodes), Set.of(), true);
     }
 
-    /** The same, and it also touches nodes that stay usable, such as the other end of a link between workers. */
+    /** Returns a copy that also touches nodes that stay usable, such as the other end of a link between workers. */
     public Impact alsoTouching(Collection<String> nodes) {
         Set<String> all = new HashSet<>(touched);
         all.addAll(nodes);
         return new Impact(all, unusable, isSlowdown);
     }
 
-    /** Whether a majority of the masters and at least one worker are left, at full speed. */
+    /** Returns whether a majority of the masters and at least one worker remain, at full speed. */
     public boolean allowsProgress(List<String> masters, List<String> workers) {
         long usableMasters =
                 masters.stream().filter(master -> !unusable.contains(master)).count();

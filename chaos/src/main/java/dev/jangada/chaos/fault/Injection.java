@@ -2,25 +2,25 @@ package dev.jangada.chaos.fault;
 
 import java.util.Optional;
 
-/** A fault under way. */
+/** A fault that is in effect. */
 public interface Injection {
-    /** What was done to whom, such as {@code SIGKILL of m2 (leader)}. */
+    /** Returns the action and its target, such as {@code SIGKILL of m2}. */
     String description();
 
-    /** The nodes that it hits. */
+    /** Returns the affected nodes. */
     Impact impact();
 
     /**
-     * What is wrong with how the cluster has taken the fault, such as that a master goes on with a damaged log; empty if
-     * nothing is. Asked once, before the fault is ended; may take a while.
+     * Returns a message if the cluster has reacted incorrectly, for example if a master keeps running with a corrupt
+     * log. It is called once, before the fault is healed, and may block.
      */
     default Optional<String> checkReaction() {
         return Optional.empty();
     }
 
     /**
-     * Ends the fault: processes run again, links carry, disks have room. Returns as soon as that is done, before the
-     * cluster has recovered.
+     * Ends the fault by restarting processes, restoring links or freeing disk space. It does not wait for the cluster
+     * to recover.
      */
     void heal() throws Exception;
 }

@@ -4,17 +4,16 @@ import java.time.Duration;
 import java.util.Random;
 
 /**
- * A fault that is to come. Whom it hits and how is left to the moment, for it depends on who leads then, but is drawn
- * from {@code choice} alone.
+ * A scheduled fault. Its target is chosen when it is injected, from {@code seed} and the roles at that time.
  *
- * @param number its place in the schedule, from 1
- * @param delay how long after the end of the one before
- * @param kind its kind
- * @param seed the seed of all choices about it
- * @param duration how long it lasts
+ * @param number its position in the schedule, starting at 1
+ * @param delay the time since the end of the previous fault
+ * @param kind the kind of fault
+ * @param seed the seed for all random choices about this fault
+ * @param duration how long the fault lasts
  */
 public record PlannedFault(int number, Duration delay, FaultKind kind, long seed, Duration duration) {
-    /** The choices, anew for each caller. */
+    /** Returns a new generator for the choices about this fault. Each call gives the same sequence. */
     public Random random() {
         return new Random(seed);
     }

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * Assigns the roles that processes have when a fault begins.
+ * The roles of the nodes when a fault starts.
  *
- * @param leader the master that leads, if one does
+ * @param leader the leader, if there is one
  * @param followers the other masters
  * @param workers all workers
  */
@@ -18,7 +18,7 @@ public record Roles(Optional<String> leader, List<String> followers, List<String
         workers = List.copyOf(workers);
     }
 
-    /** The leader half of the time, otherwise one of its followers; a master in any case. */
+    /** Picks the leader half of the time, and otherwise a follower. */
     public String master(Random random) {
         boolean prefersLeader = random.nextBoolean();
         int index = random.nextInt(1 << 16);
@@ -28,7 +28,7 @@ public record Roles(Optional<String> leader, List<String> followers, List<String
         return followers.get(index % followers.size());
     }
 
-    /** Any worker; empty if there is none. */
+    /** Picks a random worker, or returns empty if there is none. */
     public Optional<String> worker(Random random) {
         int index = random.nextInt(1 << 16);
         return workers.isEmpty() ? Optional.empty() : Optional.of(workers.get(index % workers.size()));

@@ -1,6 +1,6 @@
 /**
- * What can be broken, when, and by whom: kinds of faults, a seeded schedule of them, and the cluster that suffers them,
- * which is processes here and containers elsewhere. Nothing here starts or kills anything.
+ * The abstractions of fault injection: fault kinds, a seeded schedule, and the interface of a target cluster. The
+ * implementations are in {@code process}, {@code docker} and {@code testbed}.
  */
 @NullMarked
 package dev.jangada.chaos.fault;

@@ -6,66 +6,66 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Describes an action at the entry or exit of a method, as one line of text:
+ * An action to perform at the entry or exit of a method in a master or worker. Its text form is one line:
  *
  * <pre>
  * CLASS#METHOD entry|exit [@N] halt | pause | note | delay MILLIS | throw EXCEPTION_CLASS
  * </pre>
  *
- * <p>{@code @N} means the N-th time only, counted from when the process learned of the hook; without it, each time. All
- * methods of that name count together. {@code exit} is a return without an exception.
+ * <p>With {@code @N}, the action runs only on the N-th call after the hook was installed. All overloads of the method
+ * count together. {@code exit} means a normal return.
  *
- * @param className the class, with {@code $} before a nested one
- * @param method a method that this class itself declares; {@code <init>} for its constructors
+ * @param className the class name, with {@code $} before a nested class
+ * @param method a method that this class declares itself; {@code <init>} for its constructors
  * @param position entry or exit
- * @param time which time; 0 for each
- * @param action what happens
- * @param argument milliseconds of a delay, class of an exception, otherwise empty
+ * @param time the number of the call on which to act; 0 for every call
+ * @param action the action
+ * @param argument the delay in milliseconds, the exception class, or an empty string
  */
 public record Hook(String className, String method, Position position, int time, Action action, String argument) {
-    /** Names the side of the method. */
+    /** The position in the method at which a hook runs. */
     public enum Position {
-        /** Before its first statement. */
+        /** Before the method's first statement. */
         ENTRY,
-        /** After it has returned, before the caller goes on. */
+        /** After the method's last statement, before the caller continues. */
         EXIT
     }
 
-    /** Names the action that is taken there. */
+    /** The action that a hook performs. */
     public enum Action {
-        /** The process ends at once, as by SIGKILL. */
+        /** Ends the process immediately, like SIGKILL. */
         HALT,
-        /** The thread waits until the hook is released. */
+        /** Blocks the thread until the hook is released. */
         PAUSE,
-        /** Nothing, but that it was reached is noted. */
+        /** Only records that the hook was reached. */
         NOTE,
-        /** The thread waits for a time. */
+        /** Blocks the thread for a fixed time. */
         DELAY,
-        /** An exception is thrown. */
+        /** Throws an exception. */
         THROW
     }
 
-    /** A process that ends. */
+    /** Returns a hook that ends the process. {@code point} has the form {@code CLASS#METHOD}. */
     public static Hook halt(String point, Position position) {
         return of(point, position, Action.HALT, "");
     }
 
-    /** A thread that waits until it is released. */
+    /** Returns a hook that blocks the thread until it is released. */
     public static Hook pause(String point, Position position) {
         return of(point, position, Action.PAUSE, "");
     }
 
-    /** A point whose passing is noted. */
+    /** Returns a hook that only records that it was reached. */
     public static Hook note(String point, Position position) {
         return of(point, position, Action.NOTE, "");
     }
 
-    /** A thread that is late. */
+    /** Returns a hook that delays the thread. */
     public static Hook delay(String point, Position position, Duration by) {
         return of(point, position, Action.DELAY, String.valueOf(by.toMillis()));
     }
 
-    /** A method that fails. The exception is made with a message if its class allows that. */
+    /** Returns a hook that throws an exception. The exception gets a message if it has a constructor for one. */
     public static Hook fail(String point, Position position, Class<? extends Throwable> with) {
         return of(point, position, Action.THROW, with.getName());
     }
@@ -75,12 +75,12 @@ public record Hook(String className, String method, Position position, int time,
                 + action.name().toLowerCase(Locale.ROOT) + " " + argument);
     }
 
-    /** The same for the N-th time only. */
+    /** Returns a copy that acts only on the call with this number, starting at 1. */
     public Hook onTime(int number) {
         return new Hook(className, method, position, number, action, argument);
     }
 
-    /** Reads a line; {@link #toString} writes it. */
+    /** Parses the text form that {@link #toString} produces. */
     public static Hook parse(String line) {
         List<String> words = new ArrayList<>(List.of(line.strip().split("\\s+")));
         try {
@@ -111,12 +111,12 @@ public record Hook(String className, String method, Position position, int time,
         return word.toUpperCase(Locale.ROOT);
     }
 
-    /** The point, by which the instrumented code asks what to do. */
+    /** Returns the key by which instrumented code looks up its hooks. */
     String key() {
         return className + "#" + method + " " + position;
     }
 
-    /** The line. */
+    /** Returns the text form. */
     @Override
     public String toString() {
         String when = time == 0 ? "" : " @" + time;

@@ -2,11 +2,11 @@ package dev.jangada.chaos.hook;
 
 import net.bytebuddy.asm.Advice;
 
-/** Holds the code that is copied into instrumented methods; never called itself. */
+/** The code that Byte Buddy inlines into instrumented methods. It is never called directly. */
 final class HookAdvice {
     private HookAdvice() {}
 
-    /** At the beginning of a method. */
+    /** Inlined at the start of a method. */
     static final class Entry {
         private Entry() {}
 
@@ -16,7 +16,7 @@ final class HookAdvice {
         }
     }
 
-    /** After a method has returned. */
+    /** Inlined before a method returns. */
     static final class Exit {
         private Exit() {}
 
@@ -26,7 +26,7 @@ final class HookAdvice {
         }
     }
 
-    /** Marks the parameter that receives the key of the point. */
+    /** Marks the parameter that receives the hook's key. */
     @java.lang.annotation.Retention(java.lang.annotation.RetentionPolicy.RUNTIME)
     @java.lang.annotation.Target(java.lang.annotation.ElementType.PARAMETER)
     @interface Key {}

@@ -28,11 +28,11 @@ import net.bytebuddy.pool.TypePool;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Java agent that instruments the methods which a {@link HookFile} names, as soon as it is there and whenever the file
- * changes. A hook that no method matches ends the process at its start, with a sentence on stderr: a renamed method must fail the
- * test that named it. Only classes of the system class path can be named.
+ * The Java agent that instruments the methods named in a {@link HookFile}, and follows changes to that file. The JVM
+ * loads it at startup or on {@link HookAgentJar#attach}. Only classes on the system class path can be hooked.
  *
- * <p>Started by the JVM, at its start or when {@link HookAgentJar#attach} asks for it.
+ * <p>If a hook matches no method at startup, the process prints an error and exits. Renaming a method therefore fails
+ * the tests that hook it.
  */
 public final class HookAgent {
     private static final int WRONG_HOOK = 78;
@@ -50,16 +50,16 @@ public final class HookAgent {
         this.file = file;
     }
 
-    /** Called by the JVM before the program's own main method. */
+    /** Called by the JVM before the main method. */
     public static void premain(@Nullable String options, Instrumentation instrumentation) {
         if (!begin(instrumentation)) {
             Runtime.getRuntime().halt(WRONG_HOOK);
         }
     }
 
-    /** Called by a JVM that runs already. */
+    /** Called when the agent is attached to a running JVM. */
     public static void agentmain(@Nullable String options, Instrumentation instrumentation) {
-        boolean unused = begin(instrumentation); // what can't be done stands in the file
+        boolean unused = begin(instrumentation); // Errors are reported in the problem file.
     }
 
     private static boolean begin(Instrumentation instrumentation) {
@@ -95,7 +95,7 @@ public final class HookAgent {
         }
     }
 
-    /** Does what the file says if it has changed. Returns whether that is possible. */
+    /** Installs the hooks if the file has changed. Returns false if a hook cannot be installed. */
     private boolean follow() {
         try {
             List<String> lines = HookFile.lines(file);
@@ -152,7 +152,7 @@ public final class HookAgent {
         instrumented.add(hook.key());
     }
 
-    /** Only the one class is looked at: to describe all that are loaded takes seconds on a busy machine. */
+    /** Considers only the hooked class, because describing all loaded classes takes seconds on a busy machine. */
     private AgentBuilder builder(Hook hook) {
         AgentBuilder builder = new AgentBuilder.Default().disableClassFormatChanges();
         return Arrays.stream(instrumentation.getAllLoadedClasses())
@@ -177,7 +177,7 @@ public final class HookAgent {
         return named.and(not(isAbstract())).and(not(isNative())).and(not(isSynthetic()));
     }
 
-    /** Looks at the class without loading it. */
+    /** Checks that the hooked method exists, without loading its class. */
     private static void check(Hook hook) {
         TypePool.Resolution found = TypePool.Default.of(
                         ClassFileLocator.ForClassLoader.of(ClassLoader.getSystemClassLoader()))

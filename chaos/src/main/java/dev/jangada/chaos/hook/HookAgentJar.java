@@ -19,11 +19,11 @@ import java.util.stream.Collectors;
 import net.bytebuddy.ByteBuddy;
 
 /**
- * The jar that the JVM loads the agent from. It holds a manifest only, which says where the agent's classes are, in a jar or a
- * directory: so there is nothing to build first, and a test in an IDE works as well.
+ * Creates the jar from which a JVM loads the {@link HookAgent}. The jar contains only a manifest that points to the
+ * agent's classes, so it needs no build step and also works in an IDE.
  */
 public final class HookAgentJar {
-    /** In the sets of signals that the system prints. */
+    /** The bit of SIGQUIT in the signal masks of {@code /proc/PID/status}. */
     private static final long SIGQUIT = 1 << 2;
 
     private HookAgentJar() {}
@@ -59,8 +59,8 @@ public final class HookAgentJar {
     }
 
     /**
-     * The options that start a JVM with the agent if there are hooks; without one, so that it can be attached. A JVM with an
-     * agent takes twice the processor time to start, since it reads the files of all its classes.
+     * Returns the JVM options that load the agent if there are hooks, and otherwise allow attaching it later. Loading
+     * an agent doubles the CPU time of a JVM's startup.
      */
     public static List<String> options(Path jar, HookFile hooks) {
         String file = "-D" + HookFile.PROPERTY + "=" + hooks.path();
@@ -70,7 +70,7 @@ public final class HookAgentJar {
                 file);
     }
 
-    /** Has a JVM that runs load the agent; false if it is not ready for that, or has ended. */
+    /** Loads the agent into a running JVM. Returns false if the JVM is not ready yet or has exited. */
     public static boolean attach(Path jar, long pid) {
         if (!listens(pid)) {
             return false;
@@ -88,7 +88,7 @@ public final class HookAgentJar {
         }
     }
 
-    /** A JVM is attached to by SIGQUIT, which ends whoever does not handle it yet. */
+    /** Attaching sends SIGQUIT, which kills a JVM that has not installed its handler yet. */
     private static boolean listens(long pid) {
         try {
             return Files.readAllLines(Path.of("/proc", String.valueOf(pid), "status")).stream()

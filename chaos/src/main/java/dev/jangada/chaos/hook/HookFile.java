@@ -10,26 +10,26 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The hooks of one process, seen from outside. The file has a {@link Hook} a line and may change while the process runs;
- * beside it are
+ * Controls the hooks of one process through files. The main file has one {@link Hook} per line and may change while the
+ * process runs. These files are stored beside it:
  *
  * <pre>
- * FILE.armed     the hooks that the process knows
- * FILE.reached   a line for each time that one was reached
- * FILE.released  pauses that are over, a line each
- * FILE.problem   why the process cannot do what the file says
- * FILE.agent     the process that follows the file
+ * FILE.armed     the hooks that the process has installed
+ * FILE.reached   one line for each time a hook was reached
+ * FILE.released  the pause hooks that were released
+ * FILE.problem   why the process cannot install the hooks
+ * FILE.agent     the id of the process that follows the file
  * </pre>
  *
- * <p>Not thread-safe; one object for one file.
+ * <p>Not thread-safe.
  */
 public final class HookFile {
-    /** The system property that tells the agent its file. */
+    /** The system property that gives the agent the file's path. */
     public static final String PROPERTY = "jangada.chaos.hooks";
 
     private final Path file;
 
-    /** Uses a file whose directory exists; the file is created if need be. */
+    /** Opens a hook file and creates it if necessary. Its directory must exist. */
     public HookFile(Path file) {
         this.file = file.toAbsolutePath();
         if (!Files.exists(this.file)) {
@@ -37,17 +37,17 @@ public final class HookFile {
         }
     }
 
-    /** Where it is. */
+    /** Returns the file's absolute path. */
     public Path path() {
         return file;
     }
 
-    /** What the file says. */
+    /** Returns the hooks in the file. */
     public List<Hook> hooks() {
         return lines(file).stream().map(Hook::parse).toList();
     }
 
-    /** Adds a hook; forgets that it was reached or released before. */
+    /** Adds a hook and clears its earlier reached and released records. */
     public void add(Hook hook) {
         for (Path memory : List.of(reached(file), released(file))) {
             write(memory, without(lines(memory), hook));
@@ -57,18 +57,18 @@ public final class HookFile {
         write(file, lines);
     }
 
-    /** Takes a hook away; whoever waits there goes on. */
+    /** Removes a hook and releases the threads that are paused at it. */
     public void remove(Hook hook) {
         write(file, without(lines(file), hook));
         release(hook);
     }
 
-    /** Takes all hooks away. */
+    /** Removes all hooks. */
     public void clear() {
         hooks().forEach(this::remove);
     }
 
-    /** Lets threads go on that wait at a pause, now and later. */
+    /** Releases the threads that are paused at a hook. Later calls do not pause there either. */
     public void release(Hook hook) {
         List<String> lines = without(lines(released(file)), hook);
         lines.add(hook.toString());
@@ -76,9 +76,9 @@ public final class HookFile {
     }
 
     /**
-     * Whether the running process does what the file says now.
+     * Returns whether the process has installed the current hooks.
      *
-     * @throws IllegalArgumentException when it cannot, with the reason
+     * @throws IllegalArgumentException if it cannot install one
      */
     public boolean isArmed() {
         List<String> problems = lines(problem(file));
@@ -88,12 +88,12 @@ public final class HookFile {
         return lines(armed(file)).equals(lines(file));
     }
 
-    /** Whether a process has a {@link HookAgent} for this file. */
+    /** Returns whether the process runs a {@link HookAgent} for this file. */
     public boolean isFollowedBy(long pid) {
         return lines(agent(file)).equals(List.of(String.valueOf(pid)));
     }
 
-    /** How often a hook was reached since it was added. */
+    /** Returns how often a hook was reached since it was added. */
     public int timesReached(Hook hook) {
         return (int) lines(reached(file)).stream()
                 .filter(line -> line.equals(hook.toString()))
@@ -130,7 +130,7 @@ public final class HookFile {
         return file.resolveSibling(file.getFileName() + suffix);
     }
 
-    /** The lines of a file, without empty ones and those that begin with {@code //}; none if it does not exist. */
+    /** Returns the lines of a file, except empty lines and comments. A missing file has no lines. */
     static List<String> lines(Path file) {
         try {
             return Files.readAllLines(file).stream()
@@ -144,7 +144,7 @@ public final class HookFile {
         }
     }
 
-    /** Replaces a file, all or nothing. */
+    /** Replaces a file atomically. */
     static void write(Path file, List<String> lines) {
         Path next = beside(file, ".next");
         try {

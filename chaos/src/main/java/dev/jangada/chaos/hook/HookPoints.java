@@ -14,8 +14,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives the calls of instrumented methods. Its state belongs to the agent of this JVM, so there is one for each
- * process. Thread-safe.
+ * Performs the hooks' actions when instrumented methods call it. Its state is static, because a JVM has one agent.
+ * Thread-safe.
  */
 public final class HookPoints {
     private static final long LOOK_EVERY_NANOS = 10_000_000;
@@ -24,17 +24,17 @@ public final class HookPoints {
     private static final Map<String, List<Armed>> ARMED = new ConcurrentHashMap<>();
     private static volatile @Nullable Path notes;
 
-    /** A hook, and how often it was passed. */
+    /** An installed hook and its call count. */
     private record Armed(Hook hook, AtomicInteger passes) {}
 
     private HookPoints() {}
 
-    /** Where to note what was reached, and to look for what is released. */
+    /** Sets the hook file, beside which reached and released hooks are recorded. */
     static void noteIn(Path hooksFile) {
         notes = hooksFile;
     }
 
-    /** Replaces the hooks; those that stay go on counting. */
+    /** Replaces the installed hooks. Hooks that remain keep their call counts. */
     static synchronized void arm(List<Hook> hooks) {
         Map<String, List<Armed>> next = new HashMap<>();
         for (Hook hook : hooks) {
@@ -49,9 +49,9 @@ public final class HookPoints {
     }
 
     /**
-     * Called at each instrumented point; does what the hooks of the point say.
+     * Performs the actions of the hooks at one point. Instrumented code calls it.
      *
-     * @param key {@link Hook#key}
+     * @param key the value of {@link Hook#key}
      */
     public static void pass(String key) throws Throwable {
         for (Armed armed : ARMED.getOrDefault(key, List.of())) {
@@ -84,7 +84,7 @@ public final class HookPoints {
     private static void awaitRelease(Hook hook) throws IOException {
         Path file = notes;
         while (file != null && !HookFile.lines(HookFile.released(file)).contains(hook.toString())) {
-            // an interrupt does not end it: parking returns at once then, so this spins until it is released
+            // An interrupt does not end the pause. Parking then returns at once, so the loop spins until the release.
             LockSupport.parkNanos(LOOK_EVERY_NANOS);
         }
     }

@@ -1,9 +1,9 @@
 /**
- * Faults inside a process, at named methods: an agent that a JVM is started with, and the file that tells it what to do.
- * Product code knows nothing of it, so every method can be a hook point.
+ * Injects faults at named methods inside a process, using a Java agent. Any method can be hooked, without support from
+ * production code.
  *
- * <p>{@link dev.jangada.chaos.hook.HookFile} is the side of a test or controller; {@link
- * dev.jangada.chaos.hook.HookAgent} and what it uses run in the process that is to be broken.
+ * <p>A test uses {@link dev.jangada.chaos.hook.HookFile} to control the {@link dev.jangada.chaos.hook.HookAgent} in the
+ * target process.
  */
 @NullMarked
 package dev.jangada.chaos.hook;

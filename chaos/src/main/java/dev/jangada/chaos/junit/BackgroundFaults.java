@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 
-/** The faults of {@link Chaos}, on a thread of their own while a test runs. */
+/** Injects the faults of a {@link Chaos} annotation on a background thread while a test runs. */
 final class BackgroundFaults {
     private static final Duration BOUND = Duration.ofSeconds(90);
 
@@ -48,13 +48,13 @@ final class BackgroundFaults {
         return faults;
     }
 
-    /** Ends the fault that is under way and waits until it is healed. */
+    /** Heals the current fault and waits for the thread to end. */
     void stop() throws Exception {
         loop.stop();
         work.get();
     }
 
-    /** How to have the same again. */
+    /** Returns the seed and the timeline, for reproducing a failure. */
     @Override
     public String toString() {
         return timeline.entries().stream()

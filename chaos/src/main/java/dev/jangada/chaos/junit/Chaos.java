@@ -9,17 +9,17 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Breaks the {@link JangadaCluster} of a test again and again while the test runs, in a way that the seed determines, and
- * mends it each time. On a class it stands for each of its tests.
+ * Repeatedly injects and heals faults in the test's {@link JangadaCluster} while the test runs. On a class, it applies
+ * to every test method.
  */
 @Documented
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.TYPE})
 public @interface Chaos {
-    /** Determines which faults come when, and whom they hit. */
+    /** The seed that determines the faults, their times and their targets. */
     long seed() default 1;
 
-    /** What to choose from. */
+    /** The kinds of fault to inject. */
     FaultKind[] faults() default {FaultKind.KILL, FaultKind.PAUSE, FaultKind.PARTITION, FaultKind.DELAY};
 }

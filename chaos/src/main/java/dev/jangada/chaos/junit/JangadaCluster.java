@@ -32,22 +32,24 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * A cluster of real processes for the tests of a class (a static field) or for one test (an instance field):
+ * A JUnit 5 extension that runs a cluster of real processes and lets a test inject faults. As a static field it runs
+ * one cluster for the class, and as an instance field one for each test.
  *
  * <pre>{@code
- * @RegisterExtension
- * static final JangadaCluster cluster = JangadaCluster.of(3, 2);
+ * @RegisterExtension static final JangadaCluster cluster = JangadaCluster.of(3, 2);
  *
- * @Test
- * void survivesItsLeader() {
+ * @Test void survivesItsLeader() {
  *     JobHandle job = cluster.submit(Job.of(MyJob.class).input(input).output(output));
  *     cluster.kill(cluster.leader());
  *     job.await();
  * }
  * }</pre>
  *
- * <p>After each test everything is mended, and what must hold in any case is checked: jobs that were submitted by {@link #submit} are there, end, and end once; masters agree; nothing is left behind. Whether an output is right is for the
- * test to say. When a test fails, the logs stay where the failure says. Needs Linux; used by one test at a time.
+ * <p>After each test, the extension heals all faults. It then checks that every job passed to {@link #submit} has ended
+ * with one outcome, that the masters agree, and that nothing has leaked. The test itself must check the output. If a
+ * test fails, the logs are kept and the failure names their directory.
+ *
+ * <p>It requires Linux and supports one test at a time.
  */
 public final class JangadaCluster
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
@@ -81,25 +83,30 @@ public final class JangadaCluster
     }
 
     /**
-     * So many masters, 1, 3 or 5, and so many workers, with two slots each. Their JVMs compile with C1 only: a test starts
-     * many and lets none run for long.
+     * Returns a cluster with two slots per worker. Its JVMs use only the C1 compiler, because they are short-lived.
+     *
+     * @param masters the number of masters: 1, 3 or 5
+     * @param workers the number of workers
      */
     public static JangadaCluster of(int masters, int workers) {
         return new JangadaCluster(
                 masters, workers, 2, "process", options -> options.withJvm("-XX:TieredStopAtLevel=1"), false, false);
     }
 
-    /** The same with so many slots in each worker. */
+    /** Returns a copy with the given number of slots per worker. */
     public JangadaCluster slots(int number) {
         return new JangadaCluster(masters, workers, number, executor, launch, haveDisks, isSecured);
     }
 
-    /** The same with user code in the JVMs of the workers, which starts sooner and tests less. */
+    /**
+     * Returns a copy that runs user code in the workers' own JVMs. Tasks start faster, but executor processes are not
+     * tested.
+     */
     public JangadaCluster inProcess() {
         return new JangadaCluster(masters, workers, slots, "in-process", launch, haveDisks, isSecured);
     }
 
-    /** The same with processes started differently, such as with other JVM options. */
+    /** Returns a copy with adjusted launch options, such as additional JVM options. */
     public JangadaCluster launchedWith(UnaryOperator<NodeOptions> change) {
         return new JangadaCluster(
                 masters,
@@ -111,12 +118,14 @@ public final class JangadaCluster
                 isSecured);
     }
 
-    /** The same with a disk of its own for each node, where {@link NodeDisks#unavailableReason} does not say that there is none. */
+    /**
+     * Returns a copy in which each node has its own disk, unless {@link NodeDisks#unavailableReason} reports a problem.
+     */
     public JangadaCluster ownDisks() {
         return new JangadaCluster(masters, workers, slots, executor, launch, true, isSecured);
     }
 
-    /** With certificates even where {@code JANGADA_SECURITY} is {@code none}; elsewhere it has them anyway. */
+    /** Returns a copy that uses certificates even if {@code JANGADA_SECURITY} is {@code none}. */
     public JangadaCluster secured() {
         return new JangadaCluster(masters, workers, slots, executor, launch, haveDisks, true);
     }
@@ -175,27 +184,27 @@ public final class JangadaCluster
         return running().processes();
     }
 
-    /** A client of this cluster; ends with it. */
+    /** Returns a client, which is closed together with the cluster. */
     public Jangada client() {
         return running().client();
     }
 
-    /** The addresses for {@link Jangada#connect(String)}. */
+    /** Returns the addresses for {@link Jangada#connect(String)}. */
     public String masterAddresses() {
         return processes().masterAddresses();
     }
 
-    /** A directory for inputs and outputs; as all else, it is deleted after the tests unless one fails. */
+    /** Returns a directory for inputs and outputs. It is deleted with the cluster, unless a test fails. */
     public Path data() {
         return running().data();
     }
 
-    /** Submits a job, and watches over it until the end of the test. */
+    /** Submits a job and includes it in the checks after the test. */
     public JobHandle submit(Job job) {
         return submit(job, Expectation.anyEnd());
     }
 
-    /** The same, and its end is judged as well. */
+    /** Submits a job, and checks after the test that its outcome was as expected. */
     public JobHandle submit(Job job, Expectation expectation) {
         String token = job.token().orElseGet(() -> job.name() + "-" + UUID.randomUUID());
         JobLedger ledger = running().ledger();
@@ -205,85 +214,85 @@ public final class JangadaCluster
         return handle;
     }
 
-    /** Submits a job and waits for its success. */
+    /** Submits a job and waits up to 90 seconds for it to succeed. */
     public JobStatus run(Job job) {
         return submit(job).await(TIMEOUT);
     }
 
-    /** The ids of the masters: m1, m2 and so on. */
+    /** Returns the ids of the masters: m1, m2 and so on. */
     public List<String> masters() {
         return processes().masters();
     }
 
-    /** The ids of the workers: w1, w2 and so on. */
+    /** Returns the ids of the workers: w1, w2 and so on. */
     public List<String> workers() {
         return processes().workers();
     }
 
-    /** The master that leads; waits for one. */
+    /** Returns the id of the leader, waiting for an election if necessary. */
     public String leader() {
         return running()
                 .await("a master leads", () -> processes().health().roles().leader(), TIMEOUT);
     }
 
-    /** The masters that do not lead. */
+    /** Returns the ids of the masters other than the leader. */
     public List<String> followers() {
         String leader = leader();
         return masters().stream().filter(master -> !master.equals(leader)).toList();
     }
 
-    /** Ends a node by SIGKILL. */
+    /** Kills a node with SIGKILL. */
     public void kill(String node) {
         processes().kill(node);
     }
 
-    /** Tells a node to end (SIGTERM), and does not wait for that. */
+    /** Sends SIGTERM to a node without waiting for it to exit. */
     public void terminate(String node) {
         processes().terminate(node);
     }
 
-    /** Starts a node that was killed or has ended, with the data it has. */
+    /** Starts a stopped node with its existing data. */
     public void start(String node) {
         processes().launch(node);
     }
 
-    /** Ends a node by SIGKILL and starts it again. */
+    /** Kills a node with SIGKILL and starts it again. */
     public void restart(String node) {
         kill(node);
         start(node);
     }
 
-    /** Makes a node stand still, as by SIGSTOP. */
+    /** Pauses a node with SIGSTOP. */
     public void pause(String node) {
         processes().pause(node);
     }
 
-    /** Lets it go on. */
+    /** Resumes a paused node. */
     public void resume(String node) {
         processes().resume(node);
     }
 
-    /** Cuts a node off from some others, in both directions; clients still reach it. */
+    /** Cuts a node off from the given nodes, in both directions. Clients can still reach it. */
     public void cutOff(String node, List<String> from) {
         links().between(List.of(node), from, LinkRule.HOLD);
     }
 
-    /** Cuts a node off from all others; clients still reach it. */
+    /** Cuts a node off from all other nodes. Clients can still reach it. */
     public void cutOff(String node) {
         processes().isolate(node);
     }
 
-    /** Lets all links carry everything again. */
+    /** Restores all links. */
     public void heal() {
         links().heal();
     }
 
-    /** The links between nodes, for everything that can be done to them. */
+    /** Returns the proxies, for one-way cuts, delays and other link faults. */
     public Proxies links() {
         return processes().links();
     }
 
-    /** Makes something happen at a method of a node; returns once the node knows. */
+    /** Adds a hook to a node. If the node is running, waits until it has installed the hook. */
     public void hook(String node, Hook hook) {
         processes().hooks(node).add(hook);
         if (processes().pid(node).isPresent()) {
@@ -297,17 +306,17 @@ public final class JangadaCluster
         awaitThat(node + " reaches " + hook, () -> file.timesReached(hook) > 0);
     }
 
-    /** Lets threads go on that a hook holds. */
+    /** Releases the threads that are paused at a hook. */
     public void release(String node, Hook hook) {
         processes().hooks(node).release(hook);
     }
 
-    /** Takes all hooks of a node away. */
+    /** Removes all hooks from a node. */
     public void unhook(String node) {
         processes().hooks(node).clear();
     }
 
-    /** Waits until every node runs and takes part. */
+    /** Waits until every node is running and connected. */
     public void awaitHealthy() {
         List<String> missing = processes().health().awaitHealthy(TIMEOUT);
         if (!missing.isEmpty()) {
@@ -316,27 +325,27 @@ public final class JangadaCluster
         }
     }
 
-    /** Waits for a condition that a running cluster brings about, for 90 s at most. */
+    /** Waits up to 90 seconds for a condition. {@code what} describes it in the failure message. */
     public void awaitThat(String what, BooleanSupplier condition) {
         running().awaitThat(what, condition, TIMEOUT);
     }
 
-    /** The processes themselves. */
+    /** Returns the underlying process cluster. */
     public ProcessCluster cluster() {
         return processes();
     }
 
-    /** What the checks have found in this test so far. */
+    /** Returns the results of the checks in the current test. */
     public CheckResults findings() {
         return running().findings();
     }
 
-    /** The disks of the nodes; none without {@link #ownDisks}. */
+    /** Returns the nodes' disks. There are none without {@link #ownDisks}. */
     public NodeDisks disks() {
         return running().disks();
     }
 
-    /** The log of a node. */
+    /** Returns the contents of a node's log. */
     public String log(String node) throws IOException {
         return Files.readString(processes().log(node));
     }

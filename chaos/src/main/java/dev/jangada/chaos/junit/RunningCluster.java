@@ -24,11 +24,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The processes behind a {@link JangadaCluster}, and what is watched during one test. */
+/** The running processes of a {@link JangadaCluster}, and the state of its checks for the current test. */
 final class RunningCluster implements AutoCloseable {
     private static final Duration BOUND = Duration.ofMinutes(2);
     private static final Duration CALL_TIMEOUT = Duration.ofMinutes(1);
-    /** Most looks are calls to masters, which share the processors with the tests. */
+    /** Most polls call the masters, which share the CPUs with the tests. */
     private static final long POLL_MILLIS = 150;
 
     private final Path directory;
@@ -99,14 +99,14 @@ final class RunningCluster implements AutoCloseable {
         return "Logs: " + processes.directory().resolve("logs");
     }
 
-    /** A test begins. */
+    /** Resets the checks and starts the background faults before a test. */
     void begin(Optional<Chaos> chaos) {
         findings = new CheckResults(violation -> {});
         ledger = new JobLedger(findings);
         faults = chaos.map(wanted -> BackgroundFaults.start(new ProcessTarget(processes, data()), wanted, findings));
     }
 
-    /** A test is over: mends everything and checks. */
+    /** Heals all faults after a test and, unless the test has already failed, runs the checks. */
     void end(Optional<Throwable> failure) throws Exception {
         try {
             if (faults.isPresent()) {
@@ -127,7 +127,7 @@ final class RunningCluster implements AutoCloseable {
         }
     }
 
-    /** Adds the place of the logs to a stack trace. */
+    /** Adds the location of the logs to a stack trace. */
     private static final class KeptLogs extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -179,13 +179,13 @@ final class RunningCluster implements AutoCloseable {
         }
     }
 
-    /** Leftovers, unless jobs of the test run that were not submitted through the extension. */
+    /** Describes the leaks. A live attempt counts as one, because the test may have submitted jobs directly. */
     private List<String> left() throws IOException {
         boolean runs = client.workers().stream().anyMatch(worker -> worker.liveAttempts() > 0);
         return runs ? List.of("a live attempt") : processes.leftovers(data());
     }
 
-    /** Waits for something to be there. */
+    /** Polls {@code source} until it returns a value. */
     <T> T await(String what, Supplier<Optional<T>> source, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
         Optional<T> found = source.get();

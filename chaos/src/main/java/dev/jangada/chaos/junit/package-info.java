@@ -1,6 +1,6 @@
 /**
- * For tests of jobs, Jangada's own and its users': a cluster of real processes as a JUnit 5 extension, to be broken by the
- * test or by a seeded schedule of faults.
+ * A JUnit 5 extension that runs a cluster of real processes, for testing jobs under faults. A test can inject faults
+ * itself or use a seeded schedule.
  */
 @NullMarked
 package dev.jangada.chaos.junit;

@@ -6,7 +6,7 @@ import static dev.jangada.api.type.Type.TEXT;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 
-/** Throws at every line, so that its job has to fail, and no other. */
+/** A job that throws on every line. It must fail without affecting other jobs. */
 public final class BrokenJob implements JobDefinition {
     @Override
     public void define(JobBuilder job) {

@@ -12,22 +12,22 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * A text of lines of words, all ASCII, and what jobs have to make of it.
+ * A generated ASCII text file, and the expected results of jobs that read it.
  *
- * @param file where it is
+ * @param file the path of the file
  * @param lines its lines
  */
 record InputText(Path file, List<String> lines) {
     private static final int WORDS = 400;
     private static final int MAX_WORDS_PER_LINE = 12;
 
-    /** Writes a text of at least so many bytes. */
+    /** Writes a random text of at least the given size. */
     static InputText write(Path file, int bytes, Random random) throws IOException {
         StringBuilder text = new StringBuilder(bytes + 200);
         while (text.length() < bytes) {
             int words = 1 + random.nextInt(MAX_WORDS_PER_LINE);
             for (int i = 0; i < words; i++) {
-                // squared, so that some words are frequent
+                // Squaring makes some words frequent.
                 double draw = random.nextDouble();
                 text.append(i == 0 ? "" : " ").append("word").append((int) (draw * draw * WORDS));
             }
@@ -37,7 +37,7 @@ record InputText(Path file, List<String> lines) {
         return new InputText(file, Arrays.asList(text.toString().split("\n")));
     }
 
-    /** How often each word occurs. */
+    /** Returns the number of occurrences of each word. */
     Map<String, Long> counts() {
         Map<String, Long> counts = new TreeMap<>();
         for (String line : lines) {
@@ -48,14 +48,14 @@ record InputText(Path file, List<String> lines) {
         return counts;
     }
 
-    /** The lines that pass, each with its newline. */
+    /** Returns the matching lines, each with its newline. */
     String matching(Predicate<String> predicate) {
         StringBuilder matching = new StringBuilder();
         lines.stream().filter(predicate).forEach(line -> matching.append(line).append('\n'));
         return matching.toString();
     }
 
-    /** The lines in the order of their bytes. */
+    /** Returns the lines in byte order, each with its newline. */
     String sorted() {
         StringBuilder sorted = new StringBuilder();
         lines.stream().sorted().forEach(line -> sorted.append(line).append('\n'));

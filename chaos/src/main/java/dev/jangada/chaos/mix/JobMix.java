@@ -16,9 +16,10 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * Draws jobs: word count, sort, a filter without reduces, several small ones at once, one that is cancelled, one that fails,
- * one whose maps are random, and PageRank, which has a loop and seven steps. Thread-safe; what is drawn depends on the caller's {@link Random} alone, but for the numbers
- * in the names.
+ * Generates the jobs of a chaos run: word count, sort, a map-only filter, batches of small jobs, a cancelled job, a
+ * failing job, a nondeterministic job, and a seven-step PageRank.
+ *
+ * <p>Thread-safe. Apart from the numbers in their names, the jobs depend only on the caller's {@link Random}.
  */
 public final class JobMix {
     private static final int LARGE_BYTES = 4 << 20;
@@ -44,10 +45,10 @@ public final class JobMix {
     private final OutputCheck ranks;
 
     /**
-     * Writes the inputs.
+     * Writes the input files.
      *
      * @param data the directory for inputs and outputs
-     * @param inCluster how workers call a file of this process
+     * @param inCluster converts a local path to the path that workers use
      */
     public JobMix(Path data, UnaryOperator<String> inCluster, long seed) throws IOException {
         this.data = data;
@@ -66,17 +67,17 @@ public final class JobMix {
         ranks = LinkGraph.write(links, PAGES, random).ranksAfter(ROUNDS);
     }
 
-    /** Where outputs are. */
+    /** Returns the directory of the outputs. */
     public Path outputs() {
         return outputs(data);
     }
 
-    /** Where outputs are below a directory for inputs and outputs. */
+    /** Returns the directory of the outputs under a data directory. */
     public static Path outputs(Path data) {
         return data.resolve("out");
     }
 
-    /** One or several jobs to be run at once. */
+    /** Returns one or more random jobs to run concurrently. */
     public List<MixedJob> draw(Random random) {
         boolean twice = random.nextInt(4) == 0;
         return switch (random.nextInt(13)) {
@@ -100,7 +101,7 @@ public final class JobMix {
         };
     }
 
-    /** A job that is done in a moment, to see that the cluster works. */
+    /** Returns a very small job that shows whether the cluster works. */
     public MixedJob probe() {
         return job("probe", Job.builtIn("wordcount"), small.file(), success(smallCounts), false);
     }

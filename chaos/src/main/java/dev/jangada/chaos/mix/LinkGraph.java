@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 
-/** A random graph of pages as an input of PageRank, and the ranks that the job has to find. Immutable. */
+/** A random link graph as input for PageRank, which also computes the expected ranks. Immutable. */
 public final class LinkGraph {
     private static final int MAX_LINKS = 8;
     private static final double DAMPING = 0.85;
@@ -40,7 +40,10 @@ public final class LinkGraph {
         return "page" + page;
     }
 
-    /** PageRank with a fixed number of rounds, without input and output. It has two steps for each round, and three more. */
+    /**
+     * Returns a PageRank job with a fixed number of iterations, without input and output. It has two steps per
+     * iteration, plus three.
+     */
     public static Job pageRank(int rounds, int reducers) {
         return Job.builtIn("pagerank")
                 .arg("rounds", String.valueOf(rounds))
@@ -48,7 +51,7 @@ public final class LinkGraph {
                 .reducers(reducers);
     }
 
-    /** Checks the output of {@link #pageRank} against a plain computation. */
+    /** Returns a check that compares the output of {@link #pageRank} with a sequential computation. */
     public OutputCheck ranksAfter(int rounds) {
         double[] ranks = new double[links.length];
         Arrays.fill(ranks, 1);

@@ -7,17 +7,17 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A job of the mix.
+ * A job of the {@link JobMix} and its expected outcome.
  *
- * @param job what to submit; its token is its name
- * @param output where its output will be, as this process sees it
- * @param expectation how it has to end
+ * @param job the job to submit; its token equals its name
+ * @param output the local path of its output
+ * @param expectation the expected outcome
  * @param cancelAfter when to cancel it; empty for never
- * @param isSubmittedTwice whether another client submits it as well
+ * @param isSubmittedTwice whether a second client also submits it
  */
 public record MixedJob(
         Job job, Path output, Expectation expectation, Optional<Duration> cancelAfter, boolean isSubmittedTwice) {
-    /** What the masters know it by. */
+    /** Returns the job's idempotency token. */
     public String token() {
         return job.name();
     }

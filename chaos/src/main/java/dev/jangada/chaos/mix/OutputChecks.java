@@ -12,13 +12,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Comparisons of published outputs with what they have to be. */
+/** Creates checks that compare a published output with the expected one. */
 final class OutputChecks {
     private static final double ROUNDING = 1e-9;
 
     private OutputChecks() {}
 
-    /** The parts hold these counts, each key once. */
+    /** Expects exactly these counts, with each key once. */
     static OutputCheck counts(Map<String, Long> expected) {
         return readable(output -> {
             Map<String, Long> found = new TreeMap<>();
@@ -45,7 +45,7 @@ final class OutputChecks {
                 + String.join(", ", wrong.subList(0, Math.min(3, wrong.size())));
     }
 
-    /** The parts hold these values up to rounding, each key once. */
+    /** Expects these values within a rounding error, with each key once. */
     static OutputCheck fractions(Map<String, Double> expected) {
         return readable(output -> {
             Map<String, Double> missing = new TreeMap<>(expected);
@@ -66,7 +66,7 @@ final class OutputChecks {
         });
     }
 
-    /** The counts of all parts add up to this. */
+    /** Expects the counts in all parts to add up to this total. */
     static OutputCheck total(long expected) {
         return readable(output -> {
             long found = all(output)
@@ -79,7 +79,7 @@ final class OutputChecks {
         });
     }
 
-    /** The parts in turn are this text, byte for byte. */
+    /** Expects the concatenated parts to equal this text. */
     static OutputCheck text(String expected) {
         return readable(output -> {
             String found = all(output);

@@ -8,8 +8,8 @@ import dev.jangada.api.JobDefinition;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Counts lines under keys that are drawn at random, anew in each attempt: which key has how many differs from run to run,
- * and all of them together do not, unless outputs of different attempts of a map are mixed.
+ * A nondeterministic job that counts lines under random keys. The counts per key differ between attempts, but their
+ * total is correct unless outputs of different attempts of a map are mixed.
  */
 public final class RandomKeys implements JobDefinition {
     private static final int KEYS = 50;

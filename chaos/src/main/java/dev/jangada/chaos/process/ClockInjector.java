@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
 
-/** A process is started again with a wall clock that is an hour off, and then as usual. So the clock jumps twice. */
+/**
+ * Restarts a node with a wall clock that is off by an hour. Healing restarts it with the correct time, so its clock
+ * jumps twice.
+ */
 final class ClockInjector implements FaultInjector {
     private static final Duration HOUR = Duration.ofHours(1);
 

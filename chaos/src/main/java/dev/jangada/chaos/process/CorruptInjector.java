@@ -19,7 +19,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** A flipped bit: in a map output, which has to be made again, or in the log of a stopped master, which must not start. */
+/**
+ * Flips a bit in a map output, which must then be recomputed, or in the log of a stopped master, which must then refuse
+ * to start.
+ */
 final class CorruptInjector implements FaultInjector {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -65,13 +68,13 @@ final class CorruptInjector implements FaultInjector {
         byte[] before = Files.readAllBytes(log);
         int used = before.length;
         while (used > 0 && before[used - 1] == 0) {
-            used--; // allocated ahead; nobody reads what lies behind the entries
+            used--; // Skip the preallocated space, which is never read.
         }
         flip(log, used, random);
         cluster.launch(master);
         return Optional.of(new ActiveFault(
                         "a bit of the log of " + master + " is flipped while it is down", Impact.on(master), () -> {
-                            Files.write(log, before); // as from a copy that is as new as the disk
+                            Files.write(log, before); // Like restoring an up-to-date backup.
                             cluster.launch(master);
                         })
                 .withReactionCheck(() -> cluster.awaitEnd(master, TIMEOUT)
@@ -79,7 +82,7 @@ final class CorruptInjector implements FaultInjector {
                         : Optional.of(master + " runs although a bit of its log is flipped: it has to refuse")));
     }
 
-    /** Flips one bit; false if the file has gone in the meantime. */
+    /** Flips one bit. Returns false if the file has been deleted in the meantime. */
     private static boolean flip(Path path, long within, Random random) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
             if (file.length() == 0) {
@@ -102,7 +105,7 @@ final class CorruptInjector implements FaultInjector {
                     .sorted()
                     .toList();
         } catch (NoSuchFileException | UncheckedIOException e) {
-            return List.of(); // jobs come and go
+            return List.of(); // A job's files were deleted during the scan.
         }
     }
 }

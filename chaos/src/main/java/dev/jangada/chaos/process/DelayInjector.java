@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** Links that are slow or narrow, by the proxies. */
+/** Adds latency to links or limits their bandwidth, using the proxies. */
 final class DelayInjector implements FaultInjector {
     private static final int LONGEST_MILLIS = 1_500;
     private static final int NARROWEST = 8 << 10;

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** A disk without room: a master's, which ends then, or a worker's, whose attempts fail. */
+/** Fills a node's disk. A master then exits, and a worker's attempts fail. */
 final class DiskFullInjector implements FaultInjector {
     private final ProcessCluster cluster;
     private final NodeDisks disks;
@@ -35,7 +35,7 @@ final class DiskFullInjector implements FaultInjector {
         disks.of(node).fill();
         return Optional.of(new ActiveFault("the disk of " + node + " is full", Impact.on(node), () -> {
             disks.of(node).free();
-            cluster.launch(node); // unless it still runs
+            cluster.launch(node); // Does nothing if it is still running.
         }));
     }
 }

@@ -5,13 +5,13 @@ import dev.jangada.chaos.fault.PlannedFault;
 import dev.jangada.chaos.fault.Roles;
 import java.util.Optional;
 
-/** Injects one kind of fault into processes. */
+/** Injects one kind of fault into a cluster of local processes. */
 interface FaultInjector {
-    /** Why it cannot be done on this machine; empty if it can. */
+    /** Returns why this fault cannot be injected on this machine, or empty if it can. */
     default Optional<String> unavailableReason() {
         return Optional.empty();
     }
 
-    /** Begins a fault; empty if there is nothing to hit at this moment, or the machine refuses. */
+    /** Starts a fault. Returns empty if there is currently no suitable target or the system refuses. */
     Optional<Injection> inject(PlannedFault fault, Roles roles) throws Exception;
 }

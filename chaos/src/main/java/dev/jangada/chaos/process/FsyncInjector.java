@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** The sync of a master's log fails once, after which the master has to end, or takes five seconds each time. */
+/** Makes one sync of a master's log fail, after which the master must exit, or makes every sync take five seconds. */
 final class FsyncInjector implements FaultInjector {
     private static final String SYNC = "org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream#flush";
     private static final Duration SLOW = Duration.ofSeconds(5);
@@ -42,13 +42,13 @@ final class FsyncInjector implements FaultInjector {
         hooks.add(hook);
         if (!cluster.awaitArmed(master, TIMEOUT)) {
             hooks.remove(hook);
-            return Optional.empty(); // it ends, or is not there yet
+            return Optional.empty(); // The master is exiting or still starting.
         }
         String what = isSlow ? "each sync of the log takes 5 s on " : "a sync of the log fails on ";
         Impact impact = isSlow ? Impact.slowing(List.of(master)) : Impact.on(master);
         ActiveFault begun = new ActiveFault(what + master, impact, () -> {
             hooks.remove(hook);
-            cluster.launch(master); // unless it still runs
+            cluster.launch(master); // Does nothing if it is still running.
         });
         return Optional.of(isSlow ? begun : begun.withReactionCheck(() -> checkReaction(master, hooks, hook)));
     }

@@ -18,8 +18,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * The kernel refuses to sync a master's files, or to write to them, as seen by the system calls of a process under strace:
- * nothing of the master's own code is touched. A master whose log was hit has to end.
+ * Uses strace to make the system calls that write or sync a master's log fail. No code in the master is changed. A
+ * master that gets such an error must exit.
  */
 final class IoErrorInjector implements FaultInjector {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -29,7 +29,7 @@ final class IoErrorInjector implements FaultInjector {
     private final ProcessCluster cluster;
     private final Path traces;
 
-    /** @param traces a directory for what strace writes */
+    /** Creates an injector that stores strace's output in the directory {@code traces}. */
     IoErrorInjector(ProcessCluster cluster, Path traces) {
         this.cluster = cluster;
         this.traces = traces;
@@ -40,7 +40,7 @@ final class IoErrorInjector implements FaultInjector {
         return SystemCommands.missing("strace").or(IoErrorInjector::cannotTrace);
     }
 
-    /** Tracing needs a permission that root may lack in a container, and others beside root may have. */
+    /** Tries to trace, because root may lack the permission in a container, and other users may have it. */
     private static Optional<String> cannotTrace() {
         try {
             SystemCommands.run("strace", "-f", "-qq", "-e", "trace=none", "true");
@@ -92,12 +92,12 @@ final class IoErrorInjector implements FaultInjector {
                 .start();
         if (!awaitTraced(pid.get(), strace)) {
             strace.destroyForcibly();
-            cluster.launch(master); // unless it still runs
+            cluster.launch(master); // Does nothing if it is still running.
             return Optional.empty();
         }
         return Optional.of(new ActiveFault(refusal.says() + master, Impact.on(master), () -> {
                     detach(strace);
-                    cluster.launch(master); // unless it still runs
+                    cluster.launch(master); // Does nothing if it is still running.
                 })
                 .withReactionCheck(() -> checkReaction(master, refusal, trace)));
     }
@@ -111,7 +111,7 @@ final class IoErrorInjector implements FaultInjector {
                     return true;
                 }
             } catch (IOException e) {
-                return false; // it has ended
+                return false; // The process has exited.
             }
             LockSupport.parkNanos(POLL_NANOS);
         }
@@ -127,7 +127,7 @@ final class IoErrorInjector implements FaultInjector {
                 raft, 4, (file, attributes) -> file.getFileName().toString().startsWith("log_inprogress"))) {
             return files.findFirst();
         } catch (UncheckedIOException e) {
-            return Optional.empty(); // it begins a new one at this moment
+            return Optional.empty(); // The master is rolling over to a new log segment.
         }
     }
 
@@ -143,7 +143,7 @@ final class IoErrorInjector implements FaultInjector {
         try {
             return Files.readString(trace).contains("INJECTED");
         } catch (IOException e) {
-            return false; // nothing was traced
+            return false; // Nothing was traced.
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-/** SIGKILL: of a master, a worker, an executor's JVM, several nodes, or a leader and the next one. */
+/** Sends SIGKILL to a master, a worker, an executor, several nodes, or two consecutive leaders. */
 final class KillInjector implements FaultInjector {
     private static final int NEXT_LEADER_MILLIS = 5_000;
     private static final long POLL_MILLIS = 50;
@@ -42,7 +42,7 @@ final class KillInjector implements FaultInjector {
                 how + " of " + String.join(", ", nodes), Impact.on(nodes), () -> nodes.forEach(cluster::launch));
     }
 
-    /** A master and some workers; sometimes all masters. */
+    /** Picks a master and some workers, or sometimes all masters. */
     private static List<String> several(Random random, Roles roles) {
         List<String> victims = new ArrayList<>();
         if (random.nextInt(4) == 0) {
@@ -75,7 +75,7 @@ final class KillInjector implements FaultInjector {
         });
     }
 
-    /** The leader, and the next one as soon as there is one. */
+    /** Kills the leader, and then its successor as soon as that is elected. */
     private Injection leaderAfterLeader(Roles roles) throws InterruptedException {
         String first = roles.leader().orElse(cluster.masters().get(0));
         cluster.kill(first);

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A disk that can be broken and nothing else with it: an ext4 file system in a file. Used by one thread; {@link #unavailableReason}
- * says whether this machine can have any.
+ * An ext4 file system on a loop device, which can be filled or broken without affecting the machine.
+ * {@link #unavailableReason} tells whether this machine supports it. Used by one thread.
  */
 public final class LoopDisk implements AutoCloseable {
     private static final int LARGE_CHUNK = 64 << 10;
@@ -22,7 +22,7 @@ public final class LoopDisk implements AutoCloseable {
     private static final long UNMOUNT_TIMEOUT_NANOS = 30_000_000_000L;
     private static final long POLL_NANOS = 100_000_000;
 
-    /** EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH: nothing more is written, not even the journal. */
+    /** Calls EXT4_IOC_SHUTDOWN with EXT4_GOING_FLAGS_NOLOGFLUSH, after which not even the journal is written. */
     private static final String CUT = "import fcntl, os, struct, sys; fd = os.open(sys.argv[1], os.O_RDONLY); "
             + "fcntl.ioctl(fd, 0x8004587d, struct.pack('I', 2))";
 
@@ -37,18 +37,18 @@ public final class LoopDisk implements AutoCloseable {
         this.mountPoint = mountPoint;
     }
 
-    /** Why there can be none on this machine; empty if nothing is known to stand in the way. */
+    /** Returns why this machine cannot create loop disks, or empty if no reason is known. */
     public static Optional<String> unavailableReason() {
         return SystemCommands.notRoot()
                 .or(() -> SystemCommands.missing("mkfs.ext4", "mount", "umount", "fallocate", "python3"));
     }
 
     /**
-     * Makes an empty file system and mounts it.
+     * Creates an empty file system and mounts it.
      *
-     * @param image the file that it is kept in
-     * @param bytes its size; the file takes as much as is written to it
-     * @param mountPoint the directory to mount it at, which is made
+     * @param image the backing file, which is sparse
+     * @param bytes the size of the file system
+     * @param mountPoint the directory at which to mount it; it is created if necessary
      */
     public static LoopDisk mount(Path image, long bytes, Path mountPoint) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rw")) {
@@ -62,12 +62,12 @@ public final class LoopDisk implements AutoCloseable {
         return disk;
     }
 
-    /** What is not synced stays off the disk until it is, or for five minutes. */
+    /** The long commit interval keeps unsynced changes off the disk for up to five minutes. */
     private void mount() throws IOException {
         SystemCommands.run("mount", "-o", "loop,commit=300", image.toString(), mountPoint.toString());
     }
 
-    /** Leaves no room. What the file system sets aside while it writes is only there once that is synced. */
+    /** Fills the disk. It repeats this, because a sync frees blocks that the file system had reserved. */
     public void fill() throws IOException {
         Path filler = mountPoint.resolve(FILLER);
         long most = usableBytes() - LEFT_TO_WRITE;
@@ -103,32 +103,32 @@ public final class LoopDisk implements AutoCloseable {
         return Files.getFileStore(mountPoint).getUsableSpace();
     }
 
-    /** Makes room again, for good: without the sync the power could go, and the disk would be full again after. */
+    /** Frees the space again. The sync ensures that a power cut does not bring the filler back. */
     public void free() throws IOException {
         if (Files.deleteIfExists(mountPoint.resolve(FILLER))) {
             SystemCommands.run("sync", "-f", mountPoint.toString());
         }
     }
 
-    /** Lets nobody write any more, as the kernel does when it finds an error on a disk. */
+    /** Makes the file system read-only, as the kernel does after a disk error. */
     public void makeReadOnly() throws IOException {
         isDead = true;
         SystemCommands.run(
-                "mount", "-o", "remount,abort", mountPoint.toString()); // "ro" is refused while files are open
+                "mount", "-o", "remount,abort", mountPoint.toString()); // "ro" is refused while files are open.
     }
 
-    /** The power goes: what is not on the disk never gets there. */
+    /** Simulates a power cut. Data that has not reached the disk is lost. */
     public void cutPower() throws IOException {
         isDead = true;
         SystemCommands.run("python3", "-c", CUT, mountPoint.toString());
     }
 
-    /** Whether it is read-only or without power. */
+    /** Returns whether the disk is read-only or has lost power. */
     public boolean isDead() {
         return isDead;
     }
 
-    /** It works again, with what is on it. No process may use it any more. */
+    /** Mounts the disk again with the data that had reached it. No process may be using it. */
     public void remount() throws IOException {
         unmount();
         // The sandboxes of other nodes keep the dead file system mounted. A copy of the image gets a new one.
@@ -139,13 +139,13 @@ public final class LoopDisk implements AutoCloseable {
         isDead = false;
     }
 
-    /** Unmounts it; no process may use it any more. */
+    /** Unmounts the disk. No process may be using it. */
     @Override
     public void close() throws IOException {
         unmount();
     }
 
-    /** Patiently: another worker may be just about to let go of files in which it read. */
+    /** Retries, because another worker may still have files open that it was reading. */
     private void unmount() throws IOException {
         long deadline = System.nanoTime() + UNMOUNT_TIMEOUT_NANOS;
         while (true) {

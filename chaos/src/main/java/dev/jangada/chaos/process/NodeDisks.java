@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A disk of its own for nodes of a cluster, mounted where the node keeps its data. */
+/** Gives nodes of a cluster their own {@link LoopDisk}, mounted at their data directories. */
 public final class NodeDisks implements AutoCloseable {
-    /** A master warns below 256 MiB and does not start. */
+    /** A master refuses to start with less than 256 MiB free. */
     private static final long MASTER_BYTES = 400L << 20;
 
     private static final long WORKER_BYTES = 200L << 20;
@@ -21,14 +21,14 @@ public final class NodeDisks implements AutoCloseable {
     private final Map<String, LoopDisk> disks = new TreeMap<>();
     private Optional<String> unavailableReason;
 
-    /** For these nodes of a cluster that does not run yet. */
+    /** Prepares disks for the given nodes of a cluster that has not started yet. */
     public NodeDisks(ProcessCluster cluster, List<String> owners) {
         this.cluster = cluster;
         this.owners = List.copyOf(owners);
         this.unavailableReason = LoopDisk.unavailableReason();
     }
 
-    /** Makes and mounts the disks; if that fails, says so in {@link #unavailableReason} from then on. */
+    /** Creates and mounts the disks. If that fails, {@link #unavailableReason} returns the error. */
     public void mount() {
         if (unavailableReason.isPresent()) {
             return;
@@ -45,17 +45,21 @@ public final class NodeDisks implements AutoCloseable {
         }
     }
 
-    /** Why there are no disks; empty if there are. */
+    /** Returns why there are no disks, or empty if they are available. */
     public Optional<String> unavailableReason() {
         return unavailableReason;
     }
 
-    /** The nodes that have one. */
+    /** Returns the nodes that have their own disk. */
     public List<String> nodes() {
         return List.copyOf(disks.keySet());
     }
 
-    /** The disk of a node that has one. */
+    /**
+     * Returns the disk of a node.
+     *
+     * @throws IllegalArgumentException if the node has none
+     */
     public LoopDisk of(String node) {
         return Optional.ofNullable(disks.get(node))
                 .orElseThrow(() -> new IllegalArgumentException(
@@ -63,7 +67,7 @@ public final class NodeDisks implements AutoCloseable {
                                 + unavailableReason.map(why -> "; " + why).orElse("")));
     }
 
-    /** Makes all of them work again, with room; ends the nodes whose disk does not work. */
+    /** Repairs all disks and frees their space. Nodes with a broken disk are killed first. */
     public void restore() throws IOException {
         for (Map.Entry<String, LoopDisk> one : disks.entrySet()) {
             if (one.getValue().isDead()) {
@@ -74,7 +78,7 @@ public final class NodeDisks implements AutoCloseable {
         }
     }
 
-    /** Unmounts all; no process may use them any more. */
+    /** Unmounts all disks. No process may be using them. */
     @Override
     public void close() {
         for (LoopDisk disk : disks.values()) {

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 
-/** Links that carry nothing, by the proxies. */
+/** Cuts or resets links, using the proxies. */
 final class PartitionInjector implements FaultInjector {
     private final ProcessCluster cluster;
 
@@ -41,7 +41,7 @@ final class PartitionInjector implements FaultInjector {
         };
     }
 
-    /** A link from another master to the given one; empty if there is no other. */
+    /** Returns a link from another master to the given one, or empty if there is no other master. */
     static Optional<Link> halfOpenLink(List<String> masters, String to, Random random) {
         List<String> others =
                 masters.stream().filter(other -> !other.equals(to)).toList();

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** SIGSTOP of a node, with or without what it started, for as long as the fault lasts: past an election or a lease. */
+/** Pauses a node with SIGSTOP, with or without its executors, until the fault is healed. */
 final class PauseInjector implements FaultInjector {
     private final ProcessCluster cluster;
 

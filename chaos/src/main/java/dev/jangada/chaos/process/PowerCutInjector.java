@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** The power of the machine of one master goes, or of all masters, or of a worker: what was not synced is lost. */
+/** Simulates a power cut on one master, all masters or a worker. Unsynced data is lost. */
 final class PowerCutInjector implements FaultInjector {
     private final ProcessCluster cluster;
     private final NodeDisks disks;

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A cluster of processes on this machine that a chaos run breaks. */
+/** A chaos target that runs as processes on this machine. */
 public final class ProcessTarget implements ChaosTarget {
     private final ProcessCluster cluster;
     private final Path data;
@@ -23,11 +23,11 @@ public final class ProcessTarget implements ChaosTarget {
     private final Map<FaultKind, FaultInjector> injectors = new EnumMap<>(FaultKind.class);
 
     /**
-     * Breaks a cluster, which it ends when it is closed. If nothing runs yet, {@link #start} gives nodes disks of their own
-     * where that is possible.
+     * Creates a target, which stops the cluster when it is closed. {@link #start} gives nodes their own disks where
+     * possible.
      *
-     * @param cluster the cluster, with proxies
-     * @param data where inputs and outputs are
+     * @param cluster the cluster, which must have proxies
+     * @param data the directory for inputs and outputs
      */
     public ProcessTarget(ProcessCluster cluster, Path data) {
         this.cluster = cluster;
@@ -49,7 +49,7 @@ public final class ProcessTarget implements ChaosTarget {
         injectors.put(FaultKind.POWER_CUT, new PowerCutInjector(cluster, disks));
     }
 
-    /** All masters and one worker. */
+    /** Returns the nodes that get their own disk: all masters and one worker. */
     private static List<String> owners(ProcessCluster cluster) {
         List<String> owners = new ArrayList<>(cluster.masters());
         cluster.workers().stream().reduce((before, last) -> last).ifPresent(owners::add);

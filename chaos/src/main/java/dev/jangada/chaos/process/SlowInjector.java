@@ -13,7 +13,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A worker and its executors get about a twentieth of the time: they stand still, but for a moment now and then. */
+/** Limits a worker and its executors to about 5% of the time, by alternating SIGSTOP and SIGCONT. */
 final class SlowInjector implements FaultInjector {
     private static final long RUN_MILLIS = 15;
     private static final long STAND_MILLIS = 285;
@@ -66,7 +66,7 @@ final class SlowInjector implements FaultInjector {
                 Signals.resume(pid);
             }
         } catch (IllegalStateException e) {
-            // Executors come and go; this one has just gone.
+            // The executor has just exited.
         }
     }
 }

@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Programs of the system that faults need. */
+/** Runs the system commands that faults need. */
 final class SystemCommands {
     private static final int TIMEOUT_SECONDS = 60;
 
     private SystemCommands() {}
 
-    /** Runs one; fails with what it printed. */
+    /** Runs a command. If it fails, the exception includes its output. */
     static void run(String... command) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         process.getOutputStream().close();
@@ -36,7 +36,7 @@ final class SystemCommands {
         }
     }
 
-    /** Those that are not on the path, for people; empty if all are there. */
+    /** Returns a message that lists the commands that are not installed, or empty if all are. */
     static Optional<String> missing(String... names) {
         List<String> missing =
                 Arrays.stream(names).filter(name -> !isThere(name)).toList();
@@ -51,7 +51,7 @@ final class SystemCommands {
                 .anyMatch(directory -> Files.isExecutable(Path.of(directory, name)));
     }
 
-    /** Why this process may not do what only root may; empty if it is root. */
+    /** Returns a message if this process is not running as root. */
     static Optional<String> notRoot() {
         return "root".equals(System.getProperty("user.name"))
                 ? Optional.empty()

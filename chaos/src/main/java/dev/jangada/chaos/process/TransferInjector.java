@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Leadership is handed to a follower, by the command that operators use. */
+/** Transfers the leadership to a follower, with the call that operators use. */
 final class TransferInjector implements FaultInjector {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

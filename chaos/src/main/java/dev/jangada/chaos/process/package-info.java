@@ -1,6 +1,6 @@
 /**
- * The faults of a chaos run, on a cluster of processes on this machine. Each kind is a {@link
- * dev.jangada.chaos.process.FaultInjector}, which also says what it needs and whether that is here.
+ * A chaos target that runs as local processes, with one {@link dev.jangada.chaos.process.FaultInjector} for each kind
+ * of fault.
  */
 @NullMarked
 package dev.jangada.chaos.process;

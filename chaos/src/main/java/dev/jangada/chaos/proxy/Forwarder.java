@@ -9,7 +9,10 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import java.util.concurrent.TimeUnit;
 
-/** One direction of one connection. Everything happens on the event loop that both of its channels share. */
+/**
+ * Forwards one direction of one connection according to its {@link LinkRule}. It runs on the event loop that both
+ * channels share.
+ */
 final class Forwarder extends ChannelInboundHandlerAdapter {
     private static final int MAX_BYTES_IN_FLIGHT = 1 << 20;
 
@@ -28,12 +31,12 @@ final class Forwarder extends ChannelInboundHandlerAdapter {
         this.to = to;
     }
 
-    /** Finds out who is at its ends; from any thread, so that the event loop need not. */
+    /** Identifies the link. It may be called from any thread, so that the lookup does not block the event loop. */
     void identify() {
         var unused = link.get();
     }
 
-    /** Follows the rule as it is now. */
+    /** Applies the link's current rule. */
     void applyRule() {
         LinkRule rule = rules.of(link);
         boolean isSpoiled = hasLost && rule.kind() != LinkRule.Kind.SWALLOW;
@@ -49,7 +52,7 @@ final class Forwarder extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Ends a connection as a machine does that knows nothing of it. */
+    /** Closes a connection with a TCP reset. */
     static void reset(Channel channel) {
         if (channel.isOpen()) {
             channel.config().setOption(ChannelOption.SO_LINGER, 0);
@@ -87,11 +90,11 @@ final class Forwarder extends ChannelInboundHandlerAdapter {
         applyRule();
     }
 
-    /** The sender has ended: so does the receiver, once it has everything that is under way. */
+    /** Closes the receiving side once all bytes in flight have been delivered. */
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         if (rules.of(link).kind() == LinkRule.Kind.SWALLOW) {
-            hasLost = true; // its end, too: the other side is half open until the rule ends
+            hasLost = true; // Discard the close too. The other side stays half-open until the rule ends.
             return;
         }
         long wait = Math.max(0, lastDueNanos - System.nanoTime());

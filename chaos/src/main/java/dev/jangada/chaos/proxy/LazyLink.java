@@ -3,7 +3,10 @@ package dev.jangada.chaos.proxy;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the link of a connection when it is first needed, and remembers it: most connections end before any rule asks. Thread-safe. */
+/**
+ * Identifies the link of a connection on first use. The lookup is slow, and most connections close before any rule
+ * needs it. Thread-safe.
+ */
 final class LazyLink {
     private final Supplier<Link> search;
     private @Nullable Link link;
@@ -12,7 +15,7 @@ final class LazyLink {
         this.search = search;
     }
 
-    /** May take a second the first time, on a machine with many connections. */
+    /** The first call may take a second on a machine with many connections. */
     synchronized Link get() {
         if (link == null) {
             link = search.get();

@@ -1,16 +1,16 @@
 package dev.jangada.chaos.proxy;
 
 /**
- * A direction between two nodes.
+ * One direction between two nodes.
  *
- * @param from who sends; {@link #CLIENT} for everybody that is not part of the cluster
- * @param to who receives
+ * @param from the sender; {@link #CLIENT} for any process outside the cluster
+ * @param to the receiver
  */
 public record Link(String from, String to) {
-    /** The name of whoever is not part of the cluster. */
+    /** The name for all processes outside the cluster. */
     public static final String CLIENT = "client";
 
-    /** The other direction. */
+    /** Returns the opposite direction. */
     public Link reversed() {
         return new Link(to, from);
     }

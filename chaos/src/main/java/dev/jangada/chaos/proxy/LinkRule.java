@@ -3,46 +3,46 @@ package dev.jangada.chaos.proxy;
 import java.time.Duration;
 
 /**
- * Decides the treatment of the bytes of one direction.
+ * Specifies how a proxy treats the bytes on a {@link Link}.
  *
- * @param kind whether they pass at all
- * @param delay how long each is under way
- * @param bytesPerSecond how many pass in a second; 0 for no limit
+ * @param kind whether the bytes are forwarded
+ * @param delay the added latency
+ * @param bytesPerSecond the bandwidth of each connection; 0 for no limit
  */
 public record LinkRule(Kind kind, Duration delay, long bytesPerSecond) {
-    /** Decides whether bytes pass. */
+    /** The basic treatment of the bytes. */
     public enum Kind {
-        /** They do. */
+        /** Bytes are forwarded. */
         PASS,
-        /** They wait, as when a firewall drops packets and TCP sends them again until the way is free. */
+        /** Bytes are held until the rule ends, as when a firewall drops packets and TCP retransmits them. */
         HOLD,
         /**
-         * They are taken and thrown away, and so is the end of a connection: it looks open and is dead, even if the sender
-         * has died. It is reset once the rule ends.
+         * Bytes are discarded, and so is the closing of a connection. The connection looks open even if the sender has
+         * died. It is reset when the rule ends.
          */
         SWALLOW,
-        /** Connections are reset, and no new ones made. */
+        /** Existing connections are reset, and new ones are refused. */
         RESET
     }
 
-    /** A link that works. */
+    /** Forwards all bytes without delay. */
     public static final LinkRule PASS = new LinkRule(Kind.PASS, Duration.ZERO, 0);
 
-    /** A link that carries nothing. */
+    /** Holds all bytes. */
     public static final LinkRule HOLD = new LinkRule(Kind.HOLD, Duration.ZERO, 0);
 
-    /** A link that loses everything. */
+    /** Discards all bytes. */
     public static final LinkRule SWALLOW = new LinkRule(Kind.SWALLOW, Duration.ZERO, 0);
 
-    /** A link that refuses. */
+    /** Resets all connections. */
     public static final LinkRule RESET = new LinkRule(Kind.RESET, Duration.ZERO, 0);
 
-    /** A slow link. */
+    /** Returns a rule that adds latency. */
     public static LinkRule delayed(Duration by) {
         return new LinkRule(Kind.PASS, by, 0);
     }
 
-    /** A narrow link. */
+    /** Returns a rule that limits the bandwidth. */
     public static LinkRule throttled(long bytesPerSecond) {
         return new LinkRule(Kind.PASS, Duration.ZERO, bytesPerSecond);
     }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The rules of all links; those without one pass. Thread-safe. */
+/** The current rule of each link. A link without a rule forwards normally. Thread-safe. */
 final class LinkRules {
     private final Map<Link, LinkRule> rules = new ConcurrentHashMap<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
@@ -34,7 +34,7 @@ final class LinkRules {
         listeners.forEach(Runnable::run);
     }
 
-    /** The listener is called after each change, by whoever made it. */
+    /** Adds a listener, which is called after each change on the thread that made it. */
     void listen(Runnable listener) {
         listeners.add(listener);
     }

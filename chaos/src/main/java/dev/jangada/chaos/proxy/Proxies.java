@@ -23,9 +23,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The proxies of a cluster: each listens where a node is said to be and passes on to where it is. Thread-safe; one event
- * loop does all the work, and one thread finds out who connects while there are rules. A connection that one side has closed for sending is closed
- * for both: the protocols of Jangada have no use for half of one.
+ * The TCP proxies of a cluster. Each listens on a node's advertised address and forwards to its real address.
+ * Half-closed connections are closed completely, because Jangada's protocols do not use them.
+ *
+ * <p>Thread-safe. One event loop forwards all data, and another thread identifies new callers while any rule is set.
  */
 public final class Proxies implements AutoCloseable {
     private static final int CONNECT_MILLIS = 5_000;
@@ -44,17 +45,20 @@ public final class Proxies implements AutoCloseable {
     /** Finds the process at the other end of a connection. */
     @FunctionalInterface
     public interface Callers {
-        /** The name of the node that connected from a local port to a proxy's port; {@link Link#CLIENT} if it is none. */
+        /**
+         * Returns the node that connected from a local port to a proxy's port, or {@link Link#CLIENT} if it is not a
+         * node.
+         */
         String name(int callerPort, int proxyPort);
     }
 
-    /** No proxies yet. */
+    /** Creates an empty set of proxies. */
     public Proxies(Callers callers) {
         this.callers = callers;
         rules.listen(this::applyRulesAndWait);
     }
 
-    /** Returns once the rules are in force: what is sent from then on goes by them. */
+    /** Returns once the rules apply to all data that is sent afterwards. */
     private void applyRulesAndWait() {
         if (!loop.isShuttingDown()) {
             var unused = loop.next().submit(this::applyRules).awaitUninterruptibly();
@@ -68,9 +72,9 @@ public final class Proxies implements AutoCloseable {
     /**
      * Adds a proxy.
      *
-     * @param node the node behind it
-     * @param at where to listen; port 0 takes any free one
-     * @param host where the node is, at the same port
+     * @param node the node behind the proxy
+     * @param at the address on which to listen; port 0 selects a free port
+     * @param host the host on which the node listens, at the same port
      * @return the port
      */
     public int add(String node, InetSocketAddress at, String host) {
@@ -154,7 +158,7 @@ public final class Proxies implements AutoCloseable {
         back.applyRule();
     }
 
-    /** Tells the pump towards a channel when that can take more. */
+    /** Notifies the forwarder that writes to a channel when the channel's writability changes. */
     private static final class WritabilityListener extends ChannelInboundHandlerAdapter {
         private final Forwarder towards;
 
@@ -168,13 +172,13 @@ public final class Proxies implements AutoCloseable {
         }
     }
 
-    /** Gives links other rules; the rest keep theirs. */
+    /** Sets the rules of the given links. Other links keep theirs. */
     public void set(Map<Link, LinkRule> changes) {
         forwarders.forEach(Forwarder::identify);
         rules.set(changes);
     }
 
-    /** Gives both directions between each of one group and each of another the same rule. */
+    /** Sets the rule for all links between two groups of nodes, in both directions. */
     public void between(List<String> ones, List<String> others, LinkRule rule) {
         Map<Link, LinkRule> changes = new HashMap<>();
         for (String one : ones) {
@@ -187,12 +191,12 @@ public final class Proxies implements AutoCloseable {
         set(changes);
     }
 
-    /** Lets everything pass. */
+    /** Removes all rules. */
     public void heal() {
         rules.clear();
     }
 
-    /** How many connections there are. */
+    /** Returns the number of open connections. */
     public int connections() {
         return forwarders.size() / 2;
     }

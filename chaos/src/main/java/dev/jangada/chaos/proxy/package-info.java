@@ -1,6 +1,6 @@
 /**
- * A TCP proxy that stands before every port of a cluster and knows who connects: so each link between two nodes can be
- * cut, one-way or both ways, or be made slow, narrow or lossy, with no rights that a test does not have.
+ * TCP proxies in front of every port of a cluster. They identify the calling node, so each direction between two nodes
+ * can be cut, delayed or throttled without special privileges.
  */
 @NullMarked
 package dev.jangada.chaos.proxy;

@@ -16,17 +16,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
 
-/** Formats the result of a run for people. */
+/** Formats the result of a chaos run as Markdown and HTML. */
 public final class ChaosReport {
     private final RunResult result;
     private final String commit;
     private final String replay;
 
     /**
-     * A report.
+     * Creates a report.
      *
-     * @param commit which Jangada it was
-     * @param replay the command that has the same faults again
+     * @param commit the tested commit or version
+     * @param replay the command that repeats the same faults
      */
     public ChaosReport(RunResult result, String commit, String replay) {
         this.result = result;
@@ -45,7 +45,7 @@ public final class ChaosReport {
         return "Chaos run, seed " + result.plan().seed() + ": " + (result.passed() ? "every check held" : "FAILED");
     }
 
-    /** The whole report. */
+    /** Returns the report as Markdown. */
     public String markdown() {
         StringBuilder text = new StringBuilder("# " + title() + "\n\n");
         for (Section section : sections()) {

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The report as one page, with the time line as a picture: a lane for each kind of entry, its words on hovering. */
+/**
+ * Renders the report as a self-contained HTML page. The timeline is an SVG chart with one lane per kind of entry, and a
+ * tooltip on each mark.
+ */
 final class HtmlPage {
     private static final int WIDTH = 1_200;
     private static final int LEFT = 130;
@@ -111,7 +114,7 @@ final class HtmlPage {
         return svg.append("</svg>\n").toString();
     }
 
-    /** When the fault that begins with an entry was healed. */
+    /** Returns when the fault at index {@code begin} was healed, in milliseconds. */
     private static double healed(List<Timeline.Entry> entries, int begin) {
         for (int i = begin; i < entries.size(); i++) {
             if (entries.get(i).kind() == Kind.HEALED) {

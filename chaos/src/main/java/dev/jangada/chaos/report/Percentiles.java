@@ -4,15 +4,15 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The middle, the slow end and the worst of some times, in milliseconds.
+ * A summary of durations, in milliseconds.
  *
- * @param count how many there are
- * @param p50 half of them are no longer
- * @param p95 19 of 20 are no longer
- * @param max the longest
+ * @param count the number of durations
+ * @param p50 the median
+ * @param p95 the 95th percentile
+ * @param max the maximum
  */
 public record Percentiles(int count, long p50, long p95, long max) {
-    /** By the nearest rank; zeros if there are none. */
+    /** Computes the percentiles by the nearest-rank method. All values are 0 for an empty list. */
     public static Percentiles of(List<Duration> times) {
         List<Long> sorted = times.stream().map(Duration::toMillis).sorted().toList();
         return sorted.isEmpty()

@@ -1,4 +1,4 @@
-/** The report of a chaos run, as Markdown and as one HTML page without anything to load. */
+/** The report of a chaos run, as Markdown and as a self-contained HTML page. */
 @NullMarked
 package dev.jangada.chaos.report;
 

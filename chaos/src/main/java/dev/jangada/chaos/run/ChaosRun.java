@@ -27,7 +27,10 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** A whole run: starts the target, lets clients work and faults happen for a time, and judges. Used once, by one thread. */
+/**
+ * One chaos test. It starts the target, runs jobs and faults concurrently for the planned time, and then performs the
+ * final checks. Used once, by one thread.
+ */
 public final class ChaosRun {
     private static final long POLL_MILLIS = 200;
 
@@ -39,14 +42,14 @@ public final class ChaosRun {
     private final List<Duration> resumed = new ArrayList<>();
 
     /**
-     * Holds the plan of a run.
+     * The parameters of a run.
      *
-     * @param seed determines jobs and faults
-     * @param duration how long faults go on
-     * @param faults the kinds to choose from
-     * @param clients how many clients submit jobs
-     * @param bound how long recovery, and any job, may take once a fault is over, and how long a job may stall during one
-     * @param minFaults how many turns there are at least, however long they take
+     * @param seed determines the jobs and faults
+     * @param duration how long faults are injected
+     * @param faults the kinds of fault to inject
+     * @param clients the number of clients that submit jobs
+     * @param bound the time limit for recovering from a fault, for the probe job after it, and for a stall during it
+     * @param minFaults the minimum number of scheduled faults, even if they take longer than {@code duration}
      */
     public record Plan(
             long seed, Duration duration, Set<FaultKind> faults, int clients, Duration bound, int minFaults) {
@@ -55,7 +58,7 @@ public final class ChaosRun {
             faults = Set.copyOf(faults);
         }
 
-        /** A plan that is over when its time is. */
+        /** Creates a plan without a minimum number of faults. */
         public Plan(long seed, Duration duration, Set<FaultKind> faults, int clients, Duration bound) {
             this(seed, duration, faults, clients, bound, 0);
         }
@@ -64,7 +67,7 @@ public final class ChaosRun {
     /**
      * Prepares a run.
      *
-     * @param progress told of each entry of the time line
+     * @param progress receives each timeline entry
      */
     public ChaosRun(ChaosTarget target, Plan plan, Consumer<Timeline.Entry> progress) {
         this.target = target;
@@ -74,13 +77,13 @@ public final class ChaosRun {
         this.ledger = new JobLedger(findings);
     }
 
-    /** Does it all but closing the target. */
+    /** Performs the run. The caller must close the target. */
     public RunResult run() throws Exception {
         Map<FaultKind, String> skipped = skipped();
         target.start();
         timeline.add(Kind.NOTE, "started: " + target.description());
         JobMix mix = new JobMix(target.data(), file -> target.inCluster(Path.of(file)), plan.seed());
-        // a job may meet several faults, one after the other
+        // A job may meet several faults in a row.
         Duration jobTimeout = plan.bound().multipliedBy(3);
         try (Workload work = new Workload(mix, ledger, findings, target.masterAddresses(), jobTimeout);
                 FaultChecks checks = new FaultChecks(target, ledger, timeline, findings, plan.bound())) {
@@ -116,7 +119,7 @@ public final class ChaosRun {
         }
     }
 
-    /** The kinds that were asked for and cannot be had here. */
+    /** Returns the requested fault kinds that are unavailable, with the reasons. */
     private Map<FaultKind, String> skipped() {
         Map<FaultKind, String> skipped = new EnumMap<>(FaultKind.class);
         target.unavailable().forEach((kind, why) -> {
@@ -129,8 +132,7 @@ public final class ChaosRun {
     }
 
     private FaultLoop injectFaults(long seed, JobMix mix, Workload work, FaultChecks checks) throws Exception {
-        // what cannot be done takes its turn nevertheless, so that the rest of the schedule is the same on every
-        // machine
+        // Unavailable kinds stay in the schedule, so that the other faults are the same on every machine.
         FaultSchedule schedule = new FaultSchedule(seed, target.round(plan.faults()));
         FaultLoop loop = new FaultLoop(
                 target,
@@ -148,7 +150,7 @@ public final class ChaosRun {
         return loop;
     }
 
-    /** A job that is submitted now is done soon. */
+    /** Checks that a newly submitted job finishes within the bound. */
     private boolean runProbeJob(JobMix mix, Workload work, Duration bound, String after) {
         MixedJob job = mix.probe();
         long begin = System.nanoTime();
@@ -168,7 +170,7 @@ public final class ChaosRun {
         return true;
     }
 
-    /** All is quiet now: nothing may be open, differ, or be left over. */
+    /** Checks that all jobs have ended, the masters agree and nothing has leaked. */
     private void runFinalChecks(Jangada client, ReplicaHashCheck hashes) throws InterruptedException, IOException {
         long deadline = System.nanoTime() + plan.bound().toNanos();
         boolean areEqual = false;
@@ -185,7 +187,7 @@ public final class ChaosRun {
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
         for (String id : ledger.acknowledged()) {
-            ledger.observe(client.job(id).status()); // with its parts, which the list leaves out
+            ledger.observe(client.job(id).status()); // Includes the output parts, which the listing omits.
         }
         findings.performed(Check.NOTHING_LEAKS);
         left.forEach(what -> findings.violated(Check.NOTHING_LEAKS, what + " is left when all jobs have ended"));

@@ -23,11 +23,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Makes checks I and J around each fault of a run. Used by the thread of the {@link FaultLoop}. */
+/**
+ * Performs check I (the cost of faults) and check J (progress) around each fault. Used by the thread of the
+ * {@link FaultLoop}.
+ */
 final class FaultChecks implements FaultLoop.Observer, AutoCloseable {
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(20);
 
-    /** Far more than the clients of a run have live at one time. */
+    /** Far more than the number of jobs that a run has live at once. */
     private static final int NEWEST_JOBS = 100;
 
     private final ChaosTarget target;
@@ -41,9 +44,9 @@ final class FaultChecks implements FaultLoop.Observer, AutoCloseable {
     private final CostMeter meter;
 
     /**
-     * Connects to a target that runs.
+     * Connects to a running target.
      *
-     * @param bound how long a job may be without progress
+     * @param bound how long a job may make no progress
      */
     FaultChecks(ChaosTarget target, JobLedger jobs, Timeline timeline, CheckResults findings, Duration bound) {
         this.target = target;
@@ -58,7 +61,7 @@ final class FaultChecks implements FaultLoop.Observer, AutoCloseable {
         this.meter = new CostMeter(masters, target.workers(), costs, timeline::elapsed);
     }
 
-    /** How the cluster differs from a secure one, such as by running without certificates or a sandbox. */
+    /** Returns the cluster's security warnings, such as about missing certificates or a missing sandbox. */
     List<String> securityWarnings() {
         return masters.ask(ClientGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance())
                 .getWarningsList();
@@ -86,7 +89,9 @@ final class FaultChecks implements FaultLoop.Observer, AutoCloseable {
         costs.began(fault + ": " + injection.description(), touched);
     }
 
-    /** Keeps the fault in place until the jobs have made progress, so that healing it cannot be what lets them. */
+    /**
+     * Keeps the fault in effect until the jobs have made progress, so that the progress cannot be due to the healing.
+     */
     @Override
     public void beforeHealing(PlannedFault fault, Injection injection) throws InterruptedException {
         if (injection.impact().allowsProgress(target.masters(), target.workers())) {

@@ -18,7 +18,10 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Faults one after the other: each begins, lasts, is healed, and the cluster gets time to become whole. Used by one thread. */
+/**
+ * Injects faults one at a time. It starts each fault, heals it after the planned time, and waits for the cluster to
+ * recover. Used by one thread.
+ */
 public final class FaultLoop {
     private final ChaosTarget target;
     private final HealthProbe health;
@@ -32,14 +35,14 @@ public final class FaultLoop {
     private final List<Duration> recoveries = new ArrayList<>();
     private final CountDownLatch stopping = new CountDownLatch(1);
 
-    /** Sees whether a cluster that looks whole also works. */
+    /** Tests whether a cluster that looks healthy can run jobs. */
     @FunctionalInterface
     public interface Probe {
-        /** Whether it does within a time; whoever implements this reports if it does not. */
+        /** Returns whether the cluster works within the bound. The implementation reports any violation itself. */
         boolean worksWithin(Duration bound, String afterWhat);
     }
 
-    /** Is told of the phases of each fault, on the loop's thread. The loop waits for each call. */
+    /** Observes the phases of each fault. It is called on the loop's thread and may block the loop. */
     interface Observer {
         /** The next fault is about to begin. */
         default void beforeFault() {}
@@ -54,17 +57,17 @@ public final class FaultLoop {
         default void healed() {}
     }
 
-    /** Breaks a target, and asks no more of it afterwards than to look whole. */
+    /** Creates a loop that only requires the cluster to become healthy after each fault. */
     public FaultLoop(
             ChaosTarget target, FaultSchedule schedule, Timeline timeline, CheckResults findings, Duration bound) {
         this(target, schedule, timeline, findings, bound, (within, after) -> true, new Observer() {});
     }
 
     /**
-     * Breaks a target.
+     * Creates a loop.
      *
-     * @param bound how long after a fault the cluster has to be whole
-     * @param probe tries the cluster once it is whole
+     * @param bound the time within which the cluster must be healthy after a fault
+     * @param probe tests the cluster once it is healthy
      */
     FaultLoop(
             ChaosTarget target,
@@ -84,15 +87,15 @@ public final class FaultLoop {
         this.observer = observer;
     }
 
-    /** Makes {@link #once} come to its end soon: the fault under way is healed at once. May be called by any thread. */
+    /** Makes {@link #once} heal the current fault immediately and return soon. It may be called from any thread. */
     public void stop() {
         stopping.countDown();
     }
 
     /**
-     * The next fault, from beginning to recovery.
+     * Runs the next fault, from its injection to the cluster's recovery.
      *
-     * @return whether there may be a next one: the cluster is whole again, and nobody said to stop
+     * @return false if the cluster did not recover or the loop was stopped
      */
     public boolean once() throws Exception {
         PlannedFault fault = schedule.next();
@@ -145,12 +148,12 @@ public final class FaultLoop {
         return probe.worksWithin(bound, fault.toString());
     }
 
-    /** How many faults of each kind there were. */
+    /** Returns the number of injected faults of each kind. */
     public Map<FaultKind, Integer> done() {
         return done.isEmpty() ? Map.of() : new EnumMap<>(done);
     }
 
-    /** How long after each fault was healed the cluster was whole. */
+    /** Returns the time from each healing until the cluster was healthy. */
     public List<Duration> recoveries() {
         return List.copyOf(recoveries);
     }

@@ -16,8 +16,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Looks at masters and jobs all the time: samples state hashes, notes elections, compares the jobs with the ledger. Runs on
- * one thread; results are for others once it has ended.
+ * Polls the cluster during a run. It samples the state hashes, records elections and compares the job list with the
+ * ledger. It runs on its own thread, and its results may be read after {@link #stop}.
  */
 final class Monitor implements Runnable {
     private static final long LOOK_EVERY_MILLIS = 250;
@@ -80,13 +80,13 @@ final class Monitor implements Runnable {
         }
     }
 
-    /** Ends the thread and waits for that. */
+    /** Stops the thread and waits for it. */
     void stop() throws InterruptedException {
         stopping.countDown();
         stopped.await();
     }
 
-    /** The changes of leader that were seen, by term; without the first leader, which followed nobody. */
+    /** Returns the observed leader changes in term order, without the first election. */
     List<Failover> failovers() {
         List<Failover> changes = new ArrayList<>(failovers.values());
         changes.removeIf(failover -> failover.previousLeader().isEmpty());

@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Holds the result of a run.
+ * The result of a chaos run.
  *
- * @param plan what was to happen
- * @param target what was broken
- * @param timeline what happened
- * @param findings what the checks found
- * @param ends how many jobs ended how
- * @param faults the faults and what they cost
+ * @param plan the run's parameters
+ * @param target a description of the cluster
+ * @param timeline the events of the run
+ * @param findings the results of the checks
+ * @param ends the number of jobs in each final state
+ * @param faults the injected faults and their costs
  */
 public record RunResult(
         ChaosRun.Plan plan,
@@ -26,13 +26,13 @@ public record RunResult(
         Map<String, Integer> ends,
         Faults faults) {
     /**
-     * The faults and what they cost.
+     * The injected faults and their costs.
      *
-     * @param done how many of each kind
-     * @param skipped the kinds that were asked for and not available, with the reason
-     * @param failovers the changes of leader
-     * @param recoveries from the end of each fault until the cluster was whole
-     * @param resumed the time that a small job took which was submitted then
+     * @param done the number of faults of each kind
+     * @param skipped the requested kinds that were unavailable, with the reasons
+     * @param failovers the leader changes
+     * @param recoveries the time from each healing until the cluster was healthy
+     * @param resumed the duration of the probe job after each recovery
      * @param costs the fences and the repeated work of each fault
      */
     public record Faults(
@@ -43,12 +43,12 @@ public record RunResult(
             List<Duration> resumed,
             List<FaultCost> costs) {}
 
-    /** Whether every check held. */
+    /** Returns whether all checks passed. */
     public boolean passed() {
         return findings.violations().isEmpty();
     }
 
-    /** All jobs that were seen to end. */
+    /** Returns the number of jobs that were seen to end. */
     public int jobs() {
         return ends.values().stream().mapToInt(Integer::intValue).sum();
     }

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Records the events of a run in the order in which they were learned. Thread-safe. */
+/** Records the events of a run in the order in which they were observed. Thread-safe. */
 public final class Timeline {
     private static final int MAX_ENTRIES = 20_000;
 
@@ -13,32 +13,32 @@ public final class Timeline {
     private final List<Entry> entries = new ArrayList<>();
     private final Consumer<Entry> listener;
 
-    /** Names the kind of an entry. */
+    /** The kind of an entry. */
     public enum Kind {
         /** A fault began. */
         FAULT,
-        /** A fault was ended. */
+        /** A fault was healed. */
         HEALED,
-        /** The cluster is whole again. */
+        /** The cluster is healthy again. */
         HEALTHY,
-        /** A fault found nothing to hit, the machine refused it, or a kind is not available. */
+        /** A fault was skipped, because it had no target or is unavailable on this machine. */
         SKIPPED,
         /** A new leader is ready. */
         ELECTION,
-        /** A job was done that was submitted after a fault had been healed. */
+        /** A job that was submitted after a recovery has finished. */
         WORK_RESUMED,
-        /** A check did not hold. */
+        /** A check failed. */
         VIOLATION,
-        /** Something else worth knowing. */
+        /** Any other information. */
         NOTE
     }
 
     /**
-     * One thing that happened.
+     * An event of the run.
      *
-     * @param at how long after the start of the run
-     * @param kind its kind
-     * @param text a few words
+     * @param at the time since the start of the run
+     * @param kind the kind of event
+     * @param text a short description
      */
     public record Entry(Duration at, Kind kind, String text) {
         @Override
@@ -47,12 +47,12 @@ public final class Timeline {
         }
     }
 
-    /** An empty time line that begins now; the listener is told of each entry. */
+    /** Creates an empty timeline that starts now. The listener receives each entry. */
     public Timeline(Consumer<Entry> listener) {
         this.listener = listener;
     }
 
-    /** How long it is. */
+    /** Returns the time since the start of the run. */
     public Duration elapsed() {
         return Duration.ofNanos(System.nanoTime() - startNanos);
     }
@@ -69,7 +69,7 @@ public final class Timeline {
         listener.accept(entry);
     }
 
-    /** All entries; at most 20,000. */
+    /** Returns the entries. Only the first 20,000 are kept. */
     public synchronized List<Entry> entries() {
         return new ArrayList<>(entries);
     }

@@ -22,8 +22,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Clients that submit jobs of the mix without end and wait for them, each on a thread of its own. What they are told goes
- * into the ledger. Thread-safe.
+ * The clients of a chaos run. Each has its own thread, repeatedly submits jobs from the {@link JobMix}, and records
+ * their outcomes in the {@link JobLedger}. Thread-safe.
  */
 final class Workload implements AutoCloseable {
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(20);
@@ -45,10 +45,10 @@ final class Workload implements AutoCloseable {
     });
 
     /**
-     * No clients yet.
+     * Creates a workload without clients.
      *
-     * @param addresses where the masters are
-     * @param jobTimeout how long a job may take in all
+     * @param addresses the addresses of the masters
+     * @param jobTimeout how long a job may take
      */
     Workload(JobMix mix, JobLedger ledger, CheckResults findings, String addresses, Duration jobTimeout) {
         this.mix = mix;
@@ -59,7 +59,7 @@ final class Workload implements AutoCloseable {
         this.otherClient = Jangada.over(MasterAddresses.parse(addresses), CALL_TIMEOUT, WAIT_TIMEOUT);
     }
 
-    /** Adds a client; its seed determines its jobs. */
+    /** Starts a client. The seed determines its jobs. */
     void begin(long seed) {
         threads.execute(() -> submitForEver(new Random(seed)));
     }
@@ -71,7 +71,7 @@ final class Workload implements AutoCloseable {
             if (stopping.getCount() > 0) {
                 throw e;
             }
-            // otherwise the run was given up, and the client closed under this thread
+            // Otherwise the run was aborted, and the client was closed while this thread used it.
         }
     }
 
@@ -98,7 +98,7 @@ final class Workload implements AutoCloseable {
         }
     }
 
-    /** Submits a job until it is acknowledged; empty if it is not in all the time that a job may take. */
+    /** Submits a job, retrying until it is acknowledged. Returns empty if it is refused or the job timeout passes. */
     Optional<JobHandle> submit(MixedJob job) {
         ledger.expect(job.token(), job.expectation(), Optional.of(job.output()));
         if (job.isSubmittedTwice()) {
@@ -138,7 +138,7 @@ final class Workload implements AutoCloseable {
         return Check.OTHERS_UNHARMED;
     }
 
-    /** Waits for the end of a job, and cancels it on the way if that is its fate. Returns whether the end was seen. */
+    /** Waits for a job to end, and cancels it first if the mix says so. Returns whether it was seen to end. */
     boolean follow(MixedJob job, JobHandle handle) {
         job.cancelAfter().ifPresent(after -> {
             boolean unused = isStoppedWithin(after);
@@ -171,21 +171,21 @@ final class Workload implements AutoCloseable {
         try {
             var unused = handle.cancel("by the chaos run");
         } catch (JangadaException e) {
-            // Too late, or no leader for a while. The expectation allows for both ends.
+            // The job has ended, or there is no leader at the moment. The expectation allows both outcomes.
         }
     }
 
-    /** A client for the checks. */
+    /** Returns a client for the checks. */
     Jangada client() {
         return client;
     }
 
-    /** Lets the clients end once the jobs that they wait for have ended. */
+    /** Makes the clients stop after their current jobs. */
     void stop() {
         stopping.countDown();
     }
 
-    /** Waits until all clients have ended. Returns whether they have. */
+    /** Stops the clients and waits for them. Returns false on timeout. */
     boolean awaitStopped(Duration atMost) throws InterruptedException {
         stop();
         threads.shutdown();

@@ -1,6 +1,6 @@
 /**
- * A chaos run: jobs, faults and checks around a {@link dev.jangada.chaos.fault.ChaosTarget}, each on a thread of its own,
- * and the time line of what happened.
+ * Orchestrates a chaos run. The workload, the fault loop and the monitor run concurrently against a
+ * {@link dev.jangada.chaos.fault.ChaosTarget} and share a timeline.
  */
 @NullMarked
 package dev.jangada.chaos.run;

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Begins faults on a {@link TestBedCluster}, and says which nodes they hit. Only one fault may be under way at a time. */
+/** Injects faults into a {@link TestBedCluster} and reports their impact. Only one fault may be in effect at a time. */
 final class TestBedFaults {
     private final TestBedCluster cluster;
     private final TestBed bed;
@@ -38,7 +38,7 @@ final class TestBedFaults {
         return new ActiveFault(node + " is cut from " + String.join(", ", others), ofCut(node, others), bed::heal);
     }
 
-    /** Drops what a node sends to others. */
+    /** Drops the packets that a node sends to the others. */
     Injection dropOutgoing(String node, List<String> others) throws IOException {
         for (String other : others) {
             bed.cutOneWay(node, other);
@@ -47,7 +47,7 @@ final class TestBedFaults {
                 "nothing gets from " + node + " to " + String.join(", ", others), ofCut(node, others), bed::heal);
     }
 
-    /** Drops what others send to a node. */
+    /** Drops the packets that the others send to a node. */
     Injection dropIncoming(String node, List<String> others) throws IOException {
         for (String other : others) {
             bed.cutOneWay(other, node);

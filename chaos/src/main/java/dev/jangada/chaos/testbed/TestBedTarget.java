@@ -21,9 +21,9 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A cluster on the test bed that a chaos run breaks. */
+/** A chaos target that runs on the multi-host {@link TestBed}. */
 public final class TestBedTarget implements ChaosTarget {
-    /** The kinds of faults that hosts can have. */
+    /** The fault kinds that the test bed supports. */
     public static final Set<FaultKind> KINDS =
             Set.of(FaultKind.KILL, FaultKind.PAUSE, FaultKind.PARTITION, FaultKind.DELAY, FaultKind.DISK_FULL);
 
@@ -32,7 +32,7 @@ public final class TestBedTarget implements ChaosTarget {
     private final TestBedCluster cluster;
     private final TestBedFaults faults;
 
-    /** Breaks a cluster that does not run yet, and closes it in the end. */
+    /** Creates a target for a cluster that has not started yet. Closing the target closes the cluster. */
     public TestBedTarget(TestBedCluster cluster) {
         this.cluster = cluster;
         this.faults = new TestBedFaults(cluster);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** docker/chaos-test, which wants root and a Docker engine, and so runs only if it is asked for. */
+/** Runs {@code docker/chaos-test}. It requires root and Docker, so it runs only on request. */
 @EnabledIfSystemProperty(named = "jangada.containers", matches = "true")
 @Tag("processes")
 class ContainersIT {

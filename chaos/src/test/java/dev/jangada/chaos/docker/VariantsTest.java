@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class VariantsTest {
     private static final Path SCENARIOS = Path.of("../tests/architecture/src/test/resources/scenarios.txt");
 
-    /** Making a client of an engine does not call it. */
+    /** Creating the Docker client does not contact an engine. */
     private static List<FaultVariant> all() throws IOException {
         try (DockerEngine engine = new DockerEngine()) {
             ContainerCluster cluster =

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A process with the agent; on every JDK that is at hand. */
+/** Tests the agent in a child process, on every installed JDK. */
 @Tag("processes")
 @Tag("nightly")
 class HookAgentIT {
@@ -81,7 +81,7 @@ class HookAgentIT {
     private void listen(Process process) {
         try (BufferedReader out =
                 new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
-            // a JVM of 24 and later warns of what ByteBuddy uses
+            // JDK 24 and later warn about APIs that Byte Buddy uses.
             out.lines().filter(line -> !line.startsWith("WARNING: ")).forEach(said::add);
         } catch (UncheckedIOException | IOException e) {
             said.add(String.valueOf(e.getMessage()));
@@ -98,7 +98,7 @@ class HookAgentIT {
         return line == null ? "nothing" : line;
     }
 
-    /** It began without hooks, and so without an agent. */
+    /** The process was started without hooks, so it has no agent yet. */
     private void attachTo(Process process) {
         assertThat(hooks.isFollowedBy(process.pid())).isFalse();
         assertThat(HookAgentJar.attach(jar, process.pid())).isTrue();

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 
-/** A program whose methods are hook points: it does for each line of its input what the line says. */
+/** A target program for hooks. Each line of its input names a method to call. */
 final class Hooked {
     private Hooked() {}
 

@@ -78,7 +78,7 @@ class StorageFaultsIT {
         return found;
     }
 
-    /** A master that ends gently takes a snapshot first. */
+    /** A master takes a snapshot during a graceful shutdown. */
     private static void assertSurvivesDeathInASnapshot(Position place, int draftsLeft) throws IOException {
         String follower = cluster.followers().get(0);
         cluster.run(pause("snapshot-" + place));

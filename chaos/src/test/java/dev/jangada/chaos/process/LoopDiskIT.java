@@ -15,7 +15,7 @@ class LoopDiskIT {
     @TempDir
     private Path directory;
 
-    /** Or the next power cut would fill it again, and its node could not start. */
+    /** Otherwise the next power cut would fill the disk again, and its node could not start. */
     @Test
     void roomThatWasMadeOutlastsAPowerCut() throws IOException {
         assumeTrue(

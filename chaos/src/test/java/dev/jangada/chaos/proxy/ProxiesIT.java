@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A proxy before an echo server; the caller is a node of a name that the test chooses. */
+/** Tests a proxy in front of an echo server. Each test chooses the caller's node name. */
 @Tag("processes")
 class ProxiesIT {
     private static final Link THERE = new Link("caller", "echo");

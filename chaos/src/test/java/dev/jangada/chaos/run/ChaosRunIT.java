@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A short run with a fixed seed, as a test of the system and of the run itself. */
+/** A short chaos run with a fixed seed. It tests both the cluster and the run itself. */
 @Tag("nightly")
 class ChaosRunIT {
     private static final long SEED = 3;

@@ -2,7 +2,7 @@ package dev.jangada.core;
 
 import java.util.Comparator;
 
-/** One try at a task; {@code number} counts from 0 and is never used twice for a task. */
+/** Identifies one execution of a task. Attempt numbers start at 0 and are never reused within a task. */
 public record AttemptId(TaskId task, int number) implements Comparable<AttemptId> {
     private static final Comparator<AttemptId> ORDER =
             Comparator.comparing(AttemptId::task).thenComparingInt(AttemptId::number);
@@ -28,7 +28,7 @@ public record AttemptId(TaskId task, int number) implements Comparable<AttemptId
         return 31 * task.hashCode() + number;
     }
 
-    /** For people: {@code job-1/map/12/0}. */
+    /** Returns the form used in messages, such as {@code job-1/map/12/0}. */
     @Override
     public String toString() {
         return task + "/" + number;

@@ -2,9 +2,9 @@ package dev.jangada.core;
 
 import java.util.Arrays;
 
-/** Immutable bytes that the core carries for others and never looks into, such as a split. */
+/** An immutable byte string, such as an encoded split. The core stores it without interpreting it. */
 public final class Blob {
-    /** No bytes. */
+    /** The blob of length 0. */
     public static final Blob EMPTY = new Blob(new byte[0]);
 
     private final byte[] bytes;
@@ -13,22 +13,22 @@ public final class Blob {
         this.bytes = bytes;
     }
 
-    /** Copies {@code bytes}. */
+    /** Returns a blob with a copy of {@code bytes}. */
     public static Blob copyOf(byte[] bytes) {
         return bytes.length == 0 ? EMPTY : new Blob(bytes.clone());
     }
 
-    /** A copy of the bytes. */
+    /** Returns a copy of the bytes. */
     public byte[] toByteArray() {
         return bytes.clone();
     }
 
-    /** The number of bytes. */
+    /** Returns the number of bytes. */
     public int size() {
         return bytes.length;
     }
 
-    /** The byte at {@code index}, counted from 0. */
+    /** Returns the byte at the zero-based {@code index}. */
     public byte byteAt(int index) {
         return bytes[index];
     }

@@ -4,7 +4,9 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Immutable named sums, ordered by name. A task's counters count once, whatever the number of its attempts. */
+/**
+ * An immutable set of named counters, sorted by name. A task's counters are counted once, however many attempts it has.
+ */
 public record CounterSet(SortedMap<String, Long> values) {
     public static final CounterSet EMPTY = new CounterSet(new TreeMap<>());
 
@@ -12,12 +14,12 @@ public record CounterSet(SortedMap<String, Long> values) {
         values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
     }
 
-    /** The sums of this and {@code other}. */
+    /** Returns the sum of this set and {@code other}. */
     public CounterSet plus(CounterSet other) {
         return combined(other, 1);
     }
 
-    /** This less {@code other}; used when a committed output is lost. */
+    /** Returns this set minus {@code other}. */
     public CounterSet minus(CounterSet other) {
         return combined(other, -1);
     }

@@ -1,8 +1,8 @@
 package dev.jangada.core;
 
 /**
- * The core found itself in a state that it must never be in: a bug, or a damaged log or snapshot. It says nothing about
- * the command at hand, and no retry helps: the replica stops and is looked into.
+ * Signals an impossible state, caused by a bug or by a corrupt log or snapshot. A retry cannot help. The replica must
+ * stop so that the cause can be investigated.
  */
 public final class InvariantViolation extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -1,100 +1,106 @@
 package dev.jangada.core;
 
-/** The bounds of the replicated state. Part of the core's meaning: changing one needs a new log format. */
+/** The size limits of the replicated state. They affect decisions, so changing one requires a new log format. */
 public final class Limits {
-    /** Jobs that have not ended. */
+    /** The maximum number of unfinished jobs. */
     public static final int LIVE_JOBS = 1_000;
-    /** Map and reduce tasks of a job. */
+    /** The maximum number of map and reduce tasks in a step. */
     public static final int TASKS_PER_JOB = 1_000_000;
-    /** Reduce tasks of a job. */
+    /** The maximum number of reduce tasks in a step. */
     public static final int REDUCES_PER_JOB = 100_000;
-    /** Failures or losses of one task that a job may allow at most. */
+    /** The largest allowed failure budget or loss budget. */
     public static final int BUDGET_PER_TASK = 1_000;
-    /** Workers tell progress with each heartbeat: a shorter attempt timeout would end healthy attempts. */
+    /**
+     * The shortest attempt timeout. Workers report progress with each heartbeat, so a shorter one would fail healthy
+     * attempts.
+     */
     public static final long MIN_ATTEMPT_TIMEOUT_MILLIS = 1_000;
-    /** The longest time that a job may name: a year. */
+    /** The longest timeout, deadline or checkpoint interval: one year. */
     public static final long JOB_TIME_MILLIS = 365L * 24 * 3_600_000;
-    /** Bytes of all splits of a job. */
+    /** The maximum total size of a step's splits. */
     public static final long SPLIT_BYTES_PER_JOB = 256L << 20;
     /**
-     * Bytes of what all jobs, live and ended, were submitted with, were planned into, and failed with. Masters need some
-     * four times as much heap. Since format 3.
+     * The maximum total size of the specs, plans and failure records of all jobs, live and finished. A master needs
+     * about four times as much heap. Since log format 3.
      */
     public static final long STATE_BYTES = 64L << 20;
-    /** Steps of a job. Those that write checkpoints are not counted: there is at most one after each of the others. */
+    /** The maximum number of steps in a job. Checkpoint steps do not count; at most one follows each regular step. */
     public static final int STEPS_PER_JOB = 10_000;
-    /** Bytes that say where a step begins. */
+    /** The maximum size of the position at which a step starts. */
     public static final int STEP_FROM_BYTES = 64 << 10;
-    /** Parts of all results that a step may read: workers are told of each. */
+    /** The maximum number of result parts that a step may read. Workers receive the location of each. */
     public static final int PARTS_PER_STEP = 100_000;
-    /** Bytes that a plan gives to every task. */
+    /** The maximum size of the data that a plan sends to every task. */
     public static final int SHARED_BYTES = 4 << 20;
-    /** Workers in the state, including those that have left and are not forgotten yet. */
+    /** The maximum number of workers, including departed ones that are not yet forgotten. */
     public static final int WORKERS = 10_000;
-    /** Live attempts that a worker may hold for each of its slots. */
+    /** The maximum number of live attempts per slot of a worker. */
     public static final int ATTEMPTS_PER_SLOT = 64;
-    /** Slots of a worker. */
+    /** The maximum number of slots of a worker. */
     public static final int SLOTS = 10_000;
-    /** Tokens of dropped jobs; the oldest is forgotten first. */
+    /** The number of tokens of removed jobs that are kept. The oldest is dropped first. */
     public static final int FORGOTTEN_JOBS = 100_000;
-    /** Terms that are remembered. */
+    /** The number of recent terms that are kept. */
     public static final int TERMS = 100;
-    /** The first and the last entries of a job's history that are kept. */
+    /** The number of entries that are kept from the start of a job's history. */
     public static final int HISTORY_HEAD = 200;
-    /** See {@link #HISTORY_HEAD}. */
+    /** The number of entries that are kept from the end of a job's history. */
     public static final int HISTORY_TAIL = 800;
-    /** Attempts of a task that are remembered. */
+    /** The number of attempts that are kept per task. */
     public static final int ATTEMPTS_REMEMBERED = 16;
-    /** Failures with log tail that a job remembers. */
+    /** The number of failures with log tails that are kept per job. */
     public static final int RECENT_FAILURES = 20;
-    /** Processes that a worker id remembers to have been replaced. */
+    /** The number of replaced incarnations that are kept per worker id. */
     public static final int SUPERSEDED = 16;
-    /** Different counters of a job. */
+    /** The maximum number of distinct counters in a job. */
     public static final int COUNTERS_PER_JOB = 1_000;
-    /** Counters of one attempt. */
+    /** The maximum number of counters in one attempt. */
     public static final int COUNTERS_PER_ATTEMPT = 200;
-    /** Pairs of workers of a job of which one could not reach the other; the oldest is forgotten first. */
+    /** The number of reader and holder pairs with failed fetches that are kept per job. The oldest is dropped first. */
     public static final int FETCH_FAILURES_PER_JOB = 1_000;
-    /** Records of a job that are left out at most, whatever its options say. */
+    /** The maximum number of records that a job skips, regardless of its options. */
     public static final int SKIPS_PER_JOB = 10_000;
-    /** Characters that say where a record is. */
+    /** The maximum length of a record's location, in characters. */
     public static final int LOCATION_LENGTH = 300;
-    /** Characters of a reason or a cause. */
+    /** The maximum length of a reason or cause, in characters. */
     public static final int REASON_LENGTH = 500;
-    /** Characters of a failure's message. */
+    /** The maximum length of a failure's message, in characters. */
     public static final int MESSAGE_LENGTH = 2_000;
-    /** Characters of what a lost attempt printed last. */
+    /** The maximum length of a lost attempt's log tail, in characters. */
     public static final int LOST_LOG_LENGTH = 2_000;
-    /** Characters of a failure's log tail. */
+    /** The maximum length of a failed attempt's log tail, in characters. */
     public static final int LOG_TAIL_LENGTH = 8_000;
 
-    /** Characters of a hot key. */
+    /** The maximum length of a hot key, in characters. */
     public static final int KEY_LENGTH = 100;
 
-    /** How long events and slot times are kept: five weeks, so that a whole month can be looked at. */
+    /** How long journal events and slot usage are kept. Five weeks cover any whole month. */
     public static final long JOURNAL_RETENTION_MILLIS = 35L * 24 * 3_600_000;
 
-    /** Events of one kind in the journal: a flood of one kind does not push out the others. */
+    /** The maximum number of journal events of one kind. A flood of one kind therefore cannot evict the others. */
     public static final int EVENTS_PER_KIND = 1_000;
 
-    /** Rows of slot time; the oldest hour is dropped first. */
+    /** The maximum number of slot usage rows. The oldest hour is dropped first. */
     public static final int USAGE_ROWS = 10_000;
 
-    /** Rows of one hour that name jobs and labels; as many again name only submitters, and a last one nobody. */
+    /**
+     * The maximum number of rows per hour with job names and labels. The same number of further rows name only the
+     * submitter, and one last row collects the rest.
+     */
     public static final int USAGE_ROWS_PER_HOUR = 100;
 
-    /** Live jobs of one submitter. Since format 7. */
+    /** The maximum number of live jobs of one submitter. Since log format 7. */
     public static final int LIVE_JOBS_PER_SUBMITTER = LIVE_JOBS / 2;
-    /** What those hold of {@link #STATE_BYTES}. Since format 7. */
+    /** The share of {@link #STATE_BYTES} that one submitter's live jobs may use. Since log format 7. */
     public static final long STATE_BYTES_PER_SUBMITTER = STATE_BYTES / 2;
-    /** Subjects with revoked certificates; none is ever dropped. */
+    /** The maximum number of subjects with revoked certificates. They are never dropped. */
     public static final int REVOKED_SUBJECTS = 10_000;
-    /** Characters of such a subject. */
+    /** The maximum length of a certificate subject, in characters. */
     public static final int SUBJECT_LENGTH = 120;
 
     private Limits() {}
 
-    /** The beginning of {@code text}, at most {@code length} characters, never half a code point. */
+    /** Returns at most the first {@code length} characters of {@code text}, without splitting a surrogate pair. */
     public static String truncate(String text, int length) {
         if (text.length() <= length) {
             return text;
@@ -103,7 +109,7 @@ public final class Limits {
         return text.substring(0, end);
     }
 
-    /** The end of {@code text}, at most {@code length} characters, never half a code point. */
+    /** Returns at most the last {@code length} characters of {@code text}, without splitting a surrogate pair. */
     public static String truncateStart(String text, int length) {
         if (text.length() <= length) {
             return text;

@@ -1,34 +1,36 @@
 package dev.jangada.core;
 
 /**
- * Numbers the meanings that a log can have. A change of what the core decides for the same command, of what an event does
- * to the state, or of what may stand in an entry belongs to the format of the next release, and asks
- * {@link EntryPosition#format()} whether it holds already; so masters of two versions decide the same log alike.
- * docs/internals/formats/log.md says how masters agree on a format.
+ * The version numbers of the replicated log.
+ *
+ * <p>Masters of different versions must apply the same log identically. Any change to a decision, to the effect of an
+ * event or to the contents of an entry therefore needs a new format, and the code must check
+ * {@link EntryPosition#format()} before it uses the new behavior. The documentation of the log format describes how
+ * masters agree on a format.
  */
 public final class LogFormat {
-    /** What every log begins with; format 1 had less to say, and means the same. */
+    /** The format in which every log starts. Format 1 is a subset of it. */
     public static final int FIRST = 2;
 
-    /** Masters agree on the format. */
+    /** Adds format negotiation between masters. */
     public static final int V3 = 3;
 
-    /** Jobs go on in steps. */
+    /** Adds multi-step jobs. */
     public static final int V4 = 4;
 
-    /** Jobs remember what happened in their steps, and what each does. */
+    /** Adds step labels, and keeps the history of all steps with the job. */
     public static final int V5 = 5;
 
-    /** Jobs write checkpoints, and go back to them. */
+    /** Adds checkpoints. */
     public static final int V6 = 6;
 
-    /** The state has a journal and slot times; jobs have submitters and labels; drained workers can be resumed. */
+    /** Adds the journal, slot usage, submitters, labels and resuming of drained workers. */
     public static final int V7 = 7;
 
-    /** Bounds the cost of failures on separate hosts. docs/internals/formats/log.md lists the changes. */
+    /** Bounds the cost of failures on separate hosts. The documentation of the log format lists the changes. */
     public static final int V8 = 8;
 
-    /** The latest format that this version knows. */
+    /** The newest format that this version supports. */
     public static final int LATEST = V8;
 
     private LogFormat() {}

@@ -3,7 +3,7 @@ package dev.jangada.core;
 import dev.jangada.api.internal.JobId;
 import java.util.Comparator;
 
-/** A unit of required work: the {@code index}-th task of one kind in a job; index counts from 0. */
+/** Identifies a task by its job, its kind and its zero-based index among the tasks of that kind. */
 public record TaskId(JobId job, TaskKind kind, int index) implements Comparable<TaskId> {
     private static final Comparator<TaskId> ORDER = Comparator.comparing(
                     (TaskId id) -> id.job().value())
@@ -16,7 +16,7 @@ public record TaskId(JobId job, TaskKind kind, int index) implements Comparable<
         }
     }
 
-    /** The {@code number}-th try at this task, counted from 0. */
+    /** Returns the id of the attempt with the zero-based {@code number}. */
     public AttemptId attempt(int number) {
         return new AttemptId(this, number);
     }
@@ -31,13 +31,13 @@ public record TaskId(JobId job, TaskKind kind, int index) implements Comparable<
         return other instanceof TaskId task && index == task.index && kind == task.kind && job.equals(task.job);
     }
 
-    /** The kind is left out: tasks of one index are few. */
+    /** Omits the kind, because few tasks of a job share an index. */
     @Override
     public int hashCode() {
         return 31 * job.hashCode() + index;
     }
 
-    /** For people: {@code job-1/map/12}. */
+    /** Returns the form used in messages, such as {@code job-1/map/12}. */
     @Override
     public String toString() {
         return job.value() + "/" + kind.name().toLowerCase(java.util.Locale.ROOT) + "/" + index;

@@ -1,19 +1,19 @@
 package dev.jangada.core;
 
-/** Names the kind of a task. A job's tasks of one kind form a stage. */
+/** The kind of a task. A job's tasks of one kind form a stage. */
 public enum TaskKind {
-    /** Runs the job definition, lists the inputs and cuts them into splits. One task a job. */
+    /** Runs the job definition, lists the inputs and divides them into splits. There is one per step. */
     PLAN,
-    /** Reads one split; writes one run file, or one output part if the job has no reduce stage. */
+    /** Reads one split. Writes a run file, or an output part if the job has no reduce stage. */
     MAP,
-    /** Merges one partition of every map output; writes one output part. */
+    /** Merges one partition of all map outputs. Writes an output part, or a run file for the next step. */
     REDUCE,
-    /** Makes the committed parts visible at the output, all or nothing. One task a job. */
+    /** Atomically makes the committed parts visible at the output path. There is one per job. */
     PUBLISH,
-    /** Removes what a failed or cancelled job left at its output. One task a job. */
+    /** Removes the staged files of a failed or cancelled job. There is at most one per job. */
     ABORT;
 
-    /** Whether its attempts may run code of the job. The others only work on the storage of the output. */
+    /** Returns whether tasks of this kind run user code. The other kinds only operate on the output's storage. */
     public boolean runsUserCode() {
         return this != PUBLISH && this != ABORT;
     }

@@ -1,6 +1,6 @@
 package dev.jangada.core;
 
-/** The name of a worker, stable over its restarts; its incarnations are told apart by their epoch. */
+/** The name of a worker. It stays the same across restarts; the epoch in {@link WorkerRef} distinguishes them. */
 public record WorkerId(String value) implements Comparable<WorkerId> {
     public WorkerId {
         if (value.isEmpty() || value.length() > 100) {

@@ -1,8 +1,9 @@
 package dev.jangada.core;
 
 /**
- * A worker in one of its incarnations. With an attempt id it is the fencing token carried on every
- * write that a worker makes; a worker's epoch counts from 1.
+ * A worker id and an epoch. Epochs start at 1 and increase when the worker restarts or returns after being fenced.
+ *
+ * <p>Together with an attempt id, this is the fencing token on every write of a worker.
  */
 public record WorkerRef(WorkerId worker, long epoch) implements Comparable<WorkerRef> {
     @Override

@@ -1,8 +1,11 @@
 /**
- * The pure core of a Jangada master: commands in, decisions (events and a reply) out; state changes only through
- * events. The same commands give the same state on every replica.
+ * Ids, log positions and limits that all packages of the core share.
  *
- * <p>What does not belong here: clocks, randomness, threads, I/O, logging, hash-ordered iteration, Ratis, protobuf.
+ * <p>The core is the deterministic state machine that the masters replicate. It turns each command into events and a
+ * reply, and only events change its state. The same commands therefore give the same state on every replica.
+ *
+ * <p>No package of the core may use clocks, randomness, threads, I/O, logging, iteration in hash order, Ratis or
+ * protobuf.
  */
 @NullMarked
 package dev.jangada.core;

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Whatever goes on for long stays within bounds, and images keep to them, too. */
+/** Tests that the state and its images stay within their limits in long-running jobs and clusters. */
 class BoundsTest {
     private final Coordinator coordinator = new Coordinator(new ClusterState());
     private long term = 1;
@@ -95,7 +95,7 @@ class BoundsTest {
 
     @Test
     void stateHashIsUnchanged() {
-        format = LogFormat.V6; // later formats keep more; their hashes are in the recorded logs
+        format = LogFormat.V6; // Later formats hash more. The recorded logs of raft-master cover them.
         setup("maps=2 reduces=1");
         apply("assign job-1/map/0 w1@1");
         apply("map job-1/map/0/0 w1@1");

@@ -15,8 +15,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random commands on two replicas, one of which is written to an image and read again now and then. Both must say the
- * same, the invariants must hold, a refusal must leave no trace, and in the end every job must come to an end.
+ * Applies random commands to two replicas, one of which is regularly restored from its image. Both must make the same
+ * decisions, the invariants must hold, a refusal must change nothing, and every job must eventually end.
  */
 class CoordinatorSimTest {
     private static final int RUNS = Integer.getInteger("sim.runs", 40);

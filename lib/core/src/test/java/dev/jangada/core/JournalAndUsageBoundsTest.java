@@ -13,7 +13,7 @@ import dev.jangada.core.state.SlotUsage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The bounds of the journal, of slot times, and of what says whose a job is. */
+/** Tests the limits on the journal, slot usage, submitters and labels. */
 class JournalAndUsageBoundsTest {
     private final ClusterState state = new ClusterState();
     private final Coordinator coordinator = new Coordinator(state);

@@ -35,7 +35,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Draws commands: most of them make sense in the state at hand, some come too late, some never made sense. */
+/** Generates random commands. Most are valid in the current state, some are stale, and some are never valid. */
 final class RandomCommands {
     private static final int WORKERS = 4;
     private static final long FAR_FUTURE = Long.MAX_VALUE / 2;
@@ -92,7 +92,7 @@ final class RandomCommands {
         return liveAttempt().map(this::ofAttempt).orElseGet(this::nonsense);
     }
 
-    /** What Placement would propose, if anything can be placed. */
+    /** Returns an assignment that Placement would propose, if there is one. */
     Optional<Command> placed() {
         List<Placement.FreeCapacity> open = new ArrayList<>();
         for (Worker worker : state.workers()) {
@@ -102,7 +102,7 @@ final class RandomCommands {
         return proposed.isEmpty() ? Optional.empty() : Optional.of(proposed.get(random.nextInt(proposed.size())));
     }
 
-    /** A backup of a task that runs, mostly on another worker. */
+    /** Returns a speculative assignment of a running task, usually to another worker. */
     private Optional<Command> backup() {
         return liveAttempt()
                 .map(attempt -> new Command.AssignAttempt(attempt.id().task(), anyWorker(), "drawn", true));
@@ -243,7 +243,7 @@ final class RandomCommands {
         return new Failure(permanent ? Failure.Kind.ENVIRONMENT : kind, "drawn", "log", record);
     }
 
-    /** The command that brings {@code attempt} nearer to its commit; for a plan, splits first. */
+    /** Returns the next command on the way to the commit of {@code attempt}. A PLAN attempt adds its splits first. */
     Command commit(Attempt attempt) {
         AttemptId id = attempt.id();
         Job job = state.job(id.task().job()).orElseThrow();
@@ -296,7 +296,7 @@ final class RandomCommands {
         };
     }
 
-    /** Two plans in five go on, and keep some of what they may read. */
+    /** Two plans in five have a next step and keep some of the results that they may read. */
     private Optional<NextStep> next(Job job) {
         if (random.nextInt(5) > 1) {
             return Optional.empty();

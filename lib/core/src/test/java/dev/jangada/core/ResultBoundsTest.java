@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every bound of what a worker brings holds exactly: what is at it is accepted, what is one beyond it is refused. */
+/** Tests each limit on workers' results and profiles: a value at the limit is accepted, and the next one is refused. */
 class ResultBoundsTest {
     private static final JobId JOB = new JobId("job-1");
     private static final WorkerRef W1 = new WorkerRef(new WorkerId("w1"), 1);
@@ -48,7 +48,7 @@ class ResultBoundsTest {
         TranscriptCommands.setup(List.of(words.split(" "))).forEach(this::apply);
     }
 
-    /** With job-1 being planned by its first attempt. */
+    /** Sets up job-1 with its first PLAN attempt assigned. */
     private void planning(String output) {
         coordinator = new Coordinator(new ClusterState());
         List.of("register w1 a", "submit t1 " + output, "assign job-1/plan/0 w1@1")

@@ -19,12 +19,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every bound of a submitted job holds exactly: what is at it is accepted, what is one beyond it is refused by name. */
+/**
+ * Tests each limit on submitted jobs: a value at the limit is accepted, and the next one is refused with a message that
+ * names it.
+ */
 class SubmitBoundsTest {
     private static final String DIGEST = "0123456789abcdef".repeat(4);
     private static final long YEAR_MILLIS = 365L * 24 * 3_600_000;
 
-    /** What is submitted with the token "t" and nothing else in it. */
+    /** A minimal submission with the token "t". */
     private static final JobSpec SMALL =
             new JobSpec("n", "builtin:n", List.of(), List.of(), List.of(), Optional.empty(), JobSpec.Options.DEFAULT);
 
@@ -91,7 +94,7 @@ class SubmitBoundsTest {
         return holding(List.of(), Collections.nCopies(count, new JobSpec.Input(path, displayName)), Optional.empty());
     }
 
-    /** With every kind of text, {@code length} characters in all with those of the token. */
+    /** Returns a spec whose strings, including the token, have {@code length} characters in total. */
     private static JobSpec ofTexts(int length) {
         int others = "t".length() + "n".length() + "builtin:n".length() + DIGEST.length() + "pdo".length();
         int left = Math.max(0, length - others);

@@ -25,11 +25,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The commands of the core in the words of a transcript. */
+/** Parses the commands of a transcript. */
 final class TranscriptCommands {
     private TranscriptCommands() {}
 
-    /** One command; {@code words} begin with its verb. */
+    /** Parses one command. The first of {@code words} is its verb. */
     static Command parse(List<String> words) {
         List<String> rest = words.subList(1, words.size());
         return switch (words.get(0)) {
@@ -107,7 +107,7 @@ final class TranscriptCommands {
         };
     }
 
-    /** Two workers and job-1, planned as {@code words} say. */
+    /** Registers two workers and plans job-1 as {@code words} specify. */
     static List<Command> setup(List<String> words) {
         List<Command> commands = new ArrayList<>();
         commands.add(parse(List.of("register", "w1", "a")));

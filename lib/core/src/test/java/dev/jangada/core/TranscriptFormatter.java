@@ -29,11 +29,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.StringJoiner;
 
-/** Tells events, replies and states in the words of a transcript. */
+/** Formats events, replies and job states for transcripts. */
 final class TranscriptFormatter {
     private TranscriptFormatter() {}
 
-    /** The name of a record in kebab case, and its values. */
+    /** Returns the record's name in kebab case, followed by its values. */
     static String tell(Record what) {
         StringJoiner line = new StringJoiner(" ").add(kebab(what.getClass().getSimpleName()));
         for (RecordComponent component : what.getClass().getRecordComponents()) {
@@ -50,7 +50,7 @@ final class TranscriptFormatter {
         return line.toString();
     }
 
-    /** {@code backup} if something is a backup, nothing if it is not. */
+    /** Returns the name of a flag, such as {@code speculative}, if it is set. Otherwise returns an empty string. */
     private static String claim(String name, boolean isSo) {
         return isSo ? kebab(name.replaceFirst("^is", "")) : "";
     }
@@ -147,7 +147,7 @@ final class TranscriptFormatter {
         return name.replaceAll("([a-z])([A-Z])", "$1-$2").toLowerCase(Locale.ROOT);
     }
 
-    /** A job in some lines. */
+    /** Formats a job's state in a few lines. */
     static List<String> show(Job job) {
         List<String> lines = new ArrayList<>();
         lines.add(job + " " + job.state() + " outputs at version " + job.mapOutputsVersion() + ", attempts "

@@ -18,10 +18,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Plays a transcript. Lines that begin with {@code $} are commands, in the words of {@link TranscriptCommands}; what follows
- * up to the next one is what they are expected to give: an event a line, then the reply. {@code #} begins prose. After
- * {@code $ format N} has the commands that follow written in an older log format than the latest. After
- * each command the invariants are checked, and the state is written to an image and read again.
+ * Runs a transcript. A line that starts with {@code $} is a command in the syntax of {@link TranscriptCommands}. The
+ * lines after it are the expected output: one event per line, then the reply. {@code #} starts a comment.
+ * {@code $ format N} makes the following commands use an older log format.
+ *
+ * <p>After each command, the invariants are checked and the state is restored from its image.
  */
 final class TranscriptRunner {
     private static final long FIRST_MILLIS = 1_000;
@@ -37,7 +38,7 @@ final class TranscriptRunner {
         this.coordinator = new Coordinator(new ClusterState(listener));
     }
 
-    /** The transcript with what the core really says. */
+    /** Returns the transcript with the core's actual output. */
     String play(String transcript) {
         for (String line : transcript.split("\n", -1)) {
             if (line.startsWith("$ ")) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Plays every transcript; {@code -Dtranscripts.update=true} writes what the core says into them, for review. */
+/** Runs every transcript. {@code -Dtranscripts.update=true} rewrites them with the actual output, for review. */
 class TranscriptTest {
     private static final boolean UPDATE = Boolean.getBoolean("transcripts.update");
 
@@ -23,7 +23,7 @@ class TranscriptTest {
 
     private record Played(String said, Set<String> edges) {}
 
-    /** Once for both tests. */
+    /** Runs the transcripts once for both tests. */
     private static Played play(Path transcript) {
         return PLAYED.computeIfAbsent(transcript, file -> {
             Set<String> edges = new LinkedHashSet<>();

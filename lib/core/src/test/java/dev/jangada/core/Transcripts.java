@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The transcripts of this module, where they lie in the sources. */
+/** Finds the transcript files in this module's source tree. */
 final class Transcripts {
     private static final Path DIRECTORY = Path.of("src/test/resources/transcripts");
 

@@ -1,4 +1,4 @@
-/** Tests of the core: stories told as transcripts, and a seeded random test. */
+/** Tests of the core: transcripts, limits and a seeded random test. */
 @NullMarked
 package dev.jangada.core;
 

@@ -3,7 +3,7 @@ package dev.jangada.simulator.check;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** Rare things that the schedules must have made happen; one that never happened in a long run fails the build. */
+/** Rare situations that the schedules must reach. The build fails if a long enough campaign misses one. */
 public enum Coverage {
     /** A map output was lost while a reduce of its job ran. */
     OUTPUT_LOST_WHILE_REDUCE_RUNS,
@@ -21,100 +21,100 @@ public enum Coverage {
     REDUCE_VOIDED,
     /** A running reduce was stopped because it may have read a lost output. */
     REDUCE_RESET,
-    /** A commit that had won before came again in the name of an epoch that was fenced since. */
+    /** An accepted commit was resent by an epoch that has since been fenced. */
     COMMIT_REPEATED_AFTER_FENCE,
-    /** A commit was accepted that had been accepted before. */
+    /** An accepted commit was resent and accepted again. */
     COMMIT_REPEATED,
-    /** A commit was refused because the attempt was not live any more. */
+    /** A commit was refused because the attempt was no longer live. */
     COMMIT_TOO_LATE,
-    /** Nobody could remove what a job had left. */
+    /** A job ended without its cleanup. */
     CLEANUP_SKIPPED,
-    /** A job was cancelled in the middle. */
+    /** A running job was cancelled. */
     CANCELLED_RUNNING,
-    /** A cancellation came when the job published already. */
+    /** A cancellation was refused because of the job's state. */
     CANCEL_TOO_LATE,
-    /** A job failed because its failure budget was spent. */
+    /** A job failed because its failure budget was exhausted. */
     FAILURE_BUDGET_SPENT,
-    /** A job failed because its loss budget was spent. */
+    /** A job failed because its loss budget was exhausted. */
     LOSS_BUDGET_SPENT,
-    /** A failure that no other attempt can mend ended a job. */
+    /** A permanent failure ended a job. */
     PERMANENT_FAILURE,
-    /** A lost attempt was tried again. */
+    /** An attempt was lost with its worker. */
     ATTEMPT_LOST,
-    /** An executor died under several attempts, and they are suspected. */
+    /** An executor died while it ran several attempts. */
     ATTEMPT_SUSPECTED,
-    /** A backup attempt was assigned. */
+    /** A speculative attempt was assigned. */
     SPECULATION_STARTED,
-    /** A backup attempt won. */
+    /** A speculative attempt committed. */
     SPECULATION_WON,
-    /** An attempt was stopped because another one of its task won. */
+    /** An attempt was stopped because another attempt of its task committed. */
     LOST_THE_RACE,
-    /** An attempt made no progress for too long. */
+    /** An attempt timed out. */
     ATTEMPT_TIMED_OUT,
-    /** A job took longer than it may. */
+    /** A job exceeded its deadline. */
     DEADLINE_PASSED,
-    /** A record that user code fails on was left out. */
+    /** A bad record was skipped. */
     RECORD_SKIPPED,
-    /** A reader could not reach a holder. */
+    /** A reader could not reach the holder of a map output. */
     HOLDER_UNREACHED,
     /** A worker was fenced. */
     WORKER_FENCED,
-    /** A drained worker left. */
+    /** A worker was retired. */
     WORKER_RETIRED,
-    /** A worker was resumed when it had been drained to the end. */
+    /** A fully drained worker was resumed. */
     DRAINED_RESUMED,
     /** The process of a drained worker registered again. */
     DRAINED_REGISTERED_AGAIN,
-    /** A leader put an event into the journal. */
+    /** A leader added an event to the journal. */
     EVENT_RECORDED,
-    /** A worker gave an attempt back. */
+    /** An attempt was released. */
     ATTEMPT_RELEASED,
-    /** A submit was repeated with its token. */
+    /** A submission was repeated with the same token. */
     SUBMIT_REPEATED,
-    /** A token was refused for another job. */
+    /** A submission was refused because its token belongs to a different job. */
     TOKEN_CONFLICT,
-    /** A submit was sent again after its answer was lost, and another master answered. */
+    /** A submission succeeded after a retry. */
     SUBMIT_AFTER_FAILOVER,
-    /** A leader lost batches that it had proposed. */
+    /** A master truncated uncommitted entries from its log. */
     UNCOMMITTED_SUFFIX_LOST,
-    /** A batch of a leader that had died was committed by the next. */
+    /** A batch was committed after its proposer had died or stepped down. */
     UNCOMMITTED_SUFFIX_KEPT,
-    /** A master started again from a snapshot. */
+    /** A master restarted from a snapshot. */
     RESTORED_FROM_SNAPSHOT,
-    /** A master was sent a snapshot. */
+    /** A master installed a snapshot from the leader. */
     SNAPSHOT_INSTALLED,
-    /** A master lost what its disk had not synced. */
+    /** A master lost log entries that it had not synced. */
     UNSYNCED_TAIL_LOST,
-    /** Masters of two versions took part, and agreed on a later log format in the end. */
+    /** A cluster with masters of two versions raised its log format. */
     FORMAT_RAISED,
-    /** A job went on with a next step. */
+    /** A job started a later step. */
     STEP_BEGAN,
-    /** A result was lost, and its job went back. */
+    /** A job was rolled back because a result was lost. */
     STEPS_UNDONE,
     /** A checkpoint was completed. */
     CHECKPOINT_WRITTEN,
-    /** A checkpoint could not be written, and its job went on. */
+    /** A checkpoint could not be written, and its job continued. */
     CHECKPOINT_ABANDONED,
-    /** A job went back to its checkpoint. */
+    /** A job was rolled back to its checkpoint. */
     BACK_TO_CHECKPOINT,
-    /** A checkpoint could not be read, and its job went back to its beginning. */
+    /** A checkpoint could not be read, and its job restarted from the beginning. */
     CHECKPOINT_LOST,
-    /** What a reduce left to the next step was lost before its own step was done, and it ran again. */
+    /** A reduce output for the next step was lost during its own step and was recomputed. */
     RESULT_RECOMPUTED,
     /** A job failed because results of its steps were lost too often. */
     RESULTS_LOST_TOO_OFTEN,
-    /** Two masters believed to lead at the same time. */
+    /** Two masters acted as leader at the same time. */
     TWO_LEADERS,
-    /** A failover happened while a job ran. */
+    /** The leader changed while a job was running. */
     FAILOVER_IN_JOB,
-    /** A flipped bit in a map output was found. */
+    /** A corrupt map output was detected. */
     CORRUPTION_FOUND,
-    /** An output was published again by another attempt. */
+    /** A PUBLISH attempt found the output already published. */
     PUBLISHED_AGAIN,
-    /** A read was refused because the master could not confirm that it leads. */
+    /** A read was refused because the master could not confirm its leadership. */
     STALE_READ_REFUSED;
 
-    /** Whether only a long run can be expected to reach it. */
+    /** Returns whether only a long campaign can be expected to reach this situation. */
     public boolean isVeryRare() {
         return switch (this) {
             case STALE_EPOCH_REFUSED,
@@ -128,14 +128,14 @@ public enum Coverage {
     }
 
     /**
-     * Whether no schedule is expected to reach it: 20,000 did not. A real leader refuses what an old epoch says before it asks
-     * the core; the core's own fence is seen by the misled leader, who must catch the bug planted there.
+     * Returns whether no schedule is expected to reach this situation; 20,000 did not. A real leader refuses messages
+     * of an old epoch before they reach the core. The command fuzzer tests the core's own check instead.
      */
     public boolean isLeftToFuzzer() {
         return this == COMMIT_REPEATED_AFTER_FENCE;
     }
 
-    /** Counts how often each was reached. Not thread-safe. */
+    /** Counts how often each situation was reached. Not thread-safe. */
     public static final class Counts {
         private final Map<Coverage, Long> counts = new EnumMap<>(Coverage.class);
 
@@ -143,12 +143,12 @@ public enum Coverage {
             counts.merge(branch, 1L, Long::sum);
         }
 
-        /** Adds those of another run. */
+        /** Adds the counts of another run. */
         public void add(Counts other) {
             other.counts.forEach((branch, count) -> counts.merge(branch, count, Long::sum));
         }
 
-        /** How often {@code reach} was reached. */
+        /** Returns how often a situation was reached. */
         public long of(Coverage branch) {
             return counts.getOrDefault(branch, 0L);
         }

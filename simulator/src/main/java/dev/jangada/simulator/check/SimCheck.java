@@ -1,136 +1,136 @@
 package dev.jangada.simulator.check;
 
-/** Names a property that must hold. Each has a name, so that a table can say which one catches which bug. */
+/** The properties that the simulator and the command fuzzer check. A {@link Violation} names the one that failed. */
 public enum SimCheck {
-    /** The invariants that the core states of itself ({@code Invariants}) hold on every replica after every entry. */
+    /** The core's own {@code Invariants} hold on every replica after every entry. */
     INVARIANTS,
     /** Replicas that have applied the same entries have the same hash. */
     REPLICAS_EQUAL,
-    /** A snapshot and the entries after it give the state that all entries from the first give. */
+    /** A snapshot plus the later entries gives the same state as replaying the whole log. */
     SNAPSHOT_EQUALS_REPLAY,
     /** At most one attempt of a task is committed at a time. */
     ONE_COMMIT_PER_TASK,
-    /** Nothing of a worker epoch that was fenced or replaced is accepted. */
+    /** No command from a fenced or replaced worker epoch is accepted. */
     STALE_EPOCH_REFUSED,
-    /** Nothing that was proposed in another term than that of its entry is accepted. */
+    /** No command is accepted that was proposed in an earlier term than that of its entry. */
     STALE_TERM_REFUSED,
-    /** A job succeeds only when each of its reduces, or maps, has its one winner. */
+    /** A job publishes only when each of its maps and reduces has a committed attempt. */
     SUCCESS_IS_COMPLETE,
-    /** A fenced worker owns no live attempt and no output that is needed. */
+    /** A fenced worker has no live attempt and no needed output. */
     FENCED_OWNS_NOTHING,
-    /** Attempts that are lost do not spend the failure budget of the user. */
+    /** Lost attempts do not count against the failure budget. */
     LOSS_SPARES_FAILURE_BUDGET,
-    /** A job that has ended stays as it ended. */
+    /** A job never leaves a final state. */
     TERMINAL_IS_FINAL,
-    /** What is published equals what one process would have computed, as a multiset. */
+    /** The published records equal those of a sequential run, ignoring order. */
     OUTPUT_IS_RIGHT,
-    /** Nothing is published before the log has said so, nor by a job that was cancelled or failed. */
+    /** An output is published only after the log allows it, and never by a job that ends as cancelled or failed. */
     NO_EFFECT_BEFORE_COMMIT,
-    /** What is published is what the committed winners wrote. */
+    /** The published parts are the ones that the committed attempts wrote. */
     PUBLISHED_ARE_WINNERS,
-    /** What is published never changes. */
+    /** A published output never changes. */
     PUBLISHED_IS_FINAL,
-    /** The counters of a job are the sums over its input, each record counted once. */
+    /** A job's counters count each input record exactly once. */
     COUNTERS_ARE_RIGHT,
-    /** A job whose submission was acknowledged is there. */
+    /** An acknowledged job is never lost. */
     ACKNOWLEDGED_IS_KEPT,
-    /** One token gives one job, whoever sends it how often. */
+    /** A token creates one job, however often it is submitted. */
     ONE_JOB_PER_TOKEN,
-    /** A token is not accepted for another job. */
+    /** A token is not accepted for a different job. */
     TOKEN_CONFLICT_REFUSED,
-    /** What a client sees of a job never goes backwards. */
+    /** A client never reads an older state after a newer one. */
     READS_GO_FORWARD,
-    /** A reduce attempt is not accepted when it read outputs of other versions than the core counts. */
+    /** A reduce of a nondeterministic job commits only if it read the current map outputs. */
     NO_MIXED_OUTPUTS,
-    /** A job that ends differently than its kind allows. */
+    /** A job succeeds only if its program can, and is cancelled only on request. */
     OUTCOME_IS_POSSIBLE,
     /** Every job ends within a bound once a majority of masters and a usable worker exist, even if other hosts stay silent. */
     EVERY_JOB_ENDS,
     /** When every job has ended, workers hold no attempt, no slot and no output. */
     NOTHING_LEAKS,
-    /** A task goes on while its budgets are not spent, and no longer. */
+    /** A task is retried until a budget is exhausted, and no longer. */
     BUDGETS_ARE_KEPT,
-    /** A commit that has won is accepted as often as its worker sends it. */
+    /** A resent commit is accepted again. */
     ACCEPTED_STAYS_ACCEPTED,
-    /** A process that was replaced under its worker id does not come back. */
+    /** A replaced worker process cannot register again. */
     SUPERSEDED_STAYS_OUT,
-    /** A worker that drains is given nothing, and nobody more than it has places. */
+    /** A draining worker gets no attempts, and no worker gets more than its capacity. */
     DRAINED_GETS_NO_WORK,
-    /** A task has one live attempt, or one and a backup that was asked for. */
+    /** A task has one live attempt, or two if the second is speculative. */
     ONE_SPECULATIVE_ATTEMPT,
-    /** Deadlines and timeouts are those of the job, whoever says that they are over. */
+    /** Attempts time out and jobs expire only after the times set in the job's options. */
     TIMEOUTS_ARE_RESPECTED,
-    /** A job ends when what it left was removed, or when trying that has failed for good. */
+    /** A stopped job ends only after its cleanup has succeeded, has failed permanently or was skipped by force. */
     CLEANUP_IS_TRIED,
-    /** Nothing is made at the output of a job that was cleaned up, unless by a worker that is fenced and can't know it. */
+    /** No staging directory is created after a job's cleanup, except by a worker that is fenced or drained. */
     CLEANED_STAYS_CLEAN,
-    /** The time of the state never goes back. */
+    /** The time in the state never decreases. */
     TIME_IS_MONOTONIC,
-    /** A task that may have killed its executor runs alone next. */
+    /** A task that may have crashed its executor runs alone next. */
     SUSPECTS_ARE_ALONE,
-    /** Outputs of a holder that is lost are lost together. */
+    /** All outputs of a lost worker are lost in the same decision. */
     LOST_TOGETHER,
     /** A failed fetch is blamed on the side that is at fault. */
     BLAME_IS_RIGHT,
-    /** A worker that was welcomed in an epoch does all that it does in that epoch, and keeps nothing of another. */
+    /** A worker acts only in its current epoch and keeps no outputs of other epochs. */
     WORKER_KEEPS_ITS_EPOCH,
-    /** A worker starts an attempt once in an epoch, however often it is told. */
+    /** A worker starts an attempt once per epoch, even if the assignment is repeated. */
     ATTEMPT_STARTS_ONCE,
-    /** An attempt that the leader wants no more is stopped. */
+    /** A worker stops an attempt when the leader tells it to. */
     UNWANTED_IS_STOPPED,
-    /** A worker offers only slots in which nothing runs. */
+    /** A worker offers only free slots. */
     OFFERED_SLOTS_ARE_FREE,
-    /** When faults have stopped, masters agree on the latest log format, and their cluster's life has a name. */
+    /** After the faults stop, the masters agree on the latest log format and the incarnation has a name. */
     FORMAT_IS_AGREED,
-    /** A job that goes on in steps has one live step, with a number that no step before it had. */
+    /** A multi-step job has one running step, with a step number that was not used before. */
     ONE_LIVE_STEP,
-    /** All parts of the results that a live step may read lie with workers that nobody has given up. */
+    /** All parts of the results that a running step may read are on workers with a valid epoch. */
     STEPS_READ_WHOLE_RESULTS,
-    /** Steps read results of their own job, and of each part what its one winner has left. */
+    /** A step reads only results of its own job, and each part from its committed attempt. */
     RESULTS_ARE_OF_ONE_JOB,
-    /** What a job did in steps that were undone is in no counter. */
+    /** Steps that were rolled back contribute to no counter. */
     UNDONE_COUNTS_NOTHING,
     /** Workers delete a result when no step may read it any more. */
     RESULTS_ARE_RELEASED,
-    /** No result is lost, or released too early, where nothing goes wrong. */
+    /** In a run without faults, no result is lost or released too early. */
     RESULTS_ARE_KEPT,
-    /** A step is told the counters of the one before it in the definition, by which a loop would end. */
+    /** A step receives the counters of the preceding step, which may end a loop. */
     STEPS_KNOW_THE_LAST_COUNTERS,
-    /** A step begins without a checkpoint before it only while less than the job's interval of work is at risk, and the other way round. */
+    /** A checkpoint is written between two steps if, and only if, the checkpoint interval has passed. */
     CHECKPOINTS_ARE_ON_TIME,
-    /** Every file of a job's checkpoint has been written, and no attempt has deleted it. */
+    /** Every file of a job's checkpoint was written, and no attempt has deleted it. */
     CHECKPOINTS_ARE_WHOLE,
-    /** A job goes back to its latest checkpoint, and no further unless that could not be read. */
+    /** A job rolls back to its latest checkpoint, and further only if that is unreadable. */
     BACK_TO_THE_CHECKPOINT,
-    /** Where nothing goes wrong, the files of superseded checkpoints are gone when the next step is planned. */
+    /** In a run without faults, superseded checkpoint files are deleted by the time the next step is planned. */
     CHECKPOINTS_ARE_PRUNED,
     /** No job fails because a checkpoint could not be written. */
     CHECKPOINTS_FAIL_NO_JOB,
-    /** Each election, fence, end of a job and recorded event is in the journal once, from log format 7 on. */
+    /** From log format 7 on, each election, fence, job end and recorded event is in the journal exactly once. */
     JOURNAL_RECORDS_ONCE,
-    /** Each submitter is charged what its attempts took that have ended, from log format 7 on. */
+    /** From log format 7 on, each submitter is charged exactly the slot time of its finished attempts. */
     SLOT_TIME_ADDS_UP,
-    /** The process of a drained worker gets no new epoch by registering again. */
+    /** A drained worker process does not get a new epoch by registering again. */
     DRAINED_STAYS_DRAINED,
-    /** A revocation that was accepted holds, whatever is revoked later. */
+    /** A later revocation never weakens an earlier one. */
     REVOKED_STAYS_REVOKED,
-    /** One person gets their share of live jobs and of the state, no more and no less, whatever others have. */
+    /** Each submitter can use exactly its quota of live jobs and state size, regardless of other submitters. */
     QUOTAS_ARE_KEPT,
     /** A worker that no fault has touched is never fenced, whatever happens to the masters. */
     HEALTHY_IS_NOT_FENCED,
-    /** No finished task runs again unless a fault has touched the worker that holds its output. */
+    /** A finished task is rerun only if a fault has touched the worker that stores its output. */
     FINISHED_WORK_IS_KEPT,
-    /** Jobs move to one side of a lasting cut between workers. */
+    /** Jobs move to one side of a permanent partition between workers. */
     CUT_IS_AVOIDED,
     /** A worker id never gets an epoch twice, even if the worker was forgotten in between. */
     EPOCHS_ARE_NEW,
-    /** A job that may have published succeeds if it has, and says so if that is not known. */
+    /** A job that is stopped while publishing succeeds if its output is published, and warns if that is unknown. */
     OUTCOME_IS_TRUE,
     /** A forced cancellation ends every job. */
     FORCE_ENDS_JOB,
-    /** The product does not throw. */
+    /** Production code throws no exception. */
     NO_CRASH,
-    /** The model of Raft keeps its own promise: what is committed stays. */
+    /** The Raft model itself is safe: a term has one leader, and committed entries never change. */
     MODEL_LOG_IS_SAFE,
     /** The same schedule gives the same trace. */
     SAME_TRACE

@@ -1,6 +1,6 @@
 package dev.jangada.simulator.check;
 
-/** A check does not hold. */
+/** Thrown when a {@link SimCheck} fails. */
 public final class Violation extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -16,7 +16,7 @@ public final class Violation extends RuntimeException {
         this.check = check;
     }
 
-    /** The check that does not hold. */
+    /** Returns the check that failed. */
     public SimCheck check() {
         return check;
     }

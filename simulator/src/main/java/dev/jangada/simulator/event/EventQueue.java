@@ -4,7 +4,10 @@ import java.util.ArrayDeque;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
-/** The virtual clock and all that is going to happen, in an order that only the schedule decides. */
+/**
+ * The virtual clock and the queue of future events. Events run in order of time, and then in the order in which they
+ * were scheduled. Times are in microseconds. Not thread-safe.
+ */
 public final class EventQueue {
     /** Microseconds in a millisecond. */
     public static final long MILLI = 1_000;
@@ -34,27 +37,30 @@ public final class EventQueue {
         }
     }
 
-    /** Microseconds since the start of the run. */
+    /** Returns the time since the start of the run, in microseconds. */
     public long now() {
         return now;
     }
 
-    /** The same in ms, as the product's clocks have it. */
+    /** Returns the time since the start of the run, in milliseconds. */
     public long millis() {
         return now / MILLI;
     }
 
-    /** Has {@code action} happen in {@code delay} µs to whatever is there then. */
+    /** Schedules {@code action} to run after {@code delay} microseconds. */
     public void schedule(long delay, String label, Runnable action) {
         due.add(new ScheduledEvent(now + delay, next++, null, 0, label, action));
     }
 
-    /** Has it happen to this life of {@code actor}: not at all if it dies before, later if it is paused then. */
+    /**
+     * Schedules {@code action} on a process. It is discarded if the process dies first, and deferred while the process
+     * is paused.
+     */
     public void schedule(long delay, SimProcess process, String label, Runnable action) {
         due.add(new ScheduledEvent(now + delay, next++, process, process.generation(), label, action));
     }
 
-    /** Lets the next thing happen; false if there is none before {@code end}. */
+    /** Runs the next event. Returns false if there is none up to the time {@code end}. */
     public boolean step(long end) {
         ScheduledEvent first = due.poll();
         if (first == null || first.at > end) {
@@ -77,12 +83,12 @@ public final class EventQueue {
         return true;
     }
 
-    /** How many things have happened. */
+    /** Returns the number of events that have run. */
     public long eventCount() {
         return eventCount;
     }
 
-    /** Makes {@code fact} part of the trace. */
+    /** Mixes a labeled value into the trace hash. */
     public void addToTrace(String label, long fact) {
         trace = mix(trace ^ now) + mix(label.hashCode() ^ (fact << 32));
         if (isVerbose) {
@@ -90,7 +96,7 @@ public final class EventQueue {
         }
     }
 
-    /** Adds a line for people, if anybody will read it. */
+    /** Adds a line to the log, if the run is verbose. */
     public void log(String line) {
         if (isVerbose) {
             if (lines.size() == MAX_LOG_LINES) {
@@ -104,17 +110,17 @@ public final class EventQueue {
         return isVerbose;
     }
 
-    /** The last lines. */
+    /** Returns the most recent log lines. */
     public Iterable<String> lines() {
         return lines;
     }
 
-    /** A hash of all that has happened, in order. */
+    /** Returns a hash of all events so far, in order. */
     public long trace() {
         return trace;
     }
 
-    /** Spreads the bits of {@code value}: the finaliser of SplitMix64 (Steele, Lea and Flood, OOPSLA 2014). */
+    /** Mixes the bits of {@code value} with the finalizer of SplitMix64 (Steele, Lea and Flood, OOPSLA 2014). */
     public static long mix(long value) {
         long z = value + 0x9E3779B97F4A7C15L;
         z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;

@@ -3,7 +3,10 @@ package dev.jangada.simulator.event;
 import java.util.ArrayDeque;
 import java.util.List;
 
-/** A process: it can be stopped and go on (SIGSTOP), or die and come back with nothing in its memory (SIGKILL). */
+/**
+ * A simulated process. It can be paused and resumed, as by SIGSTOP, or killed and restarted without its memory, as by
+ * SIGKILL.
+ */
 public abstract class SimProcess {
     private final int node;
     private final ArrayDeque<Runnable> held = new ArrayDeque<>();
@@ -17,12 +20,12 @@ public abstract class SimProcess {
         this.node = node;
     }
 
-    /** Its place in the network. */
+    /** Returns the process's node number in the simulated network. */
     public final int node() {
         return node;
     }
 
-    /** Counts its processes; what was meant for an earlier one does not reach a later one. */
+    /** Returns the number of times the process was started. Events for an earlier generation are discarded. */
     public final long generation() {
         return generation;
     }
@@ -35,13 +38,13 @@ public abstract class SimProcess {
         return pauses > 0 || isFrozen;
     }
 
-    /** Stops this process, and every later one on its host, for good. */
+    /** Pauses this process, and every later one on its host, permanently. */
     public final void freeze() {
         isFrozen = true;
         markPermanentlyDown();
     }
 
-    /** Declares that the host never takes part again, so that no check waits for it. */
+    /** Marks the host as permanently down, so that no check waits for it. */
     public final void markPermanentlyDown() {
         isPermanentlyDown = true;
     }
@@ -50,7 +53,7 @@ public abstract class SimProcess {
         return isPermanentlyDown;
     }
 
-    /** What comes while it is paused. */
+    /** Defers an action until the process is resumed. */
     final void hold(Runnable later) {
         held.add(later);
     }

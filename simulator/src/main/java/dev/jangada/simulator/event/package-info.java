@@ -1,4 +1,7 @@
-/** TODO describe this package. */
+/**
+ * The discrete-event engine: a virtual clock, a queue of future events, and the processes on which they run. It has no
+ * knowledge of masters, workers or jobs.
+ */
 @NullMarked
 package dev.jangada.simulator.event;
 

@@ -10,7 +10,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * Computes the results of jobs: real records from input to output, and what one process would have computed of them.
+ * The map and reduce functions of the simulated jobs, which work on real records. It also computes each job's expected
+ * output sequentially.
  */
 public final class DataPlane {
     private static final int WORDS = 5;
@@ -20,7 +21,7 @@ public final class DataPlane {
 
     private DataPlane() {}
 
-    /** A record. */
+    /** A key-value record. */
     public record Pair(int key, long value) implements Comparable<Pair> {
         private static final Comparator<Pair> ORDER =
                 Comparator.comparingInt(Pair::key).thenComparingLong(Pair::value);
@@ -32,10 +33,10 @@ public final class DataPlane {
     }
 
     /**
-     * A map's output: for each partition its records, and their checksum.
+     * A partitioned task output.
      *
-     * @param segments records by partition
-     * @param checksums of each as it was written
+     * @param segments the records of each partition
+     * @param checksums the checksum of each segment at the time it was written
      */
     public record RunFile(List<List<Pair>> segments, List<Long> checksums) {
         static RunFile of(List<List<Pair>> segments) {
@@ -43,7 +44,7 @@ public final class DataPlane {
                     segments, segments.stream().map(DataPlane::checksum).toList());
         }
 
-        /** The same with a bit flipped in each segment. */
+        /** Returns a copy with a bit flipped in each segment. */
         public RunFile corrupted() {
             List<List<Pair>> flipped = new ArrayList<>();
             for (List<Pair> segment : segments) {
@@ -79,7 +80,7 @@ public final class DataPlane {
         return MIN_RECORDS + (int) Math.floorMod(EventQueue.mix(record(job, split, 999)), (long) MORE_RECORDS);
     }
 
-    /** How many records the input of a job has for user code, without one that may be skipped. */
+    /** Returns the number of input records that a successful job processes, excluding a skipped one. */
     public static long records(SimJobPlan job) {
         long sum = 0;
         for (int split = 0; split < job.maps(); split++) {
@@ -88,17 +89,17 @@ public final class DataPlane {
         return sum;
     }
 
-    /** Whether user code throws at the first record of this split. */
+    /** Returns whether user code throws on the first record of this split. */
     public static boolean isPoisoned(SimJobPlan job, int split) {
         return job.kind() == SimJobPlan.Kind.POISONED && split == job.maps() - 1;
     }
 
-    /** How many records one split has for user code; the first may be left out. */
+    /** Returns the number of records that a map processes from one split. */
     public static long recordsOf(SimJobPlan job, int split, boolean isFirstSkipped) {
         return records(job, split) - (isFirstSkipped ? 1L : 0L);
     }
 
-    /** What a map makes of its split; {@code random} is of the attempt alone. */
+    /** Maps one split. {@code random} is specific to the attempt. */
     public static List<Pair> map(SimJobPlan job, int split, boolean isFirstSkipped, SplittableRandom random) {
         List<Pair> out = new ArrayList<>();
         for (int i = isFirstSkipped ? 1 : 0; i < records(job, split); i++) {
@@ -113,10 +114,10 @@ public final class DataPlane {
         return out;
     }
 
-    /** A map's output, combined where the job has a combiner, partitioned and sorted. */
+    /** Partitions and sorts a task's output, after combining it if the job has a combiner. */
     public static RunFile runFile(SimJobPlan job, List<Pair> mapped) {
         List<Pair> records = job.kind() == SimJobPlan.Kind.COUNT ? sums(mapped) : mapped;
-        int partitions = Math.max(1, job.reduces()); // what maps leave to a next step is read whole
+        int partitions = Math.max(1, job.reduces()); // A map-only result has a single partition.
         List<List<Pair>> segments = new ArrayList<>();
         for (int i = 0; i < partitions; i++) {
             segments.add(new ArrayList<>());
@@ -134,7 +135,7 @@ public final class DataPlane {
         return out;
     }
 
-    /** What a reduce makes of its partition. */
+    /** Reduces one partition. */
     public static List<Pair> reduce(SimJobPlan job, List<Pair> records) {
         List<Pair> sorted = new ArrayList<>(records);
         sorted.sort(null);
@@ -149,7 +150,7 @@ public final class DataPlane {
         };
     }
 
-    /** What a map of a later step makes of records of a result. */
+    /** Maps records of an earlier step's result. */
     public static List<Pair> mapAgain(SimJobPlan job, List<Pair> records, SplittableRandom random) {
         boolean isDealt = job.kind() == SimJobPlan.Kind.SHUFFLE;
         List<Pair> out = new ArrayList<>();
@@ -160,14 +161,14 @@ public final class DataPlane {
     }
 
     /**
-     * Holds what one process would have computed.
+     * The expected result of a job.
      *
-     * @param output the whole output, sorted
-     * @param read how many records later steps have read of results
+     * @param output all output records, sorted
+     * @param read the number of result records that later steps read
      */
     public record Reference(List<Pair> output, long read) {}
 
-    /** The results of all steps, one after the other. */
+    /** Computes the expected result by running all steps sequentially. */
     public static Reference reference(SimJobPlan job) {
         List<Pair> all = new ArrayList<>();
         SplittableRandom any = new SplittableRandom(1);

@@ -4,14 +4,17 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Keeps a master's data when its process dies: term and vote, the log as far as it is synced, and a snapshot. */
+/**
+ * The persistent Raft state of a master: term, vote, log and snapshot. Log entries that were not synced can be lost in
+ * a crash.
+ */
 public final class RaftDisk {
     private final ArrayList<RaftEntry> log = new ArrayList<>();
     private long base;
     private long baseTerm;
     private ByteString snapshot = ByteString.EMPTY;
     private long synced;
-    /** Written through before it is acted on. */
+    /** The term and the vote are durable as soon as they are set. */
     public long term;
 
     public int votedFor = -1;
@@ -24,7 +27,7 @@ public final class RaftDisk {
         return log.isEmpty() ? baseTerm : log.get(log.size() - 1).term();
     }
 
-    /** The last entry that the snapshot holds; 0 without one. */
+    /** Returns the index of the last entry in the snapshot, or 0 if there is no snapshot. */
     public long base() {
         return base;
     }
@@ -41,7 +44,7 @@ public final class RaftDisk {
         return synced;
     }
 
-    /** The term of an entry that is in the log or is the last of the snapshot; -1 for others. */
+    /** Returns the term of an entry in the log or of the snapshot's last entry, or -1 for any other index. */
     public long termAt(long index) {
         if (index == base) {
             return baseTerm;
@@ -53,7 +56,7 @@ public final class RaftDisk {
         return log.get((int) (index - base - 1));
     }
 
-    /** A copy of the entries from {@code first} on, at most {@code limit}. */
+    /** Returns a copy of at most {@code limit} entries, starting at {@code first}. */
     public List<RaftEntry> from(long first, int limit) {
         int at = (int) (first - base - 1);
         return List.copyOf(log.subList(at, Math.min(log.size(), at + limit)));
@@ -63,18 +66,18 @@ public final class RaftDisk {
         log.add(entry);
     }
 
-    /** Drops all after {@code index}. */
+    /** Removes all entries after {@code index}. */
     public void truncate(long index) {
         log.subList((int) (index - base), log.size()).clear();
         synced = Math.min(synced, index);
     }
 
-    /** All up to {@code index} is durable. */
+    /** Marks all entries up to {@code index} as durable. */
     public void sync(long index) {
         synced = Math.max(synced, Math.min(index, lastIndex()));
     }
 
-    /** Takes a snapshot's place for all entries up to {@code index}. */
+    /** Replaces all entries up to {@code index} with a snapshot. */
     public void compact(long index, ByteString state) {
         long term = termAt(index);
         log.subList(0, (int) (index - base)).clear();
@@ -84,7 +87,7 @@ public final class RaftDisk {
         synced = Math.max(synced, index);
     }
 
-    /** Takes over a snapshot of the leader in place of all that is here. */
+    /** Replaces the whole log with a snapshot from the leader. */
     public void install(long index, long entryTerm, ByteString state) {
         log.clear();
         base = index;
@@ -93,7 +96,7 @@ public final class RaftDisk {
         synced = index;
     }
 
-    /** The process died; returns how many entries are gone. */
+    /** Drops the unsynced entries, as a crash does, and returns their number. */
     public long loseUnsynced() {
         long lost = lastIndex() - synced;
         if (lost > 0) {

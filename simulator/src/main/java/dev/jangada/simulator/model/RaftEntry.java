@@ -5,23 +5,23 @@ import dev.jangada.core.command.Command;
 import java.util.List;
 
 /**
- * An entry of the log. Its bytes are never changed.
+ * An immutable entry of the simulated Raft log.
  *
- * @param index its place
+ * @param index the log index
  * @param term the term in which it was appended
- * @param batch what the product proposed; that of the library itself is {@link #LIBRARY}
+ * @param batch the proposed commands, or {@link #LIBRARY} for a no-op entry
  */
 public record RaftEntry(long index, long term, Batch batch) {
-    /** The first entry of a term, which is the library's own. */
+    /** The no-op entry that Raft appends at the start of each term. */
     public static final Batch LIBRARY = new Batch(ByteString.EMPTY, List.of(), 0, "");
 
     /**
-     * A batch on its way.
+     * A proposed batch of commands.
      *
-     * @param bytes as the product encoded it; all that replicas see
-     * @param commands what was encoded, for the checks
-     * @param leaderTerm the term that its proposer led
-     * @param proposer who proposed it
+     * @param bytes the encoded entry, which is all that replicas see
+     * @param commands the commands before encoding, for the checks
+     * @param leaderTerm the term in which it was proposed
+     * @param proposer the id of the proposing master
      */
     public record Batch(ByteString bytes, List<Command> commands, long leaderTerm, String proposer) {}
 

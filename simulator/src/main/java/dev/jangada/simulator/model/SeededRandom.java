@@ -8,8 +8,10 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * Answers every "does it go wrong here?" and every "how long?" of a run. Each answer depends on the seed and on what is
- * asked about, never on how many questions came before; so a decision that is taken out leaves the others as they are.
+ * The source of all random decisions in a run: whether a fault occurs, and how long something takes.
+ *
+ * <p>Each answer is a hash of the seed and the place that asks, and does not depend on earlier questions. The shrinker
+ * can therefore remove one fault without changing the others.
  */
 public final class SeededRandom {
     private final Schedule schedule;
@@ -21,7 +23,7 @@ public final class SeededRandom {
         this.events = events;
     }
 
-    /** Whether it goes wrong; {@code a}, {@code b} and {@code c} say where. */
+    /** Returns whether the fault occurs at the place identified by {@code a}, {@code b} and {@code c}. */
     public boolean occurs(RandomFault choice, long a, long b, long c) {
         if (events.now() >= schedule.healAt()) {
             return false;
@@ -52,18 +54,18 @@ public final class SeededRandom {
         return (EventQueue.mix(key) >>> 11) * 0x1.0p-53;
     }
 
-    /** A number from {@code low} to below {@code high}. */
+    /** Returns a number from {@code low}, inclusive, to {@code high}, exclusive. */
     public long between(long low, long high, long a, long b) {
         long bits = EventQueue.mix(EventQueue.mix(EventQueue.mix(schedule.seed() ^ 0x5DEECE66DL) ^ a) ^ b);
         return low + Math.floorMod(bits, high - low);
     }
 
-    /** Randomness of one attempt of a job that is not deterministic. */
+    /** Returns the random generator for one attempt of a nondeterministic job. */
     public SplittableRandom forAttempt(long a, long b) {
         return new SplittableRandom(EventQueue.mix(EventQueue.mix(schedule.seed() ^ a) ^ b));
     }
 
-    /** Everything that went wrong by chance, in order. */
+    /** Returns the random faults that have occurred, in order. */
     public Map<Long, RandomFault> occurred() {
         return occurred;
     }

@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** The files of checkpoints in the shared storage. One that a fault has taken is empty, and so told from one that a bug has. */
+/**
+ * The checkpoint files in the simulated storage. A file that a fault destroyed keeps its name and has empty content,
+ * which distinguishes it from a file that a bug deleted.
+ */
 public final class SimCheckpointFiles {
 
     private final Map<String, Map<String, Optional<RunFile>>> byJob = new HashMap<>();
@@ -30,7 +33,7 @@ public final class SimCheckpointFiles {
         names(job).removeIf(isSuperseded);
     }
 
-    /** What attempts have written and not deleted. */
+    /** Returns the names of the files that attempts have written and not deleted. */
     public Set<String> names(String job) {
         return of(job).keySet();
     }

@@ -5,8 +5,8 @@ import dev.jangada.simulator.event.SimProcess;
 import dev.jangada.simulator.schedule.RandomFault;
 
 /**
- * Simulates the links between processes: reachability and delay. One node a process: masters, then workers, then one
- * for all clients. Cuts are one-way and counted, so that faults may overlap.
+ * Simulates reachability and delay between nodes. The nodes are the masters, then the workers, then one node for all
+ * clients. A cut affects one direction, and cuts are counted so that faults can overlap.
  */
 public final class SimNetwork {
     private static final long MIN_DELAY = 100;
@@ -29,29 +29,29 @@ public final class SimNetwork {
         return cuts.length;
     }
 
-    /** Cuts or mends one direction of a link. */
+    /** Cuts or restores one direction of a link. */
     public void cut(int from, int to, boolean isCut) {
         if (from != to) {
             cuts[from][to] += isCut ? 1 : -1;
         }
     }
 
-    /** Whether what {@code from} sends now reaches {@code to}. */
+    /** Returns whether messages from {@code from} currently reach {@code to}. */
     public boolean reaches(int from, int to) {
         return cuts[from][to] == 0;
     }
 
-    /** Whether both hear each other. */
+    /** Returns whether the link works in both directions. */
     public boolean isConnected(int one, int other) {
         return reaches(one, other) && reaches(other, one);
     }
 
-    /** Counts the messages of a link; the count names each in the choices. */
+    /** Returns the next message number on a link. It identifies the message in random decisions. */
     public long next(int from, int to) {
         return sent[from][to]++;
     }
 
-    /** How long message {@code number} takes on its way. */
+    /** Returns the delay of message {@code number}, in microseconds. */
     public long delay(int from, int to, long number) {
         return random.between(MIN_DELAY, MAX_DELAY, link(from, to), number);
     }
@@ -60,7 +60,7 @@ public final class SimNetwork {
         return 1_000L * from + to;
     }
 
-    /** Sends a datagram between masters: it may be lost, overtaken, or come twice. */
+    /** Sends a datagram between masters. It may be lost, reordered or duplicated. */
     public void datagram(int from, SimProcess to, String what, Runnable deliver) {
         long link = link(from, to.node());
         long number = next(from, to.node());
@@ -77,7 +77,7 @@ public final class SimNetwork {
         }
     }
 
-    /** How long a message of a stream takes, in µs. */
+    /** Returns the delay of a stream message, in microseconds. */
     public long streamDelay(int from, int to, long number) {
         long delay = delay(from, to, number);
         return random.occurs(RandomFault.DELAY_STREAM, link(from, to), number, 0) ? delay * SLOW_FACTOR : delay;

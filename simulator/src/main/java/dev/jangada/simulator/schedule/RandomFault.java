@@ -1,6 +1,9 @@
 package dev.jangada.simulator.schedule;
 
-/** Names an event that may happen by chance at a step; its rate is drawn for each run. */
+/**
+ * A fault that can occur at random whenever the simulation passes a certain point. Each schedule sets its probability.
+ * The constant names seed the random decisions and appear in saved schedules, so they must not change.
+ */
 public enum RandomFault {
     /** A message between masters is dropped. */
     DROP_RAFT,
@@ -10,54 +13,54 @@ public enum RandomFault {
     DELAY_RAFT,
     /** A stream between worker and master is reset at this message. */
     RESET_STREAM,
-    /** A message on a stream takes 100 times as long, and all after it as well. */
+    /** A message on a stream takes 100 times as long and delays all later ones. */
     DELAY_STREAM,
-    /** A request of a client is dropped. */
+    /** A client's request is dropped. */
     DROP_REQUEST,
-    /** A request of a client arrives twice. */
+    /** A client's request arrives twice. */
     DUPLICATE_REQUEST,
-    /** The answer to a client is dropped. */
+    /** The response to a client is dropped. */
     DROP_ANSWER,
     /** A fetch of a map output fails. */
     DROP_FETCH,
-    /** User code throws. */
+    /** User code throws an exception. */
     FAIL_USER,
-    /** The disk or the storage under an attempt fails. */
+    /** An attempt gets a disk or storage error. */
     FAIL_ENVIRONMENT,
     /** An attempt takes 20 times as long. */
     SLOW_ATTEMPT,
-    /** An attempt makes no progress until it is stopped, or faults end. */
+    /** An attempt makes no progress until it is stopped or the faults end. */
     HANG_ATTEMPT,
-    /** All attempts of the executor of a job die. */
+    /** A job's executor crashes, with all of its attempts. */
     CRASH_EXECUTOR,
-    /** A map output is gone when it is asked for. */
+    /** A map output disappears from its worker's disk. */
     LOSE_OUTPUT,
-    /** A bit of a map output has flipped. */
+    /** A bit of a map output is flipped. */
     CORRUPT_OUTPUT,
     /** A worker is killed right after it has reported an outcome. */
     KILL_AFTER_REPORT,
-    /** A worker is killed when an attempt is done and not reported. */
+    /** A worker is killed after an attempt has finished, but before it is reported. */
     KILL_BEFORE_REPORT,
     /** A master takes a snapshot after this entry. */
     SNAPSHOT,
     /** A leader is killed right after it has proposed a batch. */
     KILL_AFTER_PROPOSE,
-    /** A leader is killed right after an entry was applied, before anybody hears of it. */
+    /** A leader is killed after it has applied an entry, but before it has responded. */
     KILL_AFTER_APPLY,
-    /** A leader loses its leadership and gets it back while a batch of it is on its way into the log. */
+    /** A leader loses and regains its leadership while one of its batches is being appended. */
     REGAIN_LEADERSHIP,
-    /** A leader hears very late that it leads no more. */
+    /** A leader learns very late that it has lost its leadership. */
     LATE_OVER,
-    /** A master that dies keeps what it has not synced. */
+    /** A crashed master keeps the log entries that it had not synced. */
     KEEP_UNSYNCED,
-    /** A publisher dies half-way. */
+    /** A publishing attempt fails halfway. */
     BREAK_PUBLISH,
-    /** The storage fails while a file of a checkpoint is written or read. */
+    /** The storage fails while a checkpoint file is written or read. */
     FAIL_CHECKPOINT,
-    /** A file of a checkpoint vanishes. */
+    /** A checkpoint file disappears. */
     LOSE_CHECKPOINT,
-    /** A bit in a file of a checkpoint has flipped. */
+    /** A bit of a checkpoint file is flipped. */
     CORRUPT_CHECKPOINT,
-    /** Files of checkpoints are written or deleted once more, seconds later, as by an attempt that was given up. */
+    /** A write or deletion of checkpoint files is repeated seconds later, as by an abandoned attempt. */
     LATE_CHECKPOINT
 }

@@ -6,19 +6,19 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Everything about a run. Two runs of one schedule are the same.
+ * The complete description of a simulation run. Two runs of the same schedule are identical.
  *
- * @param seed decides what the rest leaves open
- * @param mode whether faults end
- * @param masters how many masters
- * @param slots the slots of each worker
- * @param machines on how many machines the workers are; those of one machine read each other's files
- * @param snapshotEvery a master takes a snapshot after so many entries; 0: by chance only
- * @param jobs what clients want
- * @param faults faults at times of their own
- * @param rates how often each choice goes wrong, from 0 to 1; those that never do are absent
- * @param choices where {@code isExplicit}: exactly what goes wrong by chance
- * @param isExplicit whether {@code choices} stands instead of {@code rates}
+ * @param seed determines all delays and random faults
+ * @param mode whether the faults stop
+ * @param masters the number of masters
+ * @param slots the number of slots of each worker
+ * @param machines the number of worker hosts; workers on one host read each other's files directly
+ * @param snapshotEvery the number of entries between snapshots; 0 for random snapshots only
+ * @param jobs the jobs that clients submit
+ * @param faults the faults that occur at fixed times
+ * @param rates the probability of each random fault, from 0 to 1; an absent fault never occurs
+ * @param choices the exact random faults that occur, if {@code isExplicit}
+ * @param isExplicit whether {@code choices} is used instead of {@code rates}
  */
 public record Schedule(
         long seed,
@@ -36,14 +36,14 @@ public record Schedule(
     private static final long SAFETY_END = 12 * EventQueue.SECOND;
     private static final long LIVENESS_END = 300 * EventQueue.SECOND;
 
-    /** Names the level of inspection. */
+    /** Selects the properties that a run checks. */
     public enum Mode {
         /** Faults never stop; only safety is checked. */
         SAFETY,
-        /** After a while faults stop, and every job must end. */
+        /** Faults stop after a while, and every job must then end. */
         LIVENESS;
 
-        /** The mode in which a seed is run if nobody says otherwise: each in turn. */
+        /** Returns the default mode of a seed. Consecutive seeds alternate. */
         public static Mode of(long seed) {
             return seed % 2 == 0 ? SAFETY : LIVENESS;
         }
@@ -63,12 +63,12 @@ public record Schedule(
         return slots.size();
     }
 
-    /** Whether a master begins as the version before, and is upgraded later. */
+    /** Returns whether a master starts with an older version and is upgraded later. */
     public boolean isUpgraded(int master) {
         return upgrades().anyMatch(fault -> fault.target() % masters == master);
     }
 
-    /** Whether any master begins as the version before. */
+    /** Returns whether any master starts with an older version. */
     public boolean hasUpgrades() {
         return upgrades().findAny().isPresent();
     }
@@ -77,27 +77,30 @@ public record Schedule(
         return faults.stream().filter(fault -> fault.kind() == SimFault.Kind.UPGRADE_MASTER);
     }
 
-    /** Whether workers probe their links. Other faults end before the probes could confirm a cut. */
+    /** Returns whether workers probe their links. Only a permanent split lasts long enough for probes to confirm it. */
     public boolean hasProbes() {
         return faults.stream().anyMatch(fault -> fault.kind() == SimFault.Kind.SPLIT_WORKERS);
     }
 
-    /** Whether nothing goes wrong at all. */
+    /** Returns whether the schedule has no faults at all. */
     public boolean isFaultFree() {
         return faults.isEmpty() && rates.isEmpty() && choices.isEmpty();
     }
 
-    /** From when on nothing goes wrong, in µs. */
+    /** Returns the time at which faults stop, in microseconds. */
     public long healAt() {
         return mode == Mode.LIVENESS ? FAULTS_END : Long.MAX_VALUE;
     }
 
-    /** When the run ends at the latest, in µs; in liveness mode every job must have ended by then. */
+    /** Returns the latest end of the run, in microseconds. In liveness mode, every job must have ended by then. */
     public long endAt() {
         return mode == Mode.LIVENESS ? LIVENESS_END : SAFETY_END;
     }
 
-    /** A hash of all but the seed, for people to compare configurations. */
+    /**
+     * Returns a hash of everything except the seed. It shows whether two versions generate the same schedule from a
+     * seed.
+     */
     public String configuration() {
         long hash = EventQueue.mix(
                 ScheduleFormat.write(this).replaceFirst("seed .*\n", "").hashCode());

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A schedule as a small text file: one line a thing, so that it can be read, cut by hand and compared. */
+/** Reads and writes schedules as text. Each item is on its own line, so that a file is easy to edit and compare. */
 public final class ScheduleFormat {
     private static final String HEADER = "jangada-sim 1";
-    /** Jobs of one step end before this word; those with checkpoints have their interval behind it. */
+    /** The index of the optional step count in a job line. The optional checkpoint interval follows it. */
     private static final int STEPS_AT = 14;
 
     private ScheduleFormat() {}
 
-    /** The text of {@code schedule}. */
+    /** Returns {@code schedule} as text. */
     public static String write(Schedule schedule) {
         StringBuilder out = new StringBuilder(HEADER + "\n");
         out.append("seed ").append(schedule.seed()).append('\n');
@@ -73,7 +73,7 @@ public final class ScheduleFormat {
         return out.toString();
     }
 
-    /** The schedule that {@code text} describes; lines that begin with # and empty lines say nothing. */
+    /** Parses a schedule. Empty lines and lines that start with {@code #} are ignored. */
     public static Schedule read(String text) {
         Parser lines = new Parser();
         for (String line : text.split("\n")) {

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * Draws a schedule from a seed. Each run has a random few of all kinds of faults (swarm testing: Groce et al., ISSTA
- * 2012), since faults that are always on hide each other.
+ * Generates a schedule from a seed. Each schedule enables a random subset of the fault kinds, because faults that are
+ * always enabled hide each other (swarm testing: Groce et al., ISSTA 2012).
  */
 public final class ScheduleGenerator {
     private static final long FAULTS_UNTIL = 7 * EventQueue.SECOND;
@@ -23,7 +23,7 @@ public final class ScheduleGenerator {
         this.random = new SplittableRandom(seed);
     }
 
-    /** The schedule of {@code seed}. */
+    /** Returns the schedule for {@code seed}. */
     public static Schedule generate(long seed, Schedule.Mode mode) {
         return new ScheduleGenerator(seed).schedule(seed, mode);
     }
@@ -54,12 +54,12 @@ public final class ScheduleGenerator {
         return new Schedule(seed, mode, masters, slots, machines, snapshotEvery, jobs, faults, rates, Map.of(), false);
     }
 
-    /** One job in ten takes two to five steps. */
+    /** Gives one job in ten between two and five steps. */
     private static UnaryOperator<SimJobPlan> withSteps(SplittableRandom random) {
         return job -> random.nextInt(10) == 0 ? job.withSteps(2 + random.nextInt(4)) : job;
     }
 
-    /** Another one in ten takes three to eight, and writes a checkpoint after each of them or after a few. */
+    /** Gives another job in ten between three and eight steps, with a checkpoint after each step or every few steps. */
     private static UnaryOperator<SimJobPlan> withCheckpoints(SplittableRandom random) {
         return job -> job.steps() == 1 && random.nextInt(9) == 0
                 ? job.withSteps(3 + random.nextInt(6)).checkpointEvery(1 + 400L * random.nextInt(3))
@@ -123,7 +123,7 @@ public final class ScheduleGenerator {
         return faults;
     }
 
-    /** One run in four begins with some masters of the version before, all of which are upgraded in the end. */
+    /** In one run in four, some masters start with an older version. All of them are eventually upgraded. */
     private static List<SimFault> withUpgrade(List<SimFault> faults, int masters, SplittableRandom random) {
         if (random.nextInt(4) > 0) {
             return faults;
@@ -133,7 +133,7 @@ public final class ScheduleGenerator {
         for (int master = random.nextInt(masters); master < masters; master++) {
             long down = random.nextLong(EventQueue.SECOND);
             at += random.nextLong(FAULTS_UNTIL / masters);
-            if (random.nextBoolean()) { // it comes back as it was, while others may be upgraded already
+            if (random.nextBoolean()) { // It restarts with the old version, possibly after others were upgraded.
                 all.add(new SimFault(at, SimFault.Kind.CRASH_MASTER, master, 0, down));
                 at += 2 * down;
             }
@@ -144,7 +144,7 @@ public final class ScheduleGenerator {
         return all;
     }
 
-    /** Of a maker of its own, so that the rest of a seed's schedule is what it was before workers could be resumed. */
+    /** Call this on a separate generator, so that adding this fault does not change the rest of a seed's schedule. */
     private List<SimFault> withDrainAndResume(List<SimFault> faults, int workers) {
         if (faults.isEmpty() || random.nextInt(4) > 0) {
             return faults;
@@ -155,7 +155,10 @@ public final class ScheduleGenerator {
         return all;
     }
 
-    /** In one run in four, one host stays silent or cut off to the end. Upgrades need all masters, so they get no such fault. */
+    /**
+     * In one run in four, one host stays silent or cut off until the end. Upgrades need all masters, so runs with
+     * upgrades get no such fault.
+     */
     private List<SimFault> withLastingFault(List<SimFault> faults, int masters, int workers) {
         SimFault.Kind kind = pick(
                 SimFault.Kind.FREEZE_LEADER,
@@ -173,7 +176,7 @@ public final class ScheduleGenerator {
         return all;
     }
 
-    /** In one run in eight that has several machines, the workers split into two sides that never reach each other again. */
+    /** In one run in eight with several hosts, the workers are permanently partitioned into two groups. */
     private List<SimFault> withSplitWorkers(List<SimFault> faults, int machines) {
         if (machines < 2 || random.nextInt(8) > 0) {
             return faults;
@@ -218,7 +221,7 @@ public final class ScheduleGenerator {
         return rates;
     }
 
-    /** A rate at which a run still gets somewhere. */
+    /** Returns a probability at which jobs still make progress. */
     private static double baseRate(RandomFault choice) {
         return switch (choice) {
             case DROP_RAFT, DELAY_RAFT, DUPLICATE_RAFT -> 0.03;

@@ -1,63 +1,63 @@
 package dev.jangada.simulator.schedule;
 
 /**
- * One fault at a time of its own.
+ * A fault that occurs at a fixed time. The names of the kinds appear in saved schedules, so they must not change.
  *
- * @param at µs since the start
- * @param kind what happens
- * @param target to whom: a master, a worker or a client by its number, or a node of the network
- * @param other the other end, where there is one
- * @param length µs until it is undone
+ * @param at the start time, in microseconds
+ * @param kind the kind of fault
+ * @param target the number of the affected master, worker or network node
+ * @param other the node at the other end of a link, if applicable
+ * @param length the duration, in microseconds
  */
 public record SimFault(long at, Kind kind, int target, int other, long length) {
-    /** Names the kind of fault. */
+    /** The kinds of timed faults. */
     public enum Kind {
-        /** A master is killed and starts again. */
+        /** A master is killed and restarted. */
         CRASH_MASTER,
-        /** A master, of the version before until then, is ended and starts again as this version. */
+        /** A master that ran an older version is restarted with the current one. */
         UPGRADE_MASTER,
-        /** All masters are killed and start again. */
+        /** All masters are killed and restarted. */
         CRASH_ALL_MASTERS,
-        /** A master stands still. */
+        /** A master is paused. */
         PAUSE_MASTER,
-        /** Another master is made to stand for election, whoever leads. */
+        /** A master starts an election, even if there is a leader. */
         ELECT,
-        /** The wall clock of a master jumps, by as many µs as the length says. */
+        /** A master's wall clock jumps by {@code length} microseconds. */
         JUMP_CLOCK,
-        /** A worker is killed and another process starts in its place. */
+        /** A worker is killed and restarted as a new incarnation. */
         CRASH_WORKER,
-        /** A worker loses its memory and goes on under the same incarnation, such as a restored machine. */
+        /** A worker loses its memory but keeps its incarnation, like a restored virtual machine. */
         FORGET_WORKER,
-        /** A worker is killed for good. */
+        /** A worker is killed and not restarted. */
         KILL_WORKER,
-        /** A worker stands still. */
+        /** A worker is paused. */
         PAUSE_WORKER,
-        /** A second process starts under the id of a worker. */
+        /** A second process starts with the id of an existing worker. */
         DOUBLE_WORKER,
-        /** A worker is drained. */
+        /** A worker drains and exits. */
         DRAIN_WORKER,
-        /** An operator drains a worker, whose process goes on, and resumes it later; both are recorded as events. */
+        /** An operator drains a worker and resumes it later. Both operations are recorded in the journal. */
         REST_WORKER,
-        /** Nothing that one node sends reaches another. */
+        /** All messages from one node to another are lost. */
         CUT,
-        /** Nothing that a node sends reaches anybody, and nothing reaches it. */
+        /** A node is cut off from all other nodes, in both directions. */
         ISOLATE,
-        /** The masters before the target are cut off from those after it. */
+        /** The masters with numbers below {@code target} are partitioned from the rest. */
         SPLIT_MASTERS,
-        /** The link between two nodes comes and goes. */
+        /** The link between two nodes repeatedly fails and recovers. */
         FLAP,
-        /** The leader's process stands still for good. */
+        /** The leader's process is paused permanently. */
         FREEZE_LEADER,
-        /** The leader's host is unplugged for good. */
+        /** The leader's host is disconnected permanently. */
         UNPLUG_LEADER,
-        /** The leader is cut off from all workers for good, and still reaches the other masters. */
+        /** The leader is permanently cut off from all workers, but still reaches the other masters. */
         CUT_LEADER_FROM_WORKERS,
-        /** A worker stands still for good. */
+        /** A worker is paused permanently. */
         FREEZE_WORKER,
-        /** The workers of the machines before the target are cut off from the other workers for good. */
+        /** The workers on hosts with numbers below {@code target} are permanently partitioned from the rest. */
         SPLIT_WORKERS;
 
-        /** Returns whether the fault is never undone. Jobs must end all the same. */
+        /** Returns whether the fault is never healed. Jobs must still end. */
         boolean isLasting() {
             return compareTo(FREEZE_LEADER) >= 0;
         }

@@ -7,18 +7,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A job of a schedule.
+ * A job in a schedule.
  *
- * @param number its number in the schedule; its name is "job" and this number
- * @param kind what it computes, and whether it can succeed
- * @param maps how many splits its input has
- * @param reduces how many reduces; 0 for those that make parts by maps
- * @param submitAt when its client wants it, in µs
- * @param cancelAt when its client cancels it, in µs; 0: never
- * @param publishes whether it has an output
- * @param limits how patient it is
- * @param steps how many steps it takes, from 1 on
- * @param checkpointMillis after how much work it writes a checkpoint; 0: never
+ * @param number the job's number in the schedule, which is also part of its name
+ * @param kind the program that the job runs
+ * @param maps the number of input splits
+ * @param reduces the number of reduce tasks; 0 for a map-only job
+ * @param submitAt when the client submits the job, in microseconds
+ * @param cancelAt when the client cancels the job, in microseconds; 0 for never
+ * @param publishes whether the job has an output
+ * @param limits its retry budgets and timeouts
+ * @param steps the number of steps; at least 1
+ * @param checkpointMillis the checkpoint interval; 0 disables checkpoints
  */
 public record SimJobPlan(
         int number,
@@ -31,16 +31,7 @@ public record SimJobPlan(
         Limits limits,
         int steps,
         long checkpointMillis) {
-    /**
-     * The job's options of these names.
-     *
-     * @param failureBudget see {@link JobSpec.Options}
-     * @param lossBudget see there
-     * @param speculation see there
-     * @param attemptTimeoutMillis see there
-     * @param deadlineMillis see there
-     * @param skippableRecords see there
-     */
+    /** The job's values for the components of {@link JobSpec.Options} with the same names. */
     public record Limits(
             int failureBudget,
             int lossBudget,
@@ -49,28 +40,31 @@ public record SimJobPlan(
             long deadlineMillis,
             int skippableRecords) {}
 
-    /** Names the kind of program that a job runs. */
+    /** The program that a job runs. */
     public enum Kind {
         /** Counts words, with a combiner. */
         COUNT,
-        /** Collects the values of each key, without one. */
+        /** Collects the values of each key, without a combiner. */
         COLLECT,
-        /** Maps that make parts. */
+        /** Has no reduce stage. */
         MAP_ONLY,
-        /** Deals records to keys at random, anew in each attempt. */
+        /** Assigns random keys, which differ in each attempt. */
         SHUFFLE,
-        /** User code throws at the first record of the last map, always. */
+        /** Always throws on the first record of the last map. */
         POISONED,
-        /** A failure that no other attempt can mend. */
+        /** Has a permanent failure in the last map. */
         HOPELESS
     }
 
-    /** Whether a step, counted from 1, has maps; the reduces of the others read results themselves. */
+    /**
+     * Returns whether a step, numbered from 1, has map tasks. In the other steps, the reduces read the previous result
+     * directly.
+     */
     public boolean hasMaps(int step) {
         return step == 1 || reduces == 0 || step % 2 == 1;
     }
 
-    /** Whether the last step reads the result of the first one, too, which has to be kept for it. */
+    /** Returns whether the last step also reads the first step's result, which must therefore be kept. */
     public boolean keepsFirst() {
         return steps == 4 || steps > 5;
     }
@@ -96,7 +90,7 @@ public record SimJobPlan(
         return kind != Kind.SHUFFLE;
     }
 
-    /** What its client asks for. */
+    /** Returns the spec that the client submits. */
     public JobSpec spec() {
         return new JobSpec(
                 name(),
@@ -118,12 +112,12 @@ public record SimJobPlan(
                 new JobOrigin("user" + (number + maps) % 3, new TreeMap<>()));
     }
 
-    /** Whether its poisoned record may be left out, so that it can succeed. */
+    /** Returns whether the job may skip its bad record. */
     boolean skips() {
         return kind == Kind.POISONED && limits.skippableRecords > 0;
     }
 
-    /** Whether it can succeed at all. */
+    /** Returns whether the job can succeed. */
     public boolean canSucceed() {
         return maps == 0 || skips() || (kind != Kind.POISONED && kind != Kind.HOPELESS);
     }

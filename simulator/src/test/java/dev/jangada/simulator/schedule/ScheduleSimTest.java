@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A bounded number of schedules of both modes in turn; {@code -Dsim.seed=N -Dsim.schedules=M} runs others, and {@code mvn
- * -Psimulate -Dsim.minutes=M} goes on for so long.
+ * Runs a fixed range of schedules, alternating between safety and liveness mode. {@code -Dsim.seed=N -Dsim.schedules=M}
+ * selects another range, and {@code mvn -Psimulate -Dsim.minutes=M} runs for a given time.
  */
 class ScheduleSimTest {
     private static final long SEED = Long.getLong("sim.seed", 1L);
     private static final long SCHEDULES = Long.getLong("sim.schedules", 600L);
     private static final double MINUTES = Double.parseDouble(System.getProperty("sim.minutes", "0"));
-    /** From so many schedules on, even what is very rare must have been reached. */
+    /** With this many schedules, even the very rare situations must be reached. */
     private static final long MANY = 20_000;
 
     private final Campaign campaign = new Campaign(10);

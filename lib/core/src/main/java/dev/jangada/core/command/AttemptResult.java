@@ -3,28 +3,28 @@ package dev.jangada.core.command;
 import dev.jangada.core.CounterSet;
 import java.util.Optional;
 
-/** Holds the result of a successful attempt; one shape for each kind of task. */
+/** The result of a successful attempt. Each kind of task has its own result type. */
 public sealed interface AttemptResult {
-    /** The counters of the attempt; empty for PUBLISH and ABORT. */
+    /** Returns the attempt's counters. They are empty for PUBLISH and ABORT tasks. */
     default CounterSet counters() {
         return CounterSet.EMPTY;
     }
 
-    /** Calls the method of {@code visitor} for this kind of result. */
+    /** Calls the visitor method for this result type. */
     <R> R accept(Visitor<R> visitor);
 
     /**
-     * PLAN: the splits came before, by {@link Command.AddSplits}.
+     * The result of a PLAN task. The splits are sent beforehand with {@link Command.AddSplits}.
      *
-     * @param next where the job goes on after this step; empty if it is the last, or the only one
+     * @param next the step that follows this one; empty if this is the last step
      */
     record Planned(PlanSummary plan, Optional<NextStep> next, CounterSet counters) implements AttemptResult {
-        /** Nothing was counted. */
+        /** Creates a result without counters. */
         public Planned(PlanSummary plan, Optional<NextStep> next) {
             this(plan, next, CounterSet.EMPTY);
         }
 
-        /** Of the last step. */
+        /** Creates the result of a job's last step, without counters. */
         public Planned(PlanSummary plan) {
             this(plan, Optional.empty());
         }
@@ -36,9 +36,9 @@ public sealed interface AttemptResult {
     }
 
     /**
-     * MAP: either a run file kept by the worker (no part), or an output part.
+     * The result of a MAP task: either a run file on the worker or a part of the job's output.
      *
-     * @param outputBytes length of the run file; 0 with a part
+     * @param outputBytes the length of the run file; 0 if the task wrote a part
      */
     record Mapped(CounterSet counters, long outputBytes, Optional<PartMetadata> part) implements AttemptResult {
         @Override
@@ -48,9 +48,9 @@ public sealed interface AttemptResult {
     }
 
     /**
-     * REDUCE.
+     * The result of a REDUCE task in a job's last step.
      *
-     * @param consumedVersion the version of the job's map outputs that it read
+     * @param consumedVersion the version of the map outputs that the attempt read
      */
     record Reduced(CounterSet counters, PartMetadata part, long consumedVersion) implements AttemptResult {
         @Override
@@ -60,10 +60,10 @@ public sealed interface AttemptResult {
     }
 
     /**
-     * REDUCE of a step after which the job goes on: a run file kept by the worker, part of the step's result.
+     * The result of a REDUCE task in an intermediate step. The worker keeps it as a run file for later steps.
      *
-     * @param outputBytes length of the run file
-     * @param consumedVersion the version of the step's map outputs that it read
+     * @param outputBytes the length of the run file
+     * @param consumedVersion the version of the map outputs that the attempt read
      */
     record Kept(CounterSet counters, long outputBytes, long consumedVersion) implements AttemptResult {
         @Override
@@ -73,9 +73,10 @@ public sealed interface AttemptResult {
     }
 
     /**
-     * ABORT: no attempt can publish the output any more. Means the same as {@link Done} before log format 8.
+     * The result of an ABORT task. After it, no attempt can publish the output. Before log format 8 it is treated as
+     * {@link Done}.
      *
-     * @param isPublished whether a PUBLISH attempt had published it
+     * @param isPublished whether a PUBLISH attempt had already published the output
      */
     record Cleaned(boolean isPublished) implements AttemptResult {
         @Override
@@ -84,7 +85,10 @@ public sealed interface AttemptResult {
         }
     }
 
-    /** PUBLISH; or ABORT, by a worker of an older version that does not say whether the output is published. */
+    /**
+     * The result of a PUBLISH task. Workers of older versions also send it for an ABORT task, without reporting whether
+     * the output is published.
+     */
     record Done() implements AttemptResult {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -92,7 +96,7 @@ public sealed interface AttemptResult {
         }
     }
 
-    /** Handles each kind of result. */
+    /** Has one method for each result type. */
     interface Visitor<R> {
         R planned(Planned result);
 

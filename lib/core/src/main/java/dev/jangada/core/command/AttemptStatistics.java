@@ -1,13 +1,13 @@
 package dev.jangada.core.command;
 
 /**
- * Holds what a worker has measured of a successful attempt, for operators. No decision depends on it.
+ * A worker's measurements of a successful attempt. They are shown to operators and affect no decision.
  *
- * @param runMillis how long it held a slot; 0 if that is not known
- * @param hotKey the key with most values in a reduce, as text; empty if none stood out
- * @param hotKeyValues how many values that key had
+ * @param runMillis how long the attempt occupied a slot; 0 if unknown
+ * @param hotKey the reduce key with the most values, as text; empty if no key stood out
+ * @param hotKeyValues the number of values of that key
  */
 public record AttemptStatistics(long runMillis, String hotKey, long hotKeyValues) {
-    /** Of an attempt that has not succeeded, or did before log format 7. */
+    /** The statistics of an attempt that has not succeeded, or that succeeded before log format 7. */
     public static final AttemptStatistics NONE = new AttemptStatistics(0, "", 0);
 }

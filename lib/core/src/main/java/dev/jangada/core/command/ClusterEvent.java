@@ -1,10 +1,10 @@
 package dev.jangada.core.command;
 
 /**
- * Describes something that happened in the cluster, for operators. No decision depends on it.
+ * An entry of the cluster's event journal. It is shown to operators and affects no decision.
  *
- * @param subject {@code master/m1}, {@code worker/w1} or {@code job/job-7}; empty for the cluster as a whole
- * @param text a sentence, with the cause
- * @param isOver whether it ends the condition that the last event of this kind and subject began
+ * @param subject {@code master/m1}, {@code worker/w1} or {@code job/job-7}; empty for the whole cluster
+ * @param text a message that includes the cause
+ * @param isOver whether this event ends the condition that the previous event of the same kind and subject reported
  */
 public record ClusterEvent(EventKind kind, String subject, String text, boolean isOver) {}

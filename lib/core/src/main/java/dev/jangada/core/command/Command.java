@@ -10,14 +10,15 @@ import dev.jangada.core.WorkerRef;
 import java.util.List;
 
 /**
- * Requests a change of the cluster's state: the input of the core, and what is replicated. A command that can't be done
- * is refused by value ({@link Reply.Refused}); no command may make the core throw.
+ * A request to change the cluster state. Commands are the entries of the Raft log and the only input of the core.
+ *
+ * <p>A command that cannot be executed gets a {@link Reply.Refused}. No command may cause an exception.
  */
 public sealed interface Command {
-    /** Calls the method of {@code visitor} for this kind of command. */
+    /** Calls the visitor method for this command type. */
     <R> R accept(Visitor<R> visitor);
 
-    /** By a client. Idempotent in the token: the same token and spec give the same job. */
+    /** Submits a job. Sent by a client. It is idempotent: the same token and spec always give the same job. */
     record SubmitJob(String token, JobSpec spec) implements Command {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -26,12 +27,12 @@ public sealed interface Command {
     }
 
     /**
-     * By a client. Accepted for a job that is cancelling or cancelled already.
+     * Cancels a job. Sent by a client. It is also accepted if the job is already cancelling or cancelled.
      *
-     * @param isForced whether the job ends at once, without cleanup; ignored before format 8
+     * @param isForced whether the job ends immediately, without cleanup; ignored before log format 8
      */
     record CancelJob(JobId job, String reason, boolean isForced) implements Command {
-        /** With cleanup. */
+        /** Creates a cancellation that waits for the cleanup. */
         public CancelJob(JobId job, String reason) {
             this(job, reason, false);
         }
@@ -43,8 +44,11 @@ public sealed interface Command {
     }
 
     /**
-     * By a worker that attaches. Idempotent in the incarnation (a random id that a worker process draws at its start):
-     * an active incarnation keeps its epoch; another one, or a fenced one, gets the next epoch.
+     * Registers a worker when it connects. The incarnation is a random id that each worker process generates at
+     * startup.
+     *
+     * <p>The command is idempotent: an active incarnation keeps its epoch. A new or fenced incarnation gets the next
+     * epoch.
      */
     record RegisterWorker(WorkerId worker, String incarnation, WorkerProfile profile) implements Command {
         @Override
@@ -53,7 +57,7 @@ public sealed interface Command {
         }
     }
 
-    /** By an operator: gives the worker no new work; it goes when nothing needs it any more. */
+    /** Stops assigning tasks to a worker. Sent by an operator. The worker is retired once no job needs it. */
     record DrainWorker(WorkerId worker) implements Command {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -62,15 +66,17 @@ public sealed interface Command {
     }
 
     /**
-     * By the leader's liveness policy: the worker's live attempts are lost, and its map outputs that are needed. What the
-     * attempts printed last is kept with their loss: it may not be had from the worker any more.
+     * Declares a worker dead. Sent by the leader's liveness policy. The worker's live attempts and its needed map
+     * outputs are lost.
+     *
+     * <p>The command carries the log tails of those attempts, because the worker may never be reachable again.
      */
     record FenceWorker(WorkerRef worker, String reason, List<LogTail> logs) implements Command {
         public FenceWorker {
             logs = List.copyOf(logs);
         }
 
-        /** Without what its attempts printed. */
+        /** Creates the command without log tails. */
         public FenceWorker(WorkerRef worker, String reason) {
             this(worker, reason, List.of());
         }
@@ -81,7 +87,7 @@ public sealed interface Command {
         }
     }
 
-    /** By an operator: a worker that drains, or was drained and still runs, gets work again. */
+    /** Makes a draining or drained worker eligible for tasks again. Sent by an operator. */
     record ResumeWorker(WorkerId worker) implements Command {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -89,7 +95,10 @@ public sealed interface Command {
         }
     }
 
-    /** By an operator: voids the certificates of a subject, such as {@code user/ana}, that were issued before a time. */
+    /**
+     * Revokes all certificates of a subject, such as {@code user/ana}, that were issued before the given time. Sent by
+     * an operator.
+     */
     record Revoke(String subject, long issuedBeforeMillis) implements Command {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -97,7 +106,10 @@ public sealed interface Command {
         }
     }
 
-    /** By the leader: puts into the journal what it has seen beside the state, such as a full disk. */
+    /**
+     * Adds an event to the journal. The leader sends it for observations outside the replicated state, such as a full
+     * disk.
+     */
     record RecordEvent(ClusterEvent event) implements Command {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -105,7 +117,7 @@ public sealed interface Command {
         }
     }
 
-    /** By the leader: removes a worker that is drained and not needed, or that has been fenced for long. */
+    /** Retires a worker that has finished draining or has been fenced for a long time. Sent by the leader. */
     record RetireWorker(WorkerId worker) implements Command {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -113,7 +125,10 @@ public sealed interface Command {
         }
     }
 
-    /** By the leader: drops a fenced or retired worker from the state, if it still has this epoch. Since format 8. */
+    /**
+     * Removes a fenced or retired worker from the state, if it still has the given epoch. Sent by the leader, since log
+     * format 8.
+     */
     record ForgetWorker(WorkerRef worker) implements Command {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -122,12 +137,12 @@ public sealed interface Command {
     }
 
     /**
-     * By the leader's policies of placement and speculation.
+     * Assigns a new attempt of a task to a worker. Sent by the leader's placement and speculation policies.
      *
-     * @param isSpeculative whether it is to run beside the task's live attempt rather than be the first
+     * @param isSpeculative whether the attempt runs in addition to a live attempt of the same task
      */
     record AssignAttempt(TaskId task, WorkerRef worker, String reason, boolean isSpeculative) implements Command {
-        /** For a task that is ready. */
+        /** Creates a regular assignment for a ready task. */
         public AssignAttempt(TaskId task, WorkerRef worker, String reason) {
             this(task, worker, reason, false);
         }
@@ -138,7 +153,7 @@ public sealed interface Command {
         }
     }
 
-    /** By a worker: user code runs now. May be left out for short tasks. */
+    /** Reports that an attempt has started. Sent by a worker, which may omit it for short tasks. */
     record StartAttempt(AttemptId attempt, WorkerRef worker) implements Command {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -146,7 +161,10 @@ public sealed interface Command {
         }
     }
 
-    /** By a worker, before it commits a PLAN attempt; idempotent. {@code firstIndex} counts splits from 0. */
+    /**
+     * Adds splits to a job. A worker sends it before it commits a PLAN attempt. It is idempotent. {@code firstIndex} is
+     * the zero-based index of the first split in the list.
+     */
     record AddSplits(AttemptId attempt, WorkerRef worker, int firstIndex, List<Blob> splits) implements Command {
         public AddSplits {
             splits = List.copyOf(splits);
@@ -158,10 +176,10 @@ public sealed interface Command {
         }
     }
 
-    /** By a worker: compare-and-set of the task's winner. */
+    /** Reports that an attempt has succeeded. Sent by a worker. Only the first commit of a task is accepted. */
     record CommitAttempt(AttemptId attempt, WorkerRef worker, AttemptResult result, AttemptStatistics statistics)
             implements Command {
-        /** Without statistics. */
+        /** Creates the command without statistics. */
         public CommitAttempt(AttemptId attempt, WorkerRef worker, AttemptResult result) {
             this(attempt, worker, result, AttemptStatistics.NONE);
         }
@@ -172,7 +190,7 @@ public sealed interface Command {
         }
     }
 
-    /** By a worker. */
+    /** Reports that an attempt has failed. Sent by a worker. */
     record FailAttempt(AttemptId attempt, WorkerRef worker, Failure failure) implements Command {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -181,10 +199,10 @@ public sealed interface Command {
     }
 
     /**
-     * By the leader, of an attempt that gives no sign of life.
+     * Fails an attempt that makes no progress. Sent by the leader.
      *
-     * @param silentMillis for how long
-     * @param logTail what it printed last, as far as the leader has heard
+     * @param silentMillis how long the attempt has made no progress
+     * @param logTail the last output of the attempt that the leader has received
      */
     record TimeOutAttempt(AttemptId attempt, WorkerRef worker, long silentMillis, String logTail) implements Command {
         @Override
@@ -193,7 +211,7 @@ public sealed interface Command {
         }
     }
 
-    /** By the leader, of a job whose deadline is over. */
+    /** Fails a job that has exceeded its deadline. Sent by the leader. */
     record ExpireJob(JobId job) implements Command {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -201,7 +219,10 @@ public sealed interface Command {
         }
     }
 
-    /** By a worker that has stopped an attempt because it was told to, or because it drains. */
+    /**
+     * Returns an unfinished attempt so that its task can run elsewhere. A worker sends it when it was told to stop the
+     * attempt or is draining. The leader sends it for attempts that are queued on an unavailable worker.
+     */
     record ReleaseAttempt(AttemptId attempt, WorkerRef worker, String reason) implements Command {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -209,7 +230,10 @@ public sealed interface Command {
         }
     }
 
-    /** By a worker whose reduce attempt could not read {@code lost}, a committed map attempt. */
+    /**
+     * Reports that the attempt {@code reader} could not read the output of the committed attempt {@code lost}. Sent by
+     * the reader's worker.
+     */
     record ReportOutputLost(AttemptId reader, WorkerRef worker, AttemptId lost, FetchErrorKind errorKind, String cause)
             implements Command {
         @Override
@@ -219,10 +243,10 @@ public sealed interface Command {
     }
 
     /**
-     * By a leader that is ready, first of all in its term.
+     * Records a new leader. It is the first command that a leader proposes in its term.
      *
      * @param leader the master's id
-     * @param outageMillis from the last sign of the leader before to now, as this master saw it; 0 at the first start
+     * @param outageMillis the time since this master last heard from the previous leader; 0 at the first start
      */
     record BeginTerm(String leader, long outageMillis) implements Command {
         @Override
@@ -232,8 +256,8 @@ public sealed interface Command {
     }
 
     /**
-     * By a leader that has heard from every master that it knows this {@link LogFormat}: from here on the log means what
-     * that one says. There is no way back.
+     * Switches the log to a newer {@link LogFormat}. The leader sends it once every master supports that format. It
+     * cannot be undone.
      */
     record RaiseFormat(int format) implements Command {
         @Override
@@ -243,10 +267,10 @@ public sealed interface Command {
     }
 
     /**
-     * By the first leader after the cluster was founded, or recovered from the loss of a majority: names this life of the
-     * cluster. In one that has a name nothing happens.
+     * Names the current incarnation of the cluster. The first leader sends it after the cluster is bootstrapped or
+     * recovered from the loss of a majority. It has no effect if the incarnation already has a name.
      *
-     * @param name random, so that it never comes again
+     * @param name a random, unique name
      */
     record BeginIncarnation(String name) implements Command {
         @Override
@@ -255,7 +279,7 @@ public sealed interface Command {
         }
     }
 
-    /** By the leader's retention policy: drops a job that has ended; its token stays taken. */
+    /** Removes a finished job from the state. Sent by the leader's retention policy. The job's token stays reserved. */
     record ForgetJob(JobId job) implements Command {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -263,7 +287,7 @@ public sealed interface Command {
         }
     }
 
-    /** Handles each kind of command, so that a new one does not compile until it is handled everywhere. */
+    /** Has one method for each command type, so that the compiler finds every place that must handle a new command. */
     interface Visitor<R> {
         R submitJob(SubmitJob command);
 

@@ -2,51 +2,51 @@ package dev.jangada.core.command;
 
 import dev.jangada.core.LogFormat;
 
-/** Names the kinds of a {@link ClusterEvent}. The names are stored: a new one needs a new {@link LogFormat}. */
+/** The kinds of {@link ClusterEvent}. The constant names are stored, so a new kind requires a new {@link LogFormat}. */
 public enum EventKind {
-    /** A leader is ready. */
+    /** A new leader is ready. */
     ELECTION,
-    /** The masters have agreed on a later log format. */
+    /** The masters have switched to a newer log format. */
     UPGRADE,
     /** A worker has registered. */
     WORKER_JOINED,
     /** A worker was fenced. */
     WORKER_LOST,
-    /** A worker gets no new tasks, or has finished the last one. */
+    /** A worker has started or finished draining. */
     WORKER_DRAINED,
-    /** A worker gets tasks again. */
+    /** A worker is eligible for tasks again. */
     WORKER_RESUMED,
     /** A job was accepted. */
     JOB_SUBMITTED,
     /** A job has published its output. */
     JOB_SUCCEEDED,
-    /** A job ends without a result. */
+    /** A job has failed. */
     JOB_FAILED,
-    /** Somebody has stopped a job. */
+    /** A job was cancelled. */
     JOB_CANCELLED,
-    /** Somebody has asked for a change of the cluster. */
+    /** A user requested a change to the cluster. */
     OPERATION,
     /** Calls were refused. */
     CALL_REFUSED,
-    /** A master does not answer. */
+    /** A master is not responding. */
     MASTER_DOWN,
-    /** A master does not keep up with the log. */
+    /** A master is lagging behind the leader's log. */
     MASTER_BEHIND,
-    /** A master's disk takes long to sync. */
+    /** A master's disk is slow to sync. */
     DISK_SLOW,
-    /** A disk has little room left. */
+    /** A disk is nearly full. */
     DISK_FULL,
-    /** No worker takes tasks. */
+    /** No worker is available for tasks. */
     NO_WORKERS,
-    /** A worker is lost again and again. */
+    /** A worker is lost repeatedly. */
     WORKER_FLAPPING,
-    /** A worker gets no tasks, because tasks fail only there. */
+    /** A worker is excluded, because tasks fail on it and succeed elsewhere. */
     WORKER_EXCLUDED,
-    /** A job has tasks to run, and no slot. */
+    /** A job has ready tasks, but no slot is free. */
     JOB_WAITING,
-    /** One task of a job has far more to do than the others. */
+    /** One task of a job has far more data than the others. */
     JOB_SKEWED,
-    /** A certificate is about to end. */
+    /** A certificate is about to expire. */
     CERTIFICATE_ENDING,
     /** A worker cannot reach another worker or a master. */
     LINK_DOWN(LogFormat.V8),

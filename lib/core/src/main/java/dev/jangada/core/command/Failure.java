@@ -3,36 +3,42 @@ package dev.jangada.core.command;
 import java.util.Optional;
 
 /**
- * Describes the failure of an attempt, as reported by its worker, or by the leader if it timed out.
+ * Describes why an attempt failed. The worker reports it, or the leader in the case of a timeout.
  *
- * @param kind whose fault it is
- * @param message one clear sentence, with input file and offset where there is one; at most 2,000 characters
- * @param logTail the last lines that the attempt printed, at most 8,000 characters
- * @param record the record that user code was given when it failed, if that is known
+ * @param kind the category, which selects the retry budget
+ * @param message the error, with the input file and offset if known; at most 2,000 characters
+ * @param logTail the last output of the attempt; at most 8,000 characters
+ * @param record the record that user code was processing, if known
  */
 public record Failure(Kind kind, String message, String logTail, Optional<PoisonRecord> record) {
-    /** Attributes a failure, and so selects the budget that it spends. */
+    /** The category of a failure. It determines which retry budget the failure counts against. */
     public enum Kind {
-        /** User code threw: spends the task's failure budget. */
+        /** User code threw an exception. Counts against the failure budget. */
         USER_CODE,
-        /** The executor process ended by this attempt's doing (crash, out of memory, exit): spends the failure budget. */
+        /**
+         * This attempt killed its executor process by a crash, an exit or running out of memory. Counts against the
+         * failure budget.
+         */
         EXECUTOR_DIED,
-        /** Input, output or job definition are wrong and trying again can't help: fails the job at once. */
+        /** The input, output or job definition is invalid, so a retry cannot help. Fails the job immediately. */
         PERMANENT,
-        /** A fault of the worker or of storage that may pass: spends the failure budget. */
+        /** The worker or the storage had an error that may be transient. Counts against the failure budget. */
         ENVIRONMENT,
-        /** A map output could not be fetched; reported apart by ReportOutputLost: spends the loss budget. */
+        /**
+         * A map output could not be fetched. A separate {@link Command.ReportOutputLost} names it. Counts against the
+         * loss budget.
+         */
         FETCH,
-        /** It gave no sign of life for the job's attempt timeout, says the leader: spends the failure budget. */
+        /** The attempt made no progress within the job's attempt timeout. Counts against the failure budget. */
         TIMED_OUT,
         /**
-         * The executor process ended under several attempts, and nobody knows by whose doing: the attempt is lost and its
-         * task suspected, which spends the loss budget. The next attempt of the task runs in a process of its own.
+         * The executor process died while it ran several attempts, and the cause is unknown. Counts against the loss
+         * budget. The task's next attempt runs in a process of its own.
          */
         EXECUTOR_LOST
     }
 
-    /** A failure at no record that is known. */
+    /** Creates a failure that is not tied to a record. */
     public Failure(Kind kind, String message, String logTail) {
         this(kind, message, logTail, Optional.empty());
     }

@@ -1,16 +1,19 @@
 package dev.jangada.core.command;
 
-/** Classifies the error of reading a map output, and so whose fault it may be. */
+/** The reason why a map output could not be fetched. The holder is the worker that stores the output. */
 public enum FetchErrorKind {
-    /** Its holder says that it does not have it, or can't read it: the output is lost. */
+    /** The holder does not have the output or cannot read it. The output is lost. */
     MISSING,
-    /** Its bytes are not what was written: the output is lost. */
+    /** The data does not match its checksum. The output is lost. */
     CORRUPT,
-    /** Its holder could not be reached: the fault may be on either side, so others are asked first. */
+    /**
+     * The holder could not be reached. Either side may be at fault, so another worker tries before the output counts as
+     * lost.
+     */
     UNREACHABLE,
     /**
-     * Its holder could not be reached, and the leader knows that it is on the other side of a cut: all its outputs for the
-     * job are lost. Before log format 8 this counts as {@link #MISSING}, which is how older masters decode it.
+     * The holder could not be reached, and the leader knows that the link to it is down. All of its outputs for the job
+     * are lost. Before log format 8 this is treated as {@link #MISSING}, because older masters decode it that way.
      */
     CUT_OFF
 }

@@ -7,16 +7,18 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /**
- * Says whose a job is, for lists and accounts. It is no part of what makes two submits the same.
+ * Identifies who submitted a job, for listings, quotas and usage reports. It is ignored when two submissions are
+ * compared.
  *
- * @param submitter empty if it is not known
- * @param labels by key
- * @param principal the authenticated submitter as {@code USER@CA}, who owns the output; empty without certificates and before log format 8
+ * @param submitter the user name; empty if unknown
+ * @param labels the job's labels, sorted by key
+ * @param principal the authenticated submitter as {@code USER@CA}, who owns the output; empty without certificates and
+ *     before log format 8
  * @param isOperator whether the principal was an operator when the job was submitted
  */
 public record JobOrigin(String submitter, SortedMap<String, String> labels, String principal, boolean isOperator) {
 
-    /** Of a job from before log format 7. */
+    /** The origin of a job that was submitted before log format 7. */
     public static final JobOrigin NONE = new JobOrigin("", new TreeMap<>());
 
     public JobOrigin {
@@ -36,14 +38,14 @@ public record JobOrigin(String submitter, SortedMap<String, String> labels, Stri
         return format >= LogFormat.V7 ? new JobOrigin(submitter, labels) : NONE;
     }
 
-    /** Leaves out an absent principal, so that a job of an earlier format reads as it did then. */
+    /** Omits an empty principal, so that jobs of earlier formats print as they did then. */
     @Override
     public String toString() {
         String user = principal.isEmpty() ? "" : ", principal=" + principal + ", isOperator=" + isOperator;
         return "JobOrigin[submitter=" + submitter + ", labels=" + labels + user + "]";
     }
 
-    /** The labels as {@code key=value,key=value}. */
+    /** Returns the labels as {@code key=value,key=value}. */
     public String labelText() {
         StringJoiner text = new StringJoiner(",");
         labels.forEach((key, value) -> text.add(key + "=" + value));

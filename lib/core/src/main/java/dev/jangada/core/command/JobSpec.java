@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Specifies a job as its client submitted it. Two submits with one token must carry equal specs.
+ * A job as its client submitted it. Two submissions with the same token must have equal specs.
  *
- * @param name for people
+ * @param name the display name
  * @param definition the class name of the job definition, or {@code builtin:NAME}
- * @param artifacts SHA-256 digests (lower-case hex) of the jars with the job's classes, in class path order
- * @param arguments the job's own arguments, in the order given
+ * @param artifacts the SHA-256 digests (lower-case hex) of the job's jars, in class path order
+ * @param arguments the job's arguments, in the order given
  * @param inputs files, directories or globs
- * @param output where the output is published; empty if the job writes none
- * @param options how to run it
- * @param origin whose it is
+ * @param output the path at which the output is published; empty if the job has no output
+ * @param options the execution options
+ * @param origin the submitter and labels
  */
 public record JobSpec(
         String name,
@@ -31,7 +31,7 @@ public record JobSpec(
         inputs = List.copyOf(inputs);
     }
 
-    /** Of nobody. */
+    /** Creates a spec without a submitter. */
     public JobSpec(
             String name,
             String definition,
@@ -43,44 +43,44 @@ public record JobSpec(
         this(name, definition, artifacts, arguments, inputs, output, options, JobOrigin.NONE);
     }
 
-    /** The same of somebody else. */
+    /** Returns a copy with a different origin. */
     public JobSpec with(JobOrigin other) {
         return new JobSpec(name, definition, artifacts, arguments, inputs, output, options, other);
     }
 
-    /** Name and submitter, for sentences: {@code wordcount, of ana}. */
+    /** Returns the name and submitter for journal messages, such as {@code wordcount, of ana}. */
     public String title() {
         return origin.submitter().isEmpty() ? name : name + ", of " + origin.submitter();
     }
 
-    /** The same with other options. */
+    /** Returns a copy with different options. */
     public JobSpec with(Options other) {
         return new JobSpec(name, definition, artifacts, arguments, inputs, output, other, origin);
     }
 
-    /** One {@code --arg key=value}. */
+    /** A job argument, given as {@code --arg key=value}. */
     public record Argument(String key, String value) {}
 
     /**
-     * One input.
+     * An input of the job.
      *
-     * @param path absolute path, URI or glob
-     * @param displayName the same as the user wrote it
+     * @param path an absolute path, URI or glob
+     * @param displayName the path as the user wrote it
      */
     public record Input(String path, String displayName) {}
 
     /**
-     * Holds the options of a job.
+     * The execution options of a job.
      *
-     * @param reducers the number of reduce tasks; 0 leaves it to the plan
-     * @param overwrite whether an existing output is replaced when the job is published
-     * @param failureBudget how many attempts of one task may fail by the user's fault before the job fails; at least 1
-     * @param lossBudget how many attempts of one task may be lost (worker gone, output lost) before the job fails
-     * @param speculation whether a slow attempt may get a second one beside it on another worker
-     * @param attemptTimeoutMillis how long an attempt may make no progress before it fails; 0: for ever
-     * @param deadlineMillis how long the job may take from its submission before it fails; 0: for ever
-     * @param skippableRecords how many records that user code fails on the whole job may leave out; 0: none
-     * @param checkpointMillis after how much work a job of several steps writes a checkpoint; 0: never
+     * @param reducers the number of reduce tasks; 0 lets the planner choose
+     * @param overwrite whether publishing replaces an existing output
+     * @param failureBudget the number of failed attempts of one task at which the job fails; at least 1
+     * @param lossBudget the number of lost attempts or outputs of one task at which the job fails
+     * @param speculation whether a slow task may get a speculative attempt on another worker
+     * @param attemptTimeoutMillis how long an attempt may make no progress before it fails; 0 for no limit
+     * @param deadlineMillis how long the job may take, measured from its submission; 0 for no limit
+     * @param skippableRecords how many bad records the whole job may skip
+     * @param checkpointMillis the interval between checkpoints of a multi-step job; 0 disables checkpoints
      */
     public record Options(
             int reducers,
@@ -92,24 +92,24 @@ public record JobSpec(
             long deadlineMillis,
             int skippableRecords,
             long checkpointMillis) {
-        /** As long as Hadoop waits by default ({@code mapreduce.task.timeout}). */
+        /** The same as Hadoop's default for {@code mapreduce.task.timeout}. */
         public static final long ATTEMPT_TIMEOUT_MILLIS = 600_000;
 
-        /** With a step and the writing of the checkpoint on top, about a minute of work is at risk. */
+        /** Including one step and the time to write the checkpoint, this puts about a minute of work at risk. */
         public static final long CHECKPOINT_MILLIS = 30_000;
 
         private static final long MAX_STORAGE_TIMEOUT_MILLIS = 600_000;
 
         public static final Options DEFAULT = new Options(0, false, 4, 100);
 
-        /** With the default for all that is not given. */
+        /** Creates options with defaults for all other values. */
         public Options(int reducers, boolean overwrite, int failureBudget, int lossBudget) {
             this(reducers, overwrite, failureBudget, lossBudget, true, ATTEMPT_TIMEOUT_MILLIS, 0, 0, CHECKPOINT_MILLIS);
         }
 
         /**
-         * How long an attempt of a task may make no progress, in ms; 0 means for ever. Publishing and cleanup run no user
-         * code, so a job can shorten their timeout but not extend it.
+         * Returns how long an attempt may make no progress, in milliseconds, or 0 for no limit. Publishing and cleanup
+         * run no user code, so a job can shorten their timeout but not extend it.
          */
         public long timeoutMillis(TaskKind kind) {
             if (kind.runsUserCode()) {
@@ -120,7 +120,7 @@ public record JobSpec(
                     : Math.min(attemptTimeoutMillis, MAX_STORAGE_TIMEOUT_MILLIS);
         }
 
-        /** The same with another interval between checkpoints. */
+        /** Returns a copy with a different checkpoint interval. */
         public Options withCheckpointMillis(long millis) {
             return new Options(
                     reducers,

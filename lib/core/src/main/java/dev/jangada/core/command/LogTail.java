@@ -3,7 +3,7 @@ package dev.jangada.core.command;
 import dev.jangada.core.AttemptId;
 
 /**
- * Holds the last output that an attempt printed, as far as it was reported to the leader.
+ * The last output of an attempt that the leader has received.
  *
  * @param text at most 2,000 characters
  */

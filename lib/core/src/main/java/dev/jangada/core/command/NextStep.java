@@ -5,10 +5,10 @@ import dev.jangada.core.Blob;
 import java.util.List;
 
 /**
- * Describes the way on after a step, as the plan of that step has it.
+ * The part of a step's plan that describes the following step.
  *
- * @param from where in the job's definition the next step begins; planners alone understand it
- * @param keeps the earlier steps whose results are needed after this one; its own always is
+ * @param from the position in the job definition at which the next step starts; only the planner interprets it
+ * @param keeps the earlier steps whose results are still needed; the result of the current step is always kept
  */
 public record NextStep(Blob from, List<JobId> keeps) {
     public NextStep {

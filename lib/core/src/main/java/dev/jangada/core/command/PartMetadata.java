@@ -1,11 +1,11 @@
 package dev.jangada.core.command;
 
 /**
- * One part of a job's output as its attempt wrote it, to an attempt-private place.
+ * Describes an output file that an attempt has written to the job's staging directory.
  *
- * @param name final name, such as {@code part-r-00000}
- * @param records records in it
- * @param bytes its length
- * @param crc32c CRC-32C of all its bytes
+ * @param name the file name, such as {@code part-r-00000}
+ * @param records the number of records
+ * @param bytes the file length
+ * @param crc32c the CRC-32C of the whole file
  */
 public record PartMetadata(String name, long records, long bytes, int crc32c) {}

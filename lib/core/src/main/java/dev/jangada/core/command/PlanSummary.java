@@ -4,16 +4,16 @@ import dev.jangada.core.Blob;
 import java.util.Optional;
 
 /**
- * Holds the result of the PLAN task, beside the splits.
+ * The result of a PLAN task, apart from the splits.
  *
- * @param maps number of map tasks = number of splits
- * @param reduces number of reduce tasks; 0 for a job without a reduce stage
- * @param deterministic whether running a map again gives the same output
- * @param publishes whether there is an output to publish (and to remove when the job fails)
- * @param shared bytes that every task of the job gets, such as partition boundaries
- * @param inputFiles number of input files
- * @param inputBytes their total length
- * @param label what the step does, if the job has several
+ * @param maps the number of map tasks, which equals the number of splits
+ * @param reduces the number of reduce tasks; 0 for a map-only step
+ * @param deterministic whether rerunning a map task gives the same output
+ * @param publishes whether the job has an output to publish
+ * @param shared data that is sent to every task, such as partition boundaries
+ * @param inputFiles the number of input files
+ * @param inputBytes the total length of the input files
+ * @param label the description of the step, if the job has several
  */
 public record PlanSummary(
         int maps,
@@ -25,7 +25,7 @@ public record PlanSummary(
         long inputBytes,
         Optional<StepLabel> label) {
 
-    /** The plan of a job with one step. */
+    /** Creates the plan of a single-step job. */
     public PlanSummary(
             int maps,
             int reduces,
@@ -37,12 +37,12 @@ public record PlanSummary(
         this(maps, reduces, deterministic, publishes, shared, inputFiles, inputBytes, Optional.empty());
     }
 
-    /** The same with another label. */
+    /** Returns a copy with a different label. */
     public PlanSummary withLabel(Optional<StepLabel> other) {
         return new PlanSummary(maps, reduces, deterministic, publishes, shared, inputFiles, inputBytes, other);
     }
 
-    /** The same when no task needs the shared bytes any more. */
+    /** Returns a copy without the shared data, for use once no task needs it. */
     public PlanSummary withoutShared() {
         return new PlanSummary(maps, reduces, deterministic, publishes, Blob.EMPTY, inputFiles, inputBytes, label);
     }

@@ -1,10 +1,10 @@
 package dev.jangada.core.command;
 
 /**
- * A record that an attempt failed at.
+ * Identifies a record on which an attempt failed.
  *
- * @param position what tells it from every other record of its task, whoever runs it: of a map the number of the record
- *     in the split, of a reduce a hash of the key
- * @param where the same for people, with file and offset or the key; at most 300 characters
+ * @param position an id that is the same in every attempt of the task: the record's index in the split for a map, a
+ *     hash of the key for a reduce
+ * @param where the file and offset, or the key, for messages; at most 300 characters
  */
 public record PoisonRecord(long position, String where) {}

@@ -1,33 +1,33 @@
 package dev.jangada.core.command;
 
-/** Names the reason for which a command was refused. */
+/** The reason why a command was refused. */
 public enum Refusal {
-    /** The entry was proposed in another term than the one it was committed in. */
+    /** The entry was committed in a later term than the one in which it was proposed. */
     STALE_TERM,
-    /** There is no such job; it may have been forgotten. */
+    /** The job does not exist, or is no longer retained. */
     UNKNOWN_JOB,
-    /** There is no such task or attempt in the job. */
+    /** The job has no such task or attempt. */
     UNKNOWN_ATTEMPT,
-    /** There is no such worker. */
+    /** The worker is not registered. */
     UNKNOWN_WORKER,
-    /** The worker's epoch is not the current one, or it is fenced: what it holds is void. */
+    /** The worker's epoch is fenced or has been replaced, so its attempts and outputs are invalid. */
     STALE_EPOCH,
     /** Another process has registered under the same worker id. */
     SUPERSEDED,
-    /** The attempt is not live any more: another won, or it was stopped or lost. */
+    /** The attempt is no longer live: it was stopped or lost, or another attempt committed first. */
     NOT_LIVE,
-    /** The task can't be assigned in its state. */
+    /** The task cannot be assigned in its current state. */
     NOT_READY,
-    /** The worker drains or has no free place. */
+    /** The worker is draining or has no free capacity. */
     NO_CAPACITY,
-    /** The job's state forbids it. */
+    /** The state of the job or worker does not allow the command. */
     WRONG_STATE,
-    /** The token was used for another spec. */
+    /** The token was already used with a different spec. */
     TOKEN_CONFLICT,
     /** A live job writes to the same output. */
     OUTPUT_IN_USE,
-    /** Too many live jobs, tasks or workers. */
+    /** A limit on jobs, tasks, workers or state size would be exceeded. */
     LIMIT,
-    /** The command contradicts itself or the plan. */
+    /** The command is malformed or does not match the plan. */
     INVALID
 }

@@ -3,17 +3,20 @@ package dev.jangada.core.command;
 import dev.jangada.api.internal.JobId;
 import dev.jangada.core.WorkerRef;
 
-/** The core's answer to a command. */
+/** The core's response to a command. */
 public sealed interface Reply {
-    /** Done, or done before. */
+    /** The command was executed, now or earlier. */
     record Accepted() implements Reply {}
 
-    /** The job that a submit made, now or the first time. */
+    /** The job was created, by this submission or by an earlier one with the same token. */
     record JobAccepted(JobId job) implements Reply {}
 
-    /** The epoch that a worker has from now on. */
+    /** The worker is registered with the given epoch. */
     record WorkerAccepted(WorkerRef worker) implements Reply {}
 
-    /** Not done, and nothing changed. {@code message} is a sentence for people, with the remedy where there is one. */
+    /**
+     * The command was refused and changed nothing. The message is meant for users and includes a remedy if there is
+     * one.
+     */
     record Refused(Refusal code, String message) implements Reply {}
 }

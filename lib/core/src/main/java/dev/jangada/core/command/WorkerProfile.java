@@ -1,14 +1,13 @@
 package dev.jangada.core.command;
 
 /**
- * Describes a worker as it registers.
+ * The properties that a worker reports when it registers.
  *
- * @param address {@code host:port} of its shuffle service
- * @param machine an id of the machine and file system that it runs on; workers with the same value can open each
- *     other's files
- * @param directory where its map outputs lie, absolute; used by workers with the same {@code machine} only
- * @param slots how many attempts it runs at a time, at least 1
- * @param version the product version that it runs
+ * @param address the {@code host:port} of its shuffle service
+ * @param machine identifies its host and file system; workers with the same value can open each other's files
+ * @param directory the absolute path of its map outputs; used only by workers with the same {@code machine}
+ * @param slots the number of attempts that it runs concurrently; at least 1
+ * @param version its Jangada version
  */
 public record WorkerProfile(String address, String machine, String directory, int slots, String version) {
     public WorkerProfile {

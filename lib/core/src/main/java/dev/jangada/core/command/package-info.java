@@ -1,4 +1,10 @@
-/** TODO describe this package. */
+/**
+ * The input and output of the core: each {@link dev.jangada.core.command.Command}, the values that it carries, and its
+ * {@link dev.jangada.core.command.Reply}.
+ *
+ * <p>All types are immutable. Commands are stored in the Raft log, so changing their contents or meaning requires a new
+ * {@link dev.jangada.core.LogFormat}.
+ */
 @NullMarked
 package dev.jangada.core.command;
 

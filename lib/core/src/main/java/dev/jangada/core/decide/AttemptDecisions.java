@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Attempts that are assigned, run, and end without a result. */
+/** Decides the commands that assign, start, fail, time out and release attempts. */
 final class AttemptDecisions {
     private AttemptDecisions() {}
 
@@ -80,7 +80,7 @@ final class AttemptDecisions {
                 : Optional.of(CommandContext.refused(Refusal.NOT_READY, task + " is " + state));
     }
 
-    /** A map or reduce task gets a second live attempt, never a third, and never where its first one runs. */
+    /** Only map and reduce tasks can be speculated. A task has at most two live attempts, on different workers. */
     private static Optional<Reply> checkSpeculation(Job job, Stage stage, Command.AssignAttempt command) {
         TaskId task = command.task();
         if (!job.spec().options().speculation()) {
@@ -163,7 +163,9 @@ final class AttemptDecisions {
         });
     }
 
-    /** A leader's patience is a hint; here is what the job wants. */
+    /**
+     * The leader only reports how long the attempt was idle. The job's own timeout decides whether that is too long.
+     */
     static Reply timeOut(CommandContext context, Command.TimeOutAttempt command) {
         TaskKind kind = command.attempt().task().kind();
         if (!kind.runsUserCode() && context.format() < LogFormat.V8) {
@@ -218,7 +220,7 @@ final class AttemptDecisions {
         });
     }
 
-    /** What {@code then} replies, if the attempt is known and belongs to {@code worker}. */
+    /** Applies {@code then} to the attempt if it exists and belongs to {@code worker}. Otherwise returns a refusal. */
     static Reply withOwnedAttempt(
             CommandContext context, AttemptId id, WorkerRef worker, Function<Attempt, Reply> then) {
         Optional<Job> job = context.state().job(id.task().job());
@@ -237,8 +239,8 @@ final class AttemptDecisions {
         if (!owner.worker().equals(worker.worker())) {
             return CommandContext.refused(Refusal.INVALID, id + " belongs to " + owner + ", not to " + worker);
         }
-        // A worker that was fenced and came back sends again what was never acknowledged. If that had won before, it
-        // must hear so: it would throw away an output that counts.
+        // A worker that returns after being fenced resends its unacknowledged commits. If such a commit was accepted
+        // earlier, it must be accepted again. Otherwise the worker would delete an output that is still in use.
         if (!owner.equals(worker) && attempt.get().state() != AttemptState.COMMITTED) {
             return context.state().trusted(worker).isPresent()
                     ? CommandContext.refused(Refusal.NOT_LIVE, id + " was lost with " + owner)
@@ -247,7 +249,7 @@ final class AttemptDecisions {
         return then.apply(attempt.get());
     }
 
-    /** Does {@code then} and accepts, if the attempt is live. */
+    /** Runs {@code then} and accepts the command if the attempt is live. Otherwise returns a refusal. */
     static Reply ifLive(CommandContext context, Attempt attempt, Runnable then) {
         if (!attempt.isLive()) {
             return notLive(context, attempt);

@@ -12,8 +12,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Checks a result against its task and its job's plan. A worker whose result does not fit is expected to fail the
- * attempt with the sentence that it gets from here.
+ * Checks that an attempt's result matches its task and its job's plan. If it does not, the commit is refused, and the
+ * worker must fail the attempt with the refusal's message.
  */
 final class AttemptResultValidator implements AttemptResult.Visitor<Optional<String>> {
     private static final int NAME_LENGTH = 200;
@@ -28,7 +28,7 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
         this.kind = attempt.task().kind();
     }
 
-    /** What is wrong, if anything is. */
+    /** Returns the first problem, or empty if the result is valid. */
     static Optional<String> validate(Job job, AttemptId attempt, AttemptResult result) {
         Optional<String> problem = result.accept(new AttemptResultValidator(job, attempt));
         return problem.isPresent() ? problem : validate(job, result.counters());
@@ -147,7 +147,10 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
         return kind == TaskKind.PUBLISH || kind == TaskKind.ABORT ? Optional.empty() : wrongKind("nothing");
     }
 
-    /** A part is named by its task, so that no two tasks ever make the same; a suffix such as {@code .gz} may follow. */
+    /**
+     * A part is named after its task, so that two tasks never write the same file. A suffix such as {@code .gz} may
+     * follow.
+     */
     private Optional<String> validate(String prefix, PartMetadata part) {
         String name =
                 String.format(Locale.ROOT, "%s-%05d", prefix, attempt.task().index());

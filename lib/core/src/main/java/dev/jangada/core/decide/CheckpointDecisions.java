@@ -21,18 +21,22 @@ import dev.jangada.core.value.StepsTaken;
 import java.util.Optional;
 
 /**
- * Decides when a job writes a checkpoint, when that counts, and when it counts no more. A checkpoint is written by a step of its
- * own, between two that compute: each of its maps copies one part of a result into the job's staging area.
- * docs/decisions/0064-checkpoints-are-steps.md says why.
+ * Decides when a job writes a checkpoint, when the checkpoint is complete, and when it is lost.
+ *
+ * <p>A checkpoint is written by an extra step between two regular steps. Each map task of that step copies one part of
+ * a result to the job's staging directory. Decision record 64 gives the reasons.
  */
 final class CheckpointDecisions {
 
-    /** How often a task is tried while the storage fails, before the checkpoint that it reads is given up. */
+    /** How often a task tries to read from unreachable storage before the checkpoint is considered lost. */
     private static final int MAX_READ_ATTEMPTS = 3;
 
     private CheckpointDecisions() {}
 
-    /** Whether a job whose step has just ended writes one now. A job without output has no staging area. */
+    /**
+     * Returns whether a checkpoint is due after the step that just ended. A job without output has no staging
+     * directory, so it writes none.
+     */
     static boolean isDue(CommandContext context, Job first) {
         long interval = first.spec().options().checkpointMillis();
         long since = Math.max(first.startedMillis(), first.steps().checkpoints().sinceMillis());
@@ -44,8 +48,9 @@ final class CheckpointDecisions {
     }
 
     /**
-     * After a rollback the interval starts at zero and at least doubles with each checkpoint, up to the configured one.
-     * So a job makes progress however long its interval is, if one step and its copy fit between two losses.
+     * After a rollback, the interval starts at zero and at least doubles with each checkpoint, up to the configured
+     * value. A job therefore makes progress with any interval, as long as one step and its checkpoint fit between two
+     * losses.
      */
     private static long currentInterval(Checkpoints checkpoints, long configured) {
         return checkpoints.rollbackMillis() == 0
@@ -53,7 +58,10 @@ final class CheckpointDecisions {
                 : Math.min(configured, checkpoints.sinceMillis() - checkpoints.rollbackMillis());
     }
 
-    /** Begins the step that writes one after {@code done}. It needs no planner, since the core knows all parts. */
+    /**
+     * Starts the step that writes a checkpoint after {@code done}. It has no PLAN task, because the core already knows
+     * all parts.
+     */
     static void begin(CommandContext context, Job done, Step stepInfo) {
         int copies = 0;
         for (JobId result :
@@ -76,7 +84,7 @@ final class CheckpointDecisions {
         return step.plan().flatMap(PlanSummary::label);
     }
 
-    /** Every copy is committed. */
+    /** Completes the checkpoint after all of its copy tasks have committed. */
     static void complete(CommandContext context, Job step) {
         Step stepInfo = step.steps().step().orElseThrow();
         Job before = context.state()
@@ -97,7 +105,10 @@ final class CheckpointDecisions {
         resumeJob(context, step);
     }
 
-    /** A copy has failed for good. That must not fail a job which would succeed without checkpoints. */
+    /**
+     * Abandons the checkpoint after a copy task has failed permanently. The job continues, because it would succeed
+     * without checkpoints.
+     */
     static void abandon(CommandContext context, Job step, FailureCause failureCause) {
         JobTermination.stopStep(context, step, JobState.FAILING, failureCause);
         JobTermination.finish(context, step);
@@ -106,7 +117,7 @@ final class CheckpointDecisions {
         resumeJob(context, step);
     }
 
-    /** Begins the step that would have begun without a checkpoint. */
+    /** Starts the step that follows the checkpoint. */
     private static void resumeJob(CommandContext context, Job step) {
         Step stepInfo = step.steps().step().orElseThrow();
         context.emit(new Event.JobForgotten(step.id()));
@@ -114,7 +125,7 @@ final class CheckpointDecisions {
                 context, context.state().firstStep(step), stepInfo.from(), stepInfo.reads(), stepInfo.stored());
     }
 
-    /** Whether a report is about a result that the reader's step reads from the checkpoint. */
+    /** Returns whether the report is about a result that the reader's step reads from the checkpoint. */
     static boolean concernsCheckpoint(CommandContext context, Command.ReportOutputLost report) {
         return context.state()
                 .job(report.reader().task().job())
@@ -123,7 +134,10 @@ final class CheckpointDecisions {
                 .isPresent();
     }
 
-    /** A checkpoint of which a part is missing or corrupt is lost as a whole, and the job goes back to its beginning. */
+    /**
+     * Handles an unreadable checkpoint file. One missing or corrupt file invalidates the whole checkpoint, and the job
+     * restarts from its beginning.
+     */
     static Reply unreadable(CommandContext context, Command.ReportOutputLost report) {
         return AttemptDecisions.withOwnedAttempt(
                 context,

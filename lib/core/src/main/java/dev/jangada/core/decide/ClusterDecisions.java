@@ -9,7 +9,10 @@ import dev.jangada.core.event.Event;
 import dev.jangada.core.value.Incarnation;
 import dev.jangada.core.value.TermRecord;
 
-/** Decides what concerns the masters themselves: terms, and what their log means. */
+/**
+ * Decides the commands that concern the whole cluster: terms, log formats, incarnations, journal entries and
+ * revocations.
+ */
 final class ClusterDecisions {
     private static final int LEADER_LENGTH = 100;
 
@@ -30,7 +33,9 @@ final class ClusterDecisions {
         return CommandContext.accepted();
     }
 
-    /** The entry itself must have that format: a master that does not know it ends at this entry, and not at a later one. */
+    /**
+     * The entry itself must be written in the new format, so that a master without support for it stops at this entry.
+     */
     static Reply raiseFormat(CommandContext context, Command.RaiseFormat command) {
         if (command.format() > context.format()) {
             return CommandContext.refused(
@@ -90,7 +95,9 @@ final class ClusterDecisions {
         return CommandContext.accepted();
     }
 
-    /** Masters that don't know a command refuse it as invalid; so must all, until none of those is left. */
+    /**
+     * Older masters refuse an unknown command as invalid. All masters must do the same until the log format is raised.
+     */
     static Reply needsNewerFormat(String what) {
         return CommandContext.refused(Refusal.INVALID, what + " needs a later log format: upgrade all masters first");
     }

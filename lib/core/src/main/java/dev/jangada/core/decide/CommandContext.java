@@ -8,7 +8,7 @@ import dev.jangada.core.state.ClusterState;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One command's turn: the state to look at, and the facts made so far. */
+/** The context in which one command is decided: the state, the log position and the events emitted so far. */
 final class CommandContext {
     private final ClusterState state;
     private final EntryPosition position;
@@ -27,7 +27,7 @@ final class CommandContext {
         return position;
     }
 
-    /** What the log means at this command: a decision that changed with a release asks whether its format holds. */
+    /** Returns the log format of this command. A decision that changed between releases must check it. */
     int format() {
         return position.format();
     }
@@ -36,7 +36,7 @@ final class CommandContext {
         return events;
     }
 
-    /** Makes a fact. It is true at once, so what follows can look at the state after it. */
+    /** Records an event and applies it immediately, so the rest of the decision sees the updated state. */
     void emit(Event event) {
         state.apply(position, event);
         events.add(event);

@@ -23,11 +23,11 @@ import dev.jangada.core.state.Stage;
 import java.util.List;
 import java.util.Optional;
 
-/** Attempts that bring back a result, and the way of a job from stage to stage. */
+/** Decides the commands that deliver results, and advances a job from one stage to the next. */
 final class CommitDecisions {
     private CommitDecisions() {}
 
-    /** A compare-and-set of the task's winner: the first of its live attempts to get here wins. */
+    /** Commits an attempt. If a task has two live attempts, the first commit wins and the other attempt is stopped. */
     static Reply commit(CommandContext context, Command.CommitAttempt command) {
         return AttemptDecisions.withOwnedAttempt(context, command.attempt(), command.worker(), attempt -> {
             if (attempt.state() == AttemptState.COMMITTED) {
@@ -54,7 +54,7 @@ final class CommitDecisions {
         });
     }
 
-    /** Plans have labels and counters since log format 5. */
+    /** Removes the parts of a result that the current log format does not support, and truncates the label. */
     private static AttemptResult normalize(CommandContext context, AttemptResult result) {
         if (result instanceof AttemptResult.Cleaned && context.format() < LogFormat.V8) {
             return new AttemptResult.Done();
@@ -115,8 +115,11 @@ final class CommitDecisions {
     }
 
     /**
-     * Opens the reduce stage when every map is committed, and goes on or publishes when every reduce is. A map whose output
-     * was lost after every reduce had read it is waited for nevertheless: its counters belong to the result.
+     * Unblocks the reduce stage once all maps are committed. Once all reduces are committed too, starts the next step
+     * or publishes.
+     *
+     * <p>A lost map is rerun even if all reduces have already read its output, because the job's counters must include
+     * it.
      */
     private static void afterTask(CommandContext context, Job job) {
         if (!job.isCommitted(TaskKind.MAP)) {
@@ -139,7 +142,10 @@ final class CommitDecisions {
         }
     }
 
-    /** The first step publishes for all: the last one succeeds at once, for it has no PUBLISH task. */
+    /**
+     * The first step publishes the output of the whole job. A later last step has no PUBLISH task and succeeds
+     * immediately.
+     */
     private static void publish(CommandContext context, Job job) {
         context.emit(new Event.JobStateChanged(job.id(), JobState.PUBLISHING, Optional.empty()));
         if (job.isCommitted(TaskKind.PUBLISH)) {
@@ -204,7 +210,7 @@ final class CommitDecisions {
         return CommandContext.accepted();
     }
 
-    /** Masters before format 7 don't see them. No attempt has run for longer than it exists. */
+    /** Drops the statistics before log format 7, and limits the run time to the time since the assignment. */
     private static AttemptStatistics normalize(CommandContext context, Attempt attempt, AttemptStatistics reported) {
         if (context.format() < LogFormat.V7) {
             return AttemptStatistics.NONE;

@@ -10,28 +10,31 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The core of a master: commands in, decisions out. The same commands with the same stamps give the same decisions and
- * the same state everywhere. Not safe for use by several threads: its owner is the thread that applies the log.
+ * The entry point of the replicated state machine. It applies commands to the cluster state and returns decisions.
+ *
+ * <p>The same commands at the same positions give the same decisions and the same state on every replica. Not
+ * thread-safe: only the thread that applies the log may use it.
  */
 public final class Coordinator {
     private final ClusterState state;
 
-    /** Works on {@code state}, and is its only writer from now on. */
+    /** Creates a coordinator that becomes the only writer of {@code state}. */
     public Coordinator(ClusterState state) {
         this.state = state;
     }
 
-    /** The state after the last command. */
+    /** Returns the state after the last command. */
     public ClusterState state() {
         return state;
     }
 
     /**
-     * Decides {@code command} and makes its events part of the state. Time never goes back: a stamp older than the last
-     * event counts as the time of that event. Nor does the format: entries that were on their way when it was raised count
-     * as later ones.
+     * Decides {@code command} and applies the resulting events to the state.
      *
-     * @throws InvariantViolation if the core is broken; the state is not to be used any more
+     * <p>Time and log format never decrease. An entry with an older timestamp gets the time of the last event. An entry
+     * that was in flight while the format was raised gets the new format.
+     *
+     * @throws InvariantViolation if the state is inconsistent; it must not be used afterwards
      */
     public Decision apply(EntryPosition position, Command command) {
         long time = Math.max(state.timeMillis(), position.timeMillis());
@@ -46,10 +49,10 @@ public final class Coordinator {
     }
 
     /**
-     * Refuses a batch that was proposed in another term than the one in which it was committed: its proposer did not lead
-     * any more, and decided on what it did not know to be old.
+     * Refuses a batch that was committed in a later term than it was proposed in. Its proposer had lost the leadership
+     * and may have acted on stale state.
      *
-     * @return a refusal for each command
+     * @return one refusal for each command
      */
     public List<Reply> refuseStale(EntryPosition position, long proposedTerm, List<Command> commands) {
         Reply refusal = CommandContext.refused(
@@ -63,7 +66,7 @@ public final class Coordinator {
         return replies;
     }
 
-    /** One place where each kind of command finds who decides it. */
+    /** Routes each command type to the class that decides it. */
     private record Dispatch(CommandContext context) implements Command.Visitor<Reply> {
         @Override
         public Reply submitJob(Command.SubmitJob command) {

@@ -5,10 +5,10 @@ import dev.jangada.core.event.Event;
 import java.util.List;
 
 /**
- * Holds the result of a command.
+ * The result of applying a command.
  *
- * @param events the facts that it made, in order; they are part of the state already. None if it was refused
- * @param reply for whoever gave the command
+ * @param events the events in the order in which they were applied; empty if the command was refused
+ * @param reply the response for the command's sender
  */
 public record Decision(List<Event> events, Reply reply) {
     public Decision {

@@ -29,13 +29,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Attributes a failed read of a map output to its reader or its holder. Missing and corrupt outputs are lost at once. A
- * holder that could not be reached keeps its outputs until a second worker misses it too, or nobody else could try;
- * then all that it holds of the job is lost. A reader that alone misses several holders is itself at fault. No
- * second worker is needed if the leader knows that the holder is cut off.
+ * Decides whether a failed fetch is the fault of the reader or of the worker that holds the output.
+ *
+ * <p>A missing or corrupt output is lost immediately. An unreachable holder keeps its outputs until a second worker
+ * also fails to reach it, or until no other worker is left to try. It then loses all of its outputs for the job. No
+ * second report is needed if the leader knows that the link is down.
+ *
+ * <p>A reader is blamed instead if it is the only worker that cannot reach several holders.
  */
 final class FetchFailureDecisions {
-    /** Holders that a reader must miss alone to be at fault. */
+    /** A reader is blamed once it is the only worker that cannot reach this many holders. */
     private static final int MIN_HOLDERS_TO_BLAME_READER = 2;
 
     private FetchFailureDecisions() {}
@@ -64,7 +67,7 @@ final class FetchFailureDecisions {
                         : AttemptDecisions.notLive(context, attempt));
     }
 
-    /** Whether {@code part} is of a result that the reader's step may read, in whatever task it does. */
+    /** Returns whether {@code part} belongs to the result of an earlier step that the reader's step may read. */
     private static boolean mayReadResult(CommandContext context, TaskId reader, TaskId part) {
         return context.state()
                 .job(reader.job())
@@ -108,7 +111,7 @@ final class FetchFailureDecisions {
         return CommandContext.accepted();
     }
 
-    /** {@code job} is the step whose output could not be read: that of the reader, or one before. */
+    /** {@code job} is the step that produced the output: the reader's own step or an earlier one. */
     private static void unreachable(CommandContext context, Job job, Attempt reader, WorkerRef holder, String why) {
         Job step = context.state().job(reader.id().task().job()).orElseThrow();
         context.emit(new Event.HolderUnreachable(step.id(), reader.worker(), holder));
@@ -133,7 +136,7 @@ final class FetchFailureDecisions {
         }
     }
 
-    /** The workers that missed the holder, without those that are themselves at fault. */
+    /** Returns the workers that could not reach the holder, except those that are blamed themselves. */
     private static List<WorkerRef> reporters(Job job, WorkerRef holder) {
         List<WorkerRef> reporters = new ArrayList<>();
         for (FetchFailure failure : job.fetchFailures()) {
@@ -145,7 +148,7 @@ final class FetchFailureDecisions {
         return reporters;
     }
 
-    /** The holders that this reader missed and no other. */
+    /** Returns the holders that only this reader has failed to reach. */
     private static Set<WorkerRef> unreachableOnlyFrom(Job job, WorkerRef reader) {
         Set<WorkerRef> missed = new LinkedHashSet<>();
         for (FetchFailure failure : job.fetchFailures()) {
@@ -161,7 +164,7 @@ final class FetchFailureDecisions {
         return missed;
     }
 
-    /** Whether a worker that takes tasks has not failed the reader's task yet. */
+    /** Returns whether there is another active worker on which the reader's task has not failed yet. */
     private static boolean canRetryElsewhere(CommandContext context, Attempt reader) {
         for (Worker worker : context.state().workers()) {
             if (worker.state() == WorkerState.ACTIVE
@@ -179,7 +182,7 @@ final class FetchFailureDecisions {
                         && attempt.worker().worker().equals(worker));
     }
 
-    /** The failure as it counts: that of a reader which reaches nobody is its worker's, not the holders'. */
+    /** Turns a fetch failure into an environment failure if the reader itself is to blame. */
     static Failure reclassify(CommandContext context, Attempt reader, Failure failure) {
         if (failure.kind() != Failure.Kind.FETCH) {
             return failure;

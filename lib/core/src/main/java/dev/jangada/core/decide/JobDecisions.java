@@ -16,14 +16,14 @@ import dev.jangada.core.value.SpecHash;
 import dev.jangada.core.value.StateBytes;
 import java.util.Optional;
 
-/** Decides the commands of clients on jobs, and drops old jobs. */
+/** Decides the commands that submit, cancel, expire and forget jobs. */
 final class JobDecisions {
     private JobDecisions() {}
 
     static Reply submit(CommandContext context, Command.SubmitJob command) {
         ClusterState state = context.state();
-        // Before format 6 some masters don't see the interval; and a submit may be repeated after the format was
-        // raised.
+        // Masters before format 6 do not see the checkpoint interval. A submission may also be retried after the format
+        // was raised, so both forms of the spec must match.
         JobSpec reported = command.spec().with(command.spec().origin().inFormat(context.format()));
         JobSpec asBefore = reported.with(reported.options().withCheckpointMillis(JobSpec.Options.CHECKPOINT_MILLIS));
         JobSpec spec = context.format() >= LogFormat.V6 ? reported : asBefore;

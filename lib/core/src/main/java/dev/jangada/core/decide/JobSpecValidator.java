@@ -6,7 +6,7 @@ import dev.jangada.core.command.JobSpec;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Checks the bounds of a submitted job. Says what is wrong first of all, in a sentence. */
+/** Checks a submitted job against the size and range limits. */
 final class JobSpecValidator {
     private static final int TOKEN_LENGTH = 200;
     private static final int NAME_LENGTH = 200;
@@ -28,7 +28,7 @@ final class JobSpecValidator {
 
     private JobSpecValidator() {}
 
-    /** What is wrong, if anything is. */
+    /** Returns the first problem, or empty if the submission is valid. */
     static Optional<String> wrong(String token, JobSpec spec) {
         JobSpecValidator check = new JobSpecValidator();
         check.checkLength("the token", token, 1, TOKEN_LENGTH);
@@ -89,7 +89,7 @@ final class JobSpecValidator {
                     Limits.JOB_TIME_MILLIS);
         }
         checkRange("the deadline in ms", options.deadlineMillis(), 0, Limits.JOB_TIME_MILLIS);
-        long interval = options.checkpointMillis(); // unsigned, as the client has sent it
+        long interval = options.checkpointMillis(); // The client sends it as an unsigned number.
         require(
                 interval >= 0 && interval <= Limits.JOB_TIME_MILLIS,
                 "the checkpoint interval in ms is " + Long.toUnsignedString(interval) + ": it must be 0 to "

@@ -18,14 +18,15 @@ import dev.jangada.core.state.Task;
 import dev.jangada.core.value.FailureCause;
 import java.util.Optional;
 
-/** Decides the consequences of an attempt that ended without a result, and takes down a job that can't succeed. */
+/** Retries or fails a task after an unsuccessful attempt, and stops and cleans up jobs that cannot succeed. */
 final class JobTermination {
     private JobTermination() {}
 
     /**
-     * An attempt of a job that goes on has ended without a result: the task is tried again, or its job fails. While
-     * another attempt of the task lives, nothing follows: that one may still bring the result, even if the budget is
-     * spent, for a backup must not make a job fail that would succeed without it.
+     * Requeues the task of an unsuccessful attempt, or fails its job if a budget is exhausted.
+     *
+     * <p>Does nothing while the task has another live attempt, even if the budget is exhausted. That attempt may still
+     * succeed, and speculation must not fail a job that would succeed without it.
      */
     static void retryOrFail(CommandContext context, Attempt ended, RetryReason why, String reason) {
         if (ended.task().hasLiveAttempt()) {
@@ -46,7 +47,7 @@ final class JobTermination {
         return waitsForMaps ? TaskState.BLOCKED : TaskState.READY;
     }
 
-    /** A failed attempt: like {@link #retryOrFail}, but for failures that no other attempt can mend. */
+    /** Handles a failed attempt in the same way, except that a permanent failure fails the job immediately. */
     static void retryOrFail(CommandContext context, Attempt failed, Failure failure) {
         TaskId task = failed.id().task();
         Job job = context.state().job(task.job()).orElseThrow();
@@ -94,9 +95,8 @@ final class JobTermination {
     }
 
     /**
-     * Takes a job down: stops all that runs, and has a worker remove what it left, if it may have left anything. Without
-     * workers the job waits for one, as any other does. A job of several steps is taken down as a whole, and its first step
-     * cleans up.
+     * Stops all steps and attempts of a job. If the job may have staged files, its first step queues an ABORT task to
+     * remove them. Like any task, that one waits until a worker is available.
      */
     static void stop(CommandContext context, Job step, JobState to, FailureCause failureCause) {
         Job job = context.state().firstStep(step);
@@ -110,7 +110,7 @@ final class JobTermination {
         }
     }
 
-    /** Stops all that runs for one step, or for a job that has one. */
+    /** Stops the attempts and drops the unfinished tasks of one step. */
     static void stopStep(CommandContext context, Job job, JobState to, FailureCause failureCause) {
         context.emit(new Event.JobStateChanged(job.id(), to, Optional.of(failureCause)));
         for (Stage stage : job.stages()) {
@@ -133,7 +133,7 @@ final class JobTermination {
         }
     }
 
-    /** Ends a job that is being stopped without waiting for its cleanup. */
+    /** Ends a stopping job without waiting for its cleanup. */
     static void skipCleanup(CommandContext context, Job job, String why) {
         stopLive(context, job.stage(TaskKind.ABORT).orElseThrow());
         context.emit(new Event.TasksDropped(job.id()));
@@ -141,7 +141,10 @@ final class JobTermination {
         finishUnchecked(context, job);
     }
 
-    /** The ABORT task is committed. If it found the output published, the job was stopped too late, and has succeeded. */
+    /**
+     * Ends a job whose ABORT task has committed. If the cleanup found the output published, the job was stopped too
+     * late and succeeds.
+     */
     static void cleanedUp(CommandContext context, Job job, AttemptResult result) {
         if (!(result instanceof AttemptResult.Cleaned cleaned)) {
             finishUnchecked(context, job);
@@ -152,7 +155,10 @@ final class JobTermination {
         }
     }
 
-    /** Ends a job whose output no worker has checked. If that may be published, the job fails and says so. */
+    /**
+     * Ends a job whose output was not checked by a cleanup. If the output may be published, the job fails with a
+     * warning.
+     */
     private static void finishUnchecked(CommandContext context, Job job) {
         if (context.format() >= LogFormat.V8 && PublicationStatus.wasAttempted(job)) {
             context.emit(new Event.JobStateChanged(
@@ -162,7 +168,7 @@ final class JobTermination {
         }
     }
 
-    /** A job that was taken down has ended. */
+    /** Moves a stopping job to CANCELLED or FAILED. */
     static void finish(CommandContext context, Job job) {
         JobState end = job.state() == JobState.CANCELLING ? JobState.CANCELLED : JobState.FAILED;
         context.emit(new Event.JobStateChanged(job.id(), end, Optional.empty()));

@@ -21,16 +21,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Decides the consequences of a lost worker or map output. */
+/** Decides the consequences of losing a worker, a map output or a part of a step's result. */
 final class LossDecisions {
     private LossDecisions() {}
 
-    /** Voids the worker's epoch: its live attempts are lost, and all its outputs that are still needed, together. */
+    /** Invalidates the worker's epoch. Its live attempts and all of its needed outputs are lost in one decision. */
     static void fence(CommandContext context, Worker worker, String reason) {
         fence(context, worker, reason, List.of());
     }
 
-    /** The same, with what its attempts printed last. */
+    /** Fences a worker and records the log tails of its attempts. */
     static void fence(CommandContext context, Worker worker, String reason, List<LogTail> logs) {
         Map<AttemptId, String> tails = new LinkedHashMap<>();
         for (LogTail log : logs) {
@@ -40,7 +40,7 @@ final class LossDecisions {
         context.emit(new Event.WorkerFenced(ref, reason));
         String cause = "worker " + ref + " was fenced: " + reason;
         for (Attempt attempt : worker.liveById()) {
-            // It may have been stopped since: by the end of its job, which one before it brought about.
+            // The loss of an earlier attempt in this loop may have failed the job and stopped this attempt.
             if (attempt.isLive()) {
                 String tail = tails.getOrDefault(attempt.id(), "");
                 context.emit(new Event.AttemptLost(attempt.id(), cause, tail));
@@ -69,7 +69,7 @@ final class LossDecisions {
         return maps;
     }
 
-    /** The committed outputs of {@code maps}, all on {@code holder}, are gone, and a reduce may still need them. */
+    /** Handles the loss of the committed outputs of {@code maps}, which were on {@code holder} and are still needed. */
     static void outputsLost(CommandContext context, Job job, WorkerRef holder, List<Integer> maps, String cause) {
         context.emit(new Event.MapOutputsLost(job.id(), holder, maps, cause));
         Stage reduces = job.stage(TaskKind.REDUCE).orElseThrow();
@@ -93,7 +93,10 @@ final class LossDecisions {
         }
     }
 
-    /** The next output may differ from the one that is lost: what was made of that one must not be mixed with it. */
+    /**
+     * Restarts all running and committed reduces. A nondeterministic map may produce different output when it is rerun,
+     * and data from two runs must not be mixed.
+     */
     private static void resetReduces(CommandContext context, Stage reduces) {
         for (int i = 0; i < reduces.size(); i++) {
             TaskState state = reduces.state(i);

@@ -10,16 +10,21 @@ import dev.jangada.core.value.RetryRestrictions;
 import dev.jangada.core.value.StepsTaken;
 
 /**
- * Leaves out records that user code can't take, if the job allows it: "Skipping Bad Records" of Dean and Ghemawat,
- * MapReduce (OSDI 2004), section 4.6. When a task has failed twice in a row at one record, its next attempts are told to
- * skip it, and those failures count no more.
+ * Skips records on which user code keeps failing, if the job allows it. See "Skipping Bad Records" in Dean and
+ * Ghemawat, MapReduce (OSDI 2004), section 4.6.
+ *
+ * <p>After a task has failed twice in a row on the same record, its later attempts skip that record. Those two failures
+ * no longer count against the budget.
  */
 final class RecordSkipping {
     private static final int FAILURES_TO_SKIP = 2;
 
     private RecordSkipping() {}
 
-    /** What the failure, which has been emitted, means for the task: itself, or that too many records would be skipped. */
+    /**
+     * Skips the record if the failure, which is already applied, calls for it. Returns {@code failure}, or a permanent
+     * failure if the job may not skip any more records.
+     */
     static Failure afterFailure(CommandContext context, Attempt failed, Failure failure) {
         RetryRestrictions restrictions = failed.task().restrictions();
         if (failure.record().isEmpty() || restrictions.consecutiveFailures() < FAILURES_TO_SKIP) {

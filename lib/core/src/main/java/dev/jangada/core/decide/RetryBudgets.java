@@ -8,14 +8,14 @@ import dev.jangada.core.state.Task;
 import dev.jangada.core.value.FailureCause;
 import java.util.Optional;
 
-/** Bounds the number of failures of a task before its job fails. */
+/** Computes how often a task may fail or be lost before its job fails. */
 final class RetryBudgets {
-    /** A finished job is worth more patience than its options say: all that is left is to make it visible. */
+    /** Publishing gets more retries than the job's options allow, because all of the job's work is already done. */
     private static final int PUBLISH_FAILURES = 20;
 
     private static final int PUBLISH_LOSSES = 100;
 
-    /** A record is skipped after two failures at it, so a job that skips records survives two. */
+    /** A record is skipped after two failures, so a job that skips records must survive two. */
     private static final int MIN_FAILURES_WHEN_SKIPPING = 3;
 
     private RetryBudgets() {}
@@ -33,7 +33,7 @@ final class RetryBudgets {
         return kind == TaskKind.PUBLISH ? Math.max(given, PUBLISH_LOSSES) : given;
     }
 
-    /** The verdict if a budget of the task is spent by {@code last}, its last attempt. */
+    /** Returns the job's failure cause if the attempt {@code last} has exhausted one of its task's budgets. */
     static Optional<FailureCause> checkExhausted(Job job, TaskKind kind, Attempt last, String why) {
         Task task = last.task();
         // A publisher that hangs holds a slot for the whole timeout, so it does not get the larger budget.

@@ -9,11 +9,14 @@ import dev.jangada.core.state.Job;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Refuses what would make the state larger than the masters can hold: then each of them would end, and not start again. */
+/**
+ * Enforces the limits on the size of the replicated state, in total and per submitter. A state that exceeds the heap
+ * would crash every master, and again on each restart.
+ */
 final class StateQuota {
     private StateQuota() {}
 
-    /** The refusal if {@code bytes} more are too many; {@code who} begins the sentence. */
+    /** Returns a refusal if {@code bytes} more would exceed a limit. The message starts with {@code who}. */
     static Optional<Reply> checkBytes(CommandContext context, JobSpec spec, String who, long bytes) {
         if (context.format() < LogFormat.V3) {
             return Optional.empty();
@@ -40,7 +43,7 @@ final class StateQuota {
                         + " or put what is large into files"));
     }
 
-    /** The refusal if the submitter of {@code spec} may have no other live job. */
+    /** Returns a refusal if the submitter of {@code spec} already has the maximum number of live jobs. */
     static Optional<Reply> checkLiveJobs(CommandContext context, JobSpec spec) {
         long live = liveOfSubmitter(context, spec)
                 .filter(job -> !job.steps().isLaterStep())

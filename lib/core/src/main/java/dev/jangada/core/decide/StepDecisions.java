@@ -26,13 +26,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides how a job goes from one step to the next, and back. Each step begins in the decision that ends the
- * one before: there is no moment at which a leader or a client would have to do something.
+ * Decides how a job advances to its next step, and how it rolls back.
+ *
+ * <p>Each step starts in the decision that ends the previous one, so neither the leader nor the client has to act
+ * between steps.
  */
 final class StepDecisions {
     private StepDecisions() {}
 
-    /** Why a plan does not fit the steps of its job; empty if it does. */
+    /** Returns a refusal if the plan is inconsistent with the job's other steps or exceeds a limit. */
     static Optional<Reply> checkPlan(CommandContext context, Job job, AttemptResult.Planned planned) {
         Job first = context.state().firstStep(job);
         boolean publishes = first.plan().orElse(planned.plan()).publishes();
@@ -83,7 +85,7 @@ final class StepDecisions {
                 : refused(Refusal.LIMIT, "a job has at most " + Limits.STEPS_PER_JOB + " steps");
     }
 
-    /** All that a step may read, wherever it lies; oldest first. */
+    /** Returns all results that a step may read, from the checkpoint or from workers, oldest first. */
     static List<Checkpoint.Result> results(CommandContext context, Job step) {
         Checkpoints checkpoints = context.state().firstStep(step).steps().checkpoints();
         List<Checkpoint.Result> results = new ArrayList<>(checkpoints.resultsOf(stored(step)));
@@ -91,7 +93,7 @@ final class StepDecisions {
         return results;
     }
 
-    /** How many parts a result has that lies with workers. */
+    /** Returns the number of parts of a result that is stored on workers. */
     static int parts(CommandContext context, JobId result) {
         Job step = context.state().job(result).orElseThrow();
         return step.stage(StepResult.producerKind(step)).orElseThrow().size();
@@ -101,17 +103,17 @@ final class StepDecisions {
         return Optional.of(CommandContext.refused(code, message));
     }
 
-    /** The steps whose results a step may read from the checkpoint. */
+    /** Returns the steps whose results {@code step} may read from the checkpoint. */
     static List<JobId> stored(Job step) {
         return step.steps().step().map(Step::stored).orElse(List.of());
     }
 
-    /** The steps whose results a step may read from workers. */
+    /** Returns the steps whose results {@code step} may read from workers. */
     private static List<JobId> reads(Job step) {
         return step.steps().step().map(Step::reads).orElse(List.of());
     }
 
-    /** Every task of {@code done} is committed, and {@code next} follows. */
+    /** Ends the step {@code done}, whose tasks are all committed, and starts a checkpoint or the next step. */
     static void advance(CommandContext context, Job done, NextStep next) {
         context.emit(new Event.JobStateChanged(done.id(), JobState.STEPPING, Optional.empty()));
         List<JobId> kept = new ArrayList<>();
@@ -134,7 +136,7 @@ final class StepDecisions {
         }
     }
 
-    /** Begins a step that computes. */
+    /** Starts a regular step. */
     static void begin(CommandContext context, Job first, Blob from, List<JobId> reads, List<JobId> stored) {
         int number = last(first) + 1;
         context.emit(new Event.StepBegan(new Step(first.id(), number, from, reads, stored, false)));
@@ -144,14 +146,14 @@ final class StepDecisions {
         return first.steps().taken().map(StepsTaken::last).orElse(1);
     }
 
-    /** Nobody needs any more what {@code step} was given to read. */
+    /** Releases the results that {@code step} was allowed to read. */
     static void releaseReads(CommandContext context, Job step) {
         for (JobId result : reads(step)) {
             context.emit(new Event.ResultReleased(result));
         }
     }
 
-    /** Stops the live step of {@code first}, if there is one. Later steps leave nothing that would have to be cleaned up. */
+    /** Stops the job's running later step, if there is one. Later steps need no cleanup. */
     static void stopLive(CommandContext context, Job first, JobState to, FailureCause failureCause) {
         Optional<Job> live =
                 context.state().lastStep(first).filter(step -> step.state().isWorking());
@@ -163,10 +165,10 @@ final class StepDecisions {
     }
 
     /**
-     * A result is lost that the live step may read. What made the result is gone, too, so the job goes back to its
-     * checkpoint, or to its beginning if it has none. All steps since then are undone.
+     * Rolls the job back after the loss of a result that its running step may read. The inputs of that result have been
+     * released, so the job returns to its checkpoint, or to its beginning if it has none.
      *
-     * @param lost one of the attempts that made it; of a checkpoint, the one that could not read it
+     * @param lost an attempt that produced the result or, for a checkpoint, the attempt that could not read it
      */
     static void rollBack(CommandContext context, Attempt lost, String cause) {
         Job first = context.state()
@@ -191,8 +193,9 @@ final class StepDecisions {
     }
 
     /**
-     * How many rollbacks count against the loss budget. A checkpoint is progress, so those before it do not count. All
-     * count again when the checkpoint is lost; otherwise storage that damages every checkpoint would keep the job alive.
+     * Returns how many rollbacks count against the loss budget. A checkpoint is progress, so earlier rollbacks do not
+     * count. All count again if the checkpoint is lost. Otherwise storage that corrupts every checkpoint would keep the
+     * job running forever.
      */
     private static int rollbacksCharged(CommandContext context, Job first) {
         Checkpoints checkpoints = first.steps().checkpoints();

@@ -20,7 +20,10 @@ import java.util.List;
 final class StepLosses {
     private StepLosses() {}
 
-    /** What {@code holder} keeps for later steps of {@code job} is gone; nothing follows if there are none. */
+    /**
+     * Handles the loss of the result parts that {@code holder} stores for later steps. If the step {@code job} is still
+     * running, the reduces that produced them are rerun. If a later step already reads them, the job rolls back.
+     */
     static void resultsLost(CommandContext context, Job job, WorkerRef holder, String cause) {
         boolean isLeaving =
                 job.state() == JobState.RUNNING && job.steps().next().isPresent();
@@ -36,7 +39,7 @@ final class StepLosses {
             StepDecisions.rollBack(context, lost.get(0), cause);
         } else if (StepResult.producerKind(job) == TaskKind.REDUCE) {
             rerunReduces(context, job, lost, cause);
-        } // else its maps have made it, and run again as those of any job
+        } // Otherwise maps produced the result, and they are rerun like any lost map.
     }
 
     private static void rerunReduces(CommandContext context, Job job, List<Attempt> lost, String cause) {

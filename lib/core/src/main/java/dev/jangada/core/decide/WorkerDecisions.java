@@ -16,7 +16,7 @@ import dev.jangada.core.state.Worker;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** Workers that come, are drained, are fenced and go. */
+/** Decides the commands that register, drain, resume, fence, retire and forget workers. */
 final class WorkerDecisions {
     private static final int INCARNATION_LENGTH = 100;
     private static final int TEXT_LENGTH = 300;
@@ -61,7 +61,7 @@ final class WorkerDecisions {
         return enroll(context, new WorkerRef(command.worker(), above + 1), command);
     }
 
-    /** The id may be that of a forgotten worker, so its epoch starts above all that were forgotten. */
+    /** The id may have belonged to a forgotten worker, so the epoch starts above all forgotten epochs. */
     private static Reply registerNew(CommandContext context, Command.RegisterWorker command) {
         ClusterState state = context.state();
         if (state.workers().size() >= Limits.WORKERS) {
@@ -79,7 +79,7 @@ final class WorkerDecisions {
         return enroll(context, new WorkerRef(command.worker(), floor + 1), command);
     }
 
-    /** The worker that left first. Drained workers come last, because their processes may still run. */
+    /** Returns the worker that left first. Drained workers come last, because their processes may still be running. */
     private static Optional<Worker> firstToForget(ClusterState state) {
         return state.workers().stream()
                 .filter(worker -> !worker.isTrusted())
@@ -124,7 +124,9 @@ final class WorkerDecisions {
         };
     }
 
-    /** The epoch of a drained worker was never void, and holds nothing: it can go on. That of a fenced one can't. */
+    /**
+     * A drained worker can continue in its epoch, which is still valid and holds no outputs. A fenced worker cannot.
+     */
     static Reply resume(CommandContext context, Command.ResumeWorker command) {
         if (context.format() < LogFormat.V7) {
             return ClusterDecisions.needsNewerFormat("resuming a worker");

@@ -1,11 +1,9 @@
 /**
- * Decides commands: whether they may be done, and which facts follow. Reads the state and changes it by events only.
+ * Decides whether a command is allowed and which events it causes. {@link dev.jangada.core.decide.Coordinator} is the
+ * entry point and routes each command to the class for its subject.
  *
- * <p>One class a subject: {@link dev.jangada.core.decide.JobDecisions jobs}, {@link
- * dev.jangada.core.decide.WorkerDecisions workers}, {@link dev.jangada.core.decide.AttemptDecisions
- * attempts} and {@link dev.jangada.core.decide.CommitDecisions their commits}, with what follows for others in
- * {@link dev.jangada.core.decide.LossDecisions} and {@link dev.jangada.core.decide.JobTermination}. What does not belong
- * here: choosing what should be done (package {@code policy}).
+ * <p>Code in this package reads the state and changes it only by emitting events. Choosing which commands to propose
+ * belongs in {@code policy}.
  */
 @NullMarked
 package dev.jangada.core.decide;

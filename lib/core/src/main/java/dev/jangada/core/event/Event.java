@@ -26,12 +26,15 @@ import dev.jangada.core.value.Step;
 import java.util.List;
 import java.util.Optional;
 
-/** A fact: what {@link ClusterState#apply} makes of the state. Facts can't be refused. */
+/**
+ * A change to the cluster state. Deciding a command produces events, and applying them is the only way to change the
+ * state. Unlike a command, an event cannot be refused.
+ */
 public sealed interface Event {
-    /** Calls the method of {@code visitor} for this kind of event. */
+    /** Calls the visitor method for this event type. */
     void accept(Visitor visitor);
 
-    /** A leader is ready. */
+    /** A new leader is ready. */
     record TermBegan(String leader, long outageMillis) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -39,7 +42,7 @@ public sealed interface Event {
         }
     }
 
-    /** The log means something else from now on. */
+    /** The log format was raised. */
     record FormatRaised(int format) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -47,7 +50,7 @@ public sealed interface Event {
         }
     }
 
-    /** Jobs that are submitted from now on belong to this {@link Incarnation}. */
+    /** A new {@link Incarnation} began. Jobs submitted from now on belong to it. */
     record IncarnationBegan(String name) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -55,7 +58,7 @@ public sealed interface Event {
         }
     }
 
-    /** A job exists, with a PLAN task that is ready. */
+    /** A job was created, with a ready PLAN task. */
     record JobSubmitted(JobId job, String token, JobSpec spec) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -64,9 +67,9 @@ public sealed interface Event {
     }
 
     /**
-     * A job is in another state.
+     * A job changed its state.
      *
-     * @param failureCause why, if it fails or is cancelled from now on
+     * @param failureCause the cause, if the job starts to fail or is being cancelled
      */
     record JobStateChanged(JobId job, JobState to, Optional<FailureCause> failureCause) implements Event {
         @Override
@@ -75,7 +78,7 @@ public sealed interface Event {
         }
     }
 
-    /** A job that had ended is dropped. */
+    /** A finished job was removed from the state. */
     record JobForgotten(JobId job) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -83,7 +86,7 @@ public sealed interface Event {
         }
     }
 
-    /** A PLAN attempt found splits. */
+    /** A PLAN attempt added splits to its job. */
     record SplitsAdded(AttemptId attempt, int firstIndex, List<Blob> splits) implements Event {
         public SplitsAdded {
             splits = List.copyOf(splits);
@@ -96,9 +99,9 @@ public sealed interface Event {
     }
 
     /**
-     * A job has map, reduce and publish tasks: maps ready, the others blocked.
+     * A job's map, reduce and publish tasks were created. The maps are ready and the others are blocked.
      *
-     * @param next where it goes on after these, if it does
+     * @param next the step that follows, if any
      */
     record JobPlanned(JobId job, PlanSummary plan, Optional<NextStep> next) implements Event {
         @Override
@@ -107,7 +110,7 @@ public sealed interface Event {
         }
     }
 
-    /** Every blocked task of a stage is ready. */
+    /** All blocked tasks of a stage became ready. */
     record StageReady(JobId job, TaskKind stage) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -115,7 +118,7 @@ public sealed interface Event {
         }
     }
 
-    /** Every ready task of a stage is blocked. */
+    /** All ready tasks of a stage became blocked. */
     record StageBlocked(JobId job, TaskKind stage) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -123,7 +126,7 @@ public sealed interface Event {
         }
     }
 
-    /** Every task of a job that is not committed or failed is dropped. */
+    /** All tasks of a job that are neither committed nor failed were dropped. */
     record TasksDropped(JobId job) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -131,7 +134,7 @@ public sealed interface Event {
         }
     }
 
-    /** A job has an ABORT task, and it is ready. */
+    /** A ready ABORT task was added to a job. */
     record CleanupQueued(JobId job) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -139,7 +142,10 @@ public sealed interface Event {
         }
     }
 
-    /** Records that the files at a job's output are not removed, because its ABORT task has failed for good. */
+    /**
+     * A job's staged files will not be removed, because its ABORT task failed permanently or the job was ended by
+     * force.
+     */
     record CleanupSkipped(JobId job, String reason) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -148,9 +154,9 @@ public sealed interface Event {
     }
 
     /**
-     * A task runs: a worker is to try it.
+     * A new attempt was assigned to a worker.
      *
-     * @param isSpeculative whether another attempt of the task is live already
+     * @param isSpeculative whether the task already has a live attempt
      */
     record AttemptAssigned(AttemptId attempt, WorkerRef worker, String reason, boolean isSpeculative) implements Event {
         @Override
@@ -159,7 +165,7 @@ public sealed interface Event {
         }
     }
 
-    /** A worker runs an attempt. */
+    /** An attempt started running. */
     record AttemptStarted(AttemptId attempt) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -167,7 +173,7 @@ public sealed interface Event {
         }
     }
 
-    /** An attempt won its task. */
+    /** An attempt committed its task. */
     record AttemptCommitted(AttemptId attempt, AttemptResult result, AttemptStatistics statistics) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -175,7 +181,7 @@ public sealed interface Event {
         }
     }
 
-    /** An attempt failed; it spends the failure budget, or the loss budget for a failed fetch. */
+    /** An attempt failed. A fetch failure counts against the loss budget, any other against the failure budget. */
     record AttemptFailed(AttemptId attempt, Failure failure) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -183,7 +189,7 @@ public sealed interface Event {
         }
     }
 
-    /** An attempt died with its worker; it spends the loss budget. */
+    /** An attempt was lost with its worker. It counts against the loss budget. */
     record AttemptLost(AttemptId attempt, String reason, String logTail) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -191,7 +197,7 @@ public sealed interface Event {
         }
     }
 
-    /** An attempt is not wanted any more. */
+    /** An attempt was stopped or released. */
     record AttemptStopped(AttemptId attempt, StopCause cause, String reason) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -199,7 +205,7 @@ public sealed interface Event {
         }
     }
 
-    /** A task without a live attempt waits for another one, READY or BLOCKED. */
+    /** A task without a live attempt became READY or BLOCKED, to be run again. */
     record TaskRequeued(TaskId task, TaskState to, RetryReason reason) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -207,7 +213,7 @@ public sealed interface Event {
         }
     }
 
-    /** A task has spent its budget. */
+    /** A task exhausted a budget or failed permanently. */
     record TaskFailed(TaskId task) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -215,7 +221,7 @@ public sealed interface Event {
         }
     }
 
-    /** Committed map outputs are gone, and their tasks are ready again; it spends their loss budget. */
+    /** Committed map outputs were lost. Their tasks become ready, and the loss counts against their loss budgets. */
     record MapOutputsLost(JobId job, WorkerRef holder, List<Integer> maps, String cause) implements Event {
         public MapOutputsLost {
             maps = List.copyOf(maps);
@@ -227,7 +233,10 @@ public sealed interface Event {
         }
     }
 
-    /** Committed reduces have lost what they left to the next step, and are ready again; it spends their loss budget. */
+    /**
+     * Committed reduce outputs for the next step were lost. Their tasks become ready, and the loss counts against their
+     * loss budgets.
+     */
     record ReduceOutputsLost(JobId job, WorkerRef holder, List<Integer> reduces, String cause) implements Event {
         public ReduceOutputsLost {
             reduces = List.copyOf(reduces);
@@ -239,7 +248,7 @@ public sealed interface Event {
         }
     }
 
-    /** A later step of a job exists, with a PLAN task that is ready unless it writes a checkpoint. */
+    /** A later step of a job was created. It has a ready PLAN task, unless it writes a checkpoint. */
     record StepBegan(Step step) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -247,7 +256,7 @@ public sealed interface Event {
         }
     }
 
-    /** What the steps of a job have done since its checkpoint, or its beginning, counts no more: a result that was needed is lost. */
+    /** A job was rolled back to its checkpoint or its beginning, because a needed result was lost. */
     record StepsUndone(JobId job, String cause) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -255,7 +264,7 @@ public sealed interface Event {
         }
     }
 
-    /** A checkpoint is complete, and replaces the one before. */
+    /** A checkpoint was completed and replaces the previous one. */
     record CheckpointWritten(JobId job, Checkpoint checkpoint) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -263,7 +272,7 @@ public sealed interface Event {
         }
     }
 
-    /** A checkpoint could not be written; the one before stays. */
+    /** A checkpoint could not be written. The previous one remains valid. */
     record CheckpointAbandoned(JobId job, String reason) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -271,7 +280,7 @@ public sealed interface Event {
         }
     }
 
-    /** The checkpoint of a job can't be read: the job has none any more. */
+    /** A job's checkpoint could not be read and was discarded. */
     record CheckpointLost(JobId job) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -279,7 +288,9 @@ public sealed interface Event {
         }
     }
 
-    /** No step needs the result of this one any more: its workers may delete it. A later step is dropped with it. */
+    /**
+     * A step's result is no longer needed, so workers may delete it. A later step is removed together with its result.
+     */
     record ResultReleased(JobId step) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -287,7 +298,7 @@ public sealed interface Event {
         }
     }
 
-    /** A reduce attempt on {@code reader} could not reach {@code holder}, which keeps map outputs of the job. */
+    /** An attempt on {@code reader} could not reach {@code holder}, which stores outputs of the job. */
     record HolderUnreachable(JobId job, WorkerRef reader, WorkerRef holder) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -295,7 +306,7 @@ public sealed interface Event {
         }
     }
 
-    /** A live attempt was lost with its executor, and may have been what ended that; it spends the loss budget. */
+    /** An attempt was lost with its executor and may have caused the crash. It counts against the loss budget. */
     record AttemptSuspected(AttemptId attempt, Failure failure) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -304,9 +315,9 @@ public sealed interface Event {
     }
 
     /**
-     * The next attempts of a task leave out a record.
+     * Future attempts of a task will skip a record.
      *
-     * @param forgiven how many failures at that record count no more
+     * @param forgiven the number of failures on that record that no longer count
      */
     record RecordSkipped(TaskId task, PoisonRecord record, int forgiven) implements Event {
         @Override
@@ -315,7 +326,7 @@ public sealed interface Event {
         }
     }
 
-    /** A committed reduce attempt counts no more: it read a lost output that may come out different next time. */
+    /** A committed reduce attempt was invalidated, because it read a nondeterministic map output that is now lost. */
     record ReduceVoided(AttemptId attempt) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -323,7 +334,7 @@ public sealed interface Event {
         }
     }
 
-    /** A worker process is active, in a new epoch. */
+    /** A worker process became active in a new epoch. */
     record WorkerRegistered(WorkerRef worker, String incarnation, WorkerProfile profile) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -331,7 +342,7 @@ public sealed interface Event {
         }
     }
 
-    /** A registered process says something else of itself. */
+    /** A registered worker process reported a different profile. */
     record WorkerProfileChanged(WorkerId worker, WorkerProfile profile) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -339,7 +350,7 @@ public sealed interface Event {
         }
     }
 
-    /** A worker is given no new attempts. */
+    /** A worker started draining and gets no new attempts. */
     record WorkerDraining(WorkerId worker) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -347,7 +358,7 @@ public sealed interface Event {
         }
     }
 
-    /** A worker is given attempts again, in the epoch that it had. */
+    /** A worker became active again in its existing epoch. */
     record WorkerResumed(WorkerId worker) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -355,7 +366,7 @@ public sealed interface Event {
         }
     }
 
-    /** More certificates of a subject are void than before. */
+    /** Certificates of a subject were revoked. */
     record Revoked(String subject, long issuedBeforeMillis) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -363,7 +374,7 @@ public sealed interface Event {
         }
     }
 
-    /** The journal has another entry. */
+    /** An entry was added to the journal. */
     record EventRecorded(ClusterEvent event) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -371,7 +382,7 @@ public sealed interface Event {
         }
     }
 
-    /** Voids all that a worker holds in this epoch. */
+    /** A worker was fenced. Its attempts and outputs of this epoch are invalid. */
     record WorkerFenced(WorkerRef worker, String reason) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -379,7 +390,7 @@ public sealed interface Event {
         }
     }
 
-    /** A worker is gone for good, as far as anybody knows. */
+    /** A worker was retired. */
     record WorkerRetired(WorkerId worker) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -387,7 +398,7 @@ public sealed interface Event {
         }
     }
 
-    /** A worker that is not trusted is dropped from the state. Its epochs are never used again. */
+    /** A fenced or retired worker was removed from the state. Its epochs are never reused. */
     record WorkerForgotten(WorkerRef worker) implements Event {
         @Override
         public void accept(Visitor visitor) {
@@ -395,7 +406,7 @@ public sealed interface Event {
         }
     }
 
-    /** Handles each kind of event, so that a new one does not compile until it is handled everywhere. */
+    /** Has one method for each event type, so that the compiler finds every place that must handle a new event. */
     interface Visitor {
         void termBegan(TermBegan event);
 

@@ -1,11 +1,11 @@
 package dev.jangada.core.event;
 
 /**
- * Something that happened to a job.
+ * An entry in a job's history.
  *
- * @param timeMillis when, by the leader's clock
- * @param term the raft term in which it happened
- * @param index the log entry that made it happen
- * @param event it was
+ * @param timeMillis the time on the leader's clock
+ * @param term the Raft term
+ * @param index the index of the log entry that caused the event
+ * @param event the event
  */
 public record HistoryEntry(long timeMillis, long term, long index, JobHistoryEvent event) {}

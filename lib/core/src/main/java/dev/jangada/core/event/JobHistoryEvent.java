@@ -11,15 +11,15 @@ import dev.jangada.core.lifecycle.JobState;
 import java.util.List;
 import java.util.Optional;
 
-/** Records an event of a job's life for its history. Texts are cut to 500 characters. */
+/** An event in a job's history, as shown to users. Texts are truncated to 500 characters. */
 public sealed interface JobHistoryEvent {
-    /** Calls the method of {@code visitor} for this kind of happening. */
+    /** Calls the visitor method for this event type. */
     <R> R accept(Visitor<R> visitor);
 
     /**
-     * The job is in another state.
+     * The job changed its state.
      *
-     * @param reason why it fails or is cancelled; otherwise empty
+     * @param reason why the job is failing or being cancelled; otherwise empty
      */
     record JobStateChanged(JobState to, String reason) implements JobHistoryEvent {
         @Override
@@ -28,7 +28,7 @@ public sealed interface JobHistoryEvent {
         }
     }
 
-    /** Another leader took over while the job was live. */
+    /** The leader changed while the job was live. */
     record LeaderChanged(String leader, long outageMillis) implements JobHistoryEvent {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -36,7 +36,7 @@ public sealed interface JobHistoryEvent {
         }
     }
 
-    /** A task that runs was given a second attempt beside its first one. */
+    /** A running task got a speculative attempt. */
     record SpeculationStarted(AttemptId attempt, WorkerRef worker, String reason) implements JobHistoryEvent {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -48,7 +48,7 @@ public sealed interface JobHistoryEvent {
      * An attempt ended without a result.
      *
      * @param state FAILED, LOST or STOPPED
-     * @param failure what kind of failure it was, if it failed
+     * @param failure the kind of failure, if there was one
      */
     record AttemptEnded(
             AttemptId attempt, WorkerRef worker, AttemptState state, Optional<Failure.Kind> failure, String reason)
@@ -60,10 +60,10 @@ public sealed interface JobHistoryEvent {
     }
 
     /**
-     * Committed map outputs are gone.
+     * Committed map outputs were lost.
      *
-     * @param step the later step whose they were; empty if it was the first one, or the only one
-     * @param count how many
+     * @param step the later step that produced them; empty for the first step
+     * @param count the number of lost outputs
      * @param maps the indexes of the first 100 of them
      */
     record OutputsLost(Optional<JobId> step, WorkerRef holder, int count, List<Integer> maps, String cause)
@@ -78,7 +78,7 @@ public sealed interface JobHistoryEvent {
         }
     }
 
-    /** A task needs another attempt. Not told for map outputs lost: those are in {@link OutputsLost}. */
+    /** A task will be run again. Lost map outputs are recorded as {@link OutputsLost} instead. */
     record TaskRequeued(TaskId task, RetryReason reason) implements JobHistoryEvent {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -86,7 +86,7 @@ public sealed interface JobHistoryEvent {
         }
     }
 
-    /** The next attempts of a task leave out a record that two failed at. */
+    /** Future attempts of a task will skip a record on which two attempts failed. */
     record RecordSkipped(TaskId task, String where) implements JobHistoryEvent {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -94,7 +94,7 @@ public sealed interface JobHistoryEvent {
         }
     }
 
-    /** Records that the files at the job's output are not removed. */
+    /** The job's staged files were not removed. */
     record CleanupSkipped(String reason) implements JobHistoryEvent {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -103,9 +103,9 @@ public sealed interface JobHistoryEvent {
     }
 
     /**
-     * The next step of the job began; to workers it is a job of its own.
+     * The job's next step began.
      *
-     * @param done what the step before it has computed; empty if the job begins again, or if that is not known
+     * @param done the label of the previous step; empty after a rollback or if unknown
      */
     record StepBegan(JobId step, Optional<StepLabel> done) implements JobHistoryEvent {
         @Override
@@ -115,11 +115,11 @@ public sealed interface JobHistoryEvent {
     }
 
     /**
-     * A checkpoint is complete.
+     * A checkpoint was completed.
      *
-     * @param steps after how many steps
-     * @param round the round of a loop that the last of them belongs to; 0 if to none
-     * @param tookMillis how long the job has waited for it
+     * @param steps the number of steps that it covers
+     * @param round the loop iteration of the last of those steps; 0 outside a loop
+     * @param tookMillis how long writing it delayed the job
      */
     record CheckpointWritten(int steps, int round, long tookMillis) implements JobHistoryEvent {
         @Override
@@ -128,7 +128,7 @@ public sealed interface JobHistoryEvent {
         }
     }
 
-    /** A checkpoint could not be written, and the job goes on without it. */
+    /** A checkpoint could not be written, and the job continued without it. */
     record CheckpointAbandoned(String reason) implements JobHistoryEvent {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -137,18 +137,18 @@ public sealed interface JobHistoryEvent {
     }
 
     /**
-     * Says how far a job goes back.
+     * The extent of a rollback.
      *
-     * @param steps how many steps stay done; 0 if it goes back to its beginning
-     * @param round the round of a loop that the last of them belongs to; 0 if to none
-     * @param undoneSteps how many finished steps have to be done again
+     * @param steps the number of steps that remain done; 0 if the job restarts from its beginning
+     * @param round the loop iteration of the last of those steps; 0 outside a loop
+     * @param undoneSteps the number of completed steps that must be rerun
      */
     record Rollback(int steps, int round, int undoneSteps) {}
 
     /**
-     * The job goes back: a result that its steps need is lost.
+     * The job was rolled back, because a needed result was lost.
      *
-     * @param rollback empty if it has never begun a checkpoint, and so goes back to its beginning
+     * @param rollback empty if the job has never started a checkpoint and therefore restarts from its beginning
      */
     record StepsUndone(String cause, Optional<Rollback> rollback) implements JobHistoryEvent {
         @Override
@@ -157,7 +157,7 @@ public sealed interface JobHistoryEvent {
         }
     }
 
-    /** Handles each kind of happening. */
+    /** Has one method for each event type. */
     interface Visitor<R> {
         R jobStateChanged(JobStateChanged event);
 

@@ -1,17 +1,17 @@
 package dev.jangada.core.event;
 
-/** Names the reason for which a task needs another attempt. */
+/** The reason why a task is run again. */
 public enum RetryReason {
     /** Its attempt failed. */
     ATTEMPT_FAILED,
     /** Its attempt's worker was fenced. */
     ATTEMPT_LOST,
-    /** Its attempt could not read a map output that is lost. */
+    /** Its attempt could not fetch a map output. */
     FETCH_FAILED,
-    /** Its worker gave the attempt back. */
+    /** Its attempt was released before it finished. */
     ATTEMPT_RELEASED,
-    /** It is a map task whose committed output is gone. */
+    /** Its committed output was lost. */
     OUTPUT_LOST,
-    /** It read a map output that is gone and that may come out different next time. */
+    /** It read a nondeterministic map output that is now lost. */
     CONSUMED_LOST_OUTPUT
 }

@@ -1,13 +1,13 @@
 package dev.jangada.core.event;
 
-/** Names the cause for which an attempt is stopped. */
+/** The reason why an attempt was stopped. */
 public enum StopCause {
-    /** Its job is cancelled or fails. */
+    /** Its job was cancelled or is failing. */
     JOB_ENDS,
-    /** Another attempt of its task committed. */
+    /** Another attempt of its task committed first. */
     LOST_THE_RACE,
-    /** Its worker gave it back. */
+    /** It was released, so that its task can run elsewhere. */
     RELEASED,
-    /** It read a map output that is gone and that may come out different next time. */
+    /** It read a nondeterministic map output that is now lost. */
     CONSUMED_LOST_OUTPUT
 }

@@ -1,6 +1,6 @@
 package dev.jangada.core.lifecycle;
 
-/** Defines the states of an attempt; the edges are in {@link Transitions#ATTEMPT}. */
+/** The states of an attempt. {@link Transitions#ATTEMPT} defines the transitions. */
 public enum AttemptState implements DocumentedState {
     ASSIGNED("A worker is to run it, and may have begun."),
     RUNNING("Its worker says that it runs."),
@@ -27,7 +27,7 @@ public enum AttemptState implements DocumentedState {
         return !isLive() && this != COMMITTED;
     }
 
-    /** Whether a worker holds it. */
+    /** Returns whether the attempt is assigned or running. */
     public boolean isLive() {
         return this == ASSIGNED || this == RUNNING;
     }

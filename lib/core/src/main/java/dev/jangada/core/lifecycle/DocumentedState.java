@@ -1,10 +1,10 @@
 package dev.jangada.core.lifecycle;
 
-/** A state that says in prose what it means; {@code docs/internals/states.md} is made of these. */
+/** A lifecycle state with a description. {@link StatesPage} generates the reference page from these. */
 public interface DocumentedState {
-    /** One sentence. */
+    /** Returns a short description of the state. */
     String description();
 
-    /** Whether nothing leaves this state. */
+    /** Returns whether the state is final. */
     boolean isEnded();
 }

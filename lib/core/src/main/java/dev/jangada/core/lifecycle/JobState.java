@@ -2,7 +2,7 @@ package dev.jangada.core.lifecycle;
 
 import dev.jangada.core.LogFormat;
 
-/** Defines the states of a job; the edges are in {@link Transitions#JOB}. */
+/** The states of a job. {@link Transitions#JOB} defines the transitions. */
 public enum JobState implements DocumentedState {
     SUBMITTED("Accepted; its PLAN task waits for a worker."),
     PLANNING("A worker runs its definition, lists its inputs and cuts them into splits."),
@@ -32,17 +32,17 @@ public enum JobState implements DocumentedState {
         return this == SUCCEEDED || this == CANCELLED || this == FAILED;
     }
 
-    /** Whether its own plan, maps or reduces are still to be done. */
+    /** Returns whether the step's own planning, maps or reduces are unfinished. */
     public boolean isWorking() {
         return this == SUBMITTED || this == PLANNING || this == RUNNING;
     }
 
-    /** Whether a cancellation or the deadline stops a job in this state, in a log of the given format. */
+    /** Returns whether a cancellation or the deadline can stop a job in this state, in the given log format. */
     public boolean canBeStopped(int format) {
         return isWorking() || this == STEPPING || (this == PUBLISHING && format >= LogFormat.V8);
     }
 
-    /** Whether the job is being taken down. */
+    /** Returns whether the job is cancelling or failing. */
     public boolean isStopping() {
         return this == CANCELLING || this == FAILING;
     }

@@ -1,10 +1,10 @@
 package dev.jangada.core.lifecycle;
 
-/** Writes {@code docs/internals/states.md}: every state, every transition and a diagram for each noun, from the tables. */
+/** Generates the documentation page that lists every state and transition, with a diagram for each lifecycle. */
 public final class StatesPage {
     private StatesPage() {}
 
-    /** The page in Markdown. */
+    /** Returns the page as Markdown. */
     public static String markdown() {
         StringBuilder page = new StringBuilder("# States\n\n");
         page.append("Made from the transition tables of `core` (`Transitions.java`); don't edit. To write it ");

@@ -1,6 +1,6 @@
 package dev.jangada.core.lifecycle;
 
-/** Defines the states of a task; the edges are in {@link Transitions#TASK}. */
+/** The states of a task. {@link Transitions#TASK} defines the transitions. */
 public enum TaskState implements DocumentedState {
     BLOCKED("It waits for other tasks of its job."),
     READY("It may be assigned to a worker; it has no live attempt."),

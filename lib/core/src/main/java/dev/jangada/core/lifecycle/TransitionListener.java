@@ -1,11 +1,11 @@
 package dev.jangada.core.lifecycle;
 
-/** Receives every transition that is taken. For tests that count what they reach; it must not change anything. */
+/** Receives every lifecycle transition. Tests use it to measure coverage. It must not change the state. */
 @FunctionalInterface
 public interface TransitionListener {
-    /** Watches nothing. */
+    /** Ignores all transitions. */
     TransitionListener NONE = edge -> {};
 
-    /** {@code edge} was taken. */
+    /** Called when a transition is taken. */
     void onTransition(Transitions.Edge<?> edge);
 }

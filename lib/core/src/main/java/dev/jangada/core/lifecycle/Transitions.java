@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Defines the allowed transitions between the states of each entity: data, from which the checks and {@code
- * docs/internals/states.md} are made.
+ * The table of allowed state transitions for jobs, tasks, attempts or workers. Every state change is checked against
+ * these tables, and {@link StatesPage} generates the documentation from them.
  */
 public final class Transitions<S extends Enum<S> & DocumentedState> {
-    /** A job. */
+    /** The lifecycle of a job. */
     public static final Transitions<JobState> JOB = new Builder<>("Job", JobState.class)
             .startsIn(JobState.SUBMITTED)
             .edge(
@@ -49,7 +49,7 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
             .edge(JobState.FAILING, JobState.FAILED, "what it left is removed, or can't be")
             .build();
 
-    /** A task. */
+    /** The lifecycle of a task. */
     public static final Transitions<TaskState> TASK = new Builder<>("Task", TaskState.class)
             .startsIn(TaskState.BLOCKED)
             .startsIn(TaskState.READY)
@@ -71,7 +71,7 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
             .edge(TaskState.RUNNING, TaskState.DROPPED, "its job is cancelled or fails")
             .build();
 
-    /** An attempt. */
+    /** The lifecycle of an attempt. */
     public static final Transitions<AttemptState> ATTEMPT = new Builder<>("Attempt", AttemptState.class)
             .startsIn(AttemptState.ASSIGNED)
             .edge(AttemptState.ASSIGNED, AttemptState.RUNNING, "its worker says that it runs, or that it is done")
@@ -101,7 +101,7 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
                     "a map output that it reduced is lost, and maps are not deterministic")
             .build();
 
-    /** A worker. */
+    /** The lifecycle of a worker. */
     public static final Transitions<WorkerState> WORKER = new Builder<>("Worker", WorkerState.class)
             .startsIn(WorkerState.ACTIVE)
             .edge(WorkerState.ACTIVE, WorkerState.DRAINING, "an operator drains it")
@@ -135,32 +135,36 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
         }
     }
 
-    /** Every table, in the order of the documentation. */
+    /** Returns all tables, in documentation order. */
     public static List<Transitions<?>> all() {
         return List.of(JOB, TASK, ATTEMPT, WORKER);
     }
 
-    /** What the table is about. */
+    /** Returns the name of the entity, such as {@code Job}. */
     public String entity() {
         return entity;
     }
 
-    /** Every state, in order. */
+    /** Returns all states, in declaration order. */
     public List<S> states() {
         return List.of(states.getEnumConstants());
     }
 
-    /** The states in which a new one may be. */
+    /** Returns the possible initial states. */
     public Set<S> initial() {
         return initial;
     }
 
-    /** Every edge, in the order of the documentation. */
+    /** Returns all transitions, in documentation order. */
     public List<Edge<S>> edges() {
         return edges;
     }
 
-    /** The edge from one state to another; throws {@link InvariantViolation} if there is none. */
+    /**
+     * Returns the transition between two states.
+     *
+     * @throws InvariantViolation if the transition is not allowed
+     */
     public Edge<S> edge(S from, S to, Object thing) {
         Map<S, Edge<S>> next = byStates.get(from);
         Edge<S> edge = next == null ? null : next.get(to);
@@ -171,10 +175,10 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
     }
 
     /**
-     * One allowed step.
+     * An allowed transition.
      *
-     * @param entity whose step it is
-     * @param trigger what makes it happen
+     * @param entity the name of the entity, such as {@code Job}
+     * @param trigger a description of the cause
      */
     public record Edge<S extends Enum<S>>(String entity, S from, S to, String trigger) {
         @Override

@@ -1,6 +1,6 @@
 package dev.jangada.core.lifecycle;
 
-/** Defines the states of a worker; the edges are in {@link Transitions#WORKER}. */
+/** The states of a worker. {@link Transitions#WORKER} defines the transitions. */
 public enum WorkerState implements DocumentedState {
     ACTIVE("It may be given attempts."),
     DRAINING("It is given no new attempts, and goes when nothing needs it any more."),
@@ -23,7 +23,7 @@ public enum WorkerState implements DocumentedState {
         return false;
     }
 
-    /** Whether the worker's epoch is good: it may report, and its outputs may be read. */
+    /** Returns whether the epoch is valid, so that the worker's reports are accepted and its outputs may be read. */
     public boolean isTrusted() {
         return this == ACTIVE || this == DRAINING;
     }

@@ -18,17 +18,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Prefers, for a map task that reads a named data set, the worker that is likely to have it cached: the one for which the hash of the
- * split's {@link SplitAffinity} and its own id is highest (rendezvous hashing: Thaler and Ravishankar, 1998). Nobody has to report what
- * is cached, and a worker more or less moves only its share.
+ * Finds the preferred worker of a map task that reads a named data set, so that the task finds its partition in that
+ * worker's cache.
+ *
+ * <p>It uses rendezvous hashing (Thaler and Ravishankar, 1998) of the split's {@link SplitAffinity} and the worker id.
+ * Workers need not report their cache contents, and adding or removing a worker moves only that worker's share.
  */
 final class Affinity {
-    /** So many ready tasks of a job are looked at, each of which costs a hash for each worker. */
+    /** The maximum number of ready tasks to examine per job. Each one costs a hash per worker. */
     private static final int WINDOW = 128;
 
     private Affinity() {}
 
-    /** The first ready map tasks of a job that prefer a worker, in their order. */
+    /** Returns the preferred workers of the job's first ready map tasks, in task order. */
     static Map<TaskId, WorkerRef> preferredWorkers(ClusterState state, Job job) {
         Map<TaskId, WorkerRef> preferred = new LinkedHashMap<>();
         Optional<Stage> maps = job.stage(TaskKind.MAP);

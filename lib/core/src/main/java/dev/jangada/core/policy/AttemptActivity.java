@@ -4,28 +4,30 @@ import dev.jangada.core.AttemptId;
 import java.util.Optional;
 
 /**
- * Tracks the activity of a live attempt in this leader's term. All times are of the leader's monotonic clock, so that a
- * wall clock that jumps makes nobody a straggler.
+ * The progress of a live attempt, as observed by the current leader. Times come from the leader's monotonic clock, so a
+ * jump of the wall clock creates no stragglers.
  *
- * @param fraction how far it is, from 0 to 1
- * @param firstFraction how far it was when the leader began to watch it
- * @param watchedMillis for how long it has been watched since its worker had a slot for it; 0 while it waits for one
- * @param idleMillis for how long it has given no sign of life, up to the last report of its worker: a worker that is
- *     silent as a whole is the business of {@link Liveness}
+ * @param fraction the current progress, from 0 to 1
+ * @param firstFraction the progress when the leader started to observe the attempt
+ * @param watchedMillis how long the leader has observed the attempt in a slot; 0 while it is queued
+ * @param idleMillis how long the attempt had made no progress at its worker's last report; {@link Liveness} handles
+ *     workers that stop reporting
  */
 public record AttemptActivity(double fraction, double firstFraction, long watchedMillis, long idleMillis) {
-    /** Looks up the activity of an attempt; empty for one that is not watched yet. */
+    /** Looks up the activity of an attempt. The result is empty if the leader has not observed it yet. */
     @FunctionalInterface
     public interface Source {
         Optional<AttemptActivity> of(AttemptId attempt);
     }
 
-    /** LATE's progress rate, per ms, while it was watched. */
+    /** Returns the progress per millisecond during the observed time, as in the LATE scheduler. */
     double rate() {
         return Math.max(0, fraction - firstFraction) / Math.max(1, watchedMillis);
     }
 
-    /** LATE's estimate of the time left in ms, from the rate so far; infinite without progress. */
+    /**
+     * Estimates the remaining time from the rate, as in the LATE scheduler. It is infinite if there was no progress.
+     */
     double remainingMillis() {
         double rate = rate();
         return rate == 0 ? Double.POSITIVE_INFINITY : Math.max(0, 1 - fraction) / rate;

@@ -23,16 +23,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Decides which workers get no tasks because of what the leader has measured: full disks, and links that are down.
+ * Determines which workers get no tasks because their disk is full or their links are down. Immutable.
  *
- * <p>Invariant: no link is known to be down between two workers that get tasks, and cuts alone never remove the last
- * worker. So a job runs on one side of a cut. Immutable.
+ * <p>No link between two available workers is known to be down, and failed links alone never remove the last worker.
+ * During a network partition, a job therefore runs on one side.
  */
 public final class Availability {
-    /** Nothing is known against any worker. */
+    /** All workers are available. */
     public static final Availability ALL = new Availability(List.of(), Map.of(), Map.of());
 
-    /** If every disk is nearly full, workers with at least this much room still get tasks. */
+    /** If every disk is nearly full, workers with at least this much free space still get tasks. */
     static final long LAST_RESORT_BYTES = 16L << 20;
 
     private static final int FAILURES_TO_DISTRUST = 2;
@@ -41,11 +41,11 @@ public final class Availability {
     private final Map<WorkerId, Set<WorkerId>> conflicts;
     private final Map<WorkerId, Reason> unavailable;
 
-    /** Names why a worker gets no tasks. */
+    /** The reason why a worker is unavailable. */
     public enum Reason {
         /** Its disk is full. */
         DISK_FULL("its disk is full"),
-        /** A link is down between it and a worker that gets tasks. */
+        /** A link between it and an available worker is down. */
         CUT_OFF("it is cut off from other workers");
 
         private final String clause;
@@ -68,7 +68,7 @@ public final class Availability {
     }
 
     /**
-     * Decides for the active workers of {@code state}.
+     * Computes the availability of the active workers in {@code state}.
      *
      * @param fullDisks the free bytes of each worker whose disk counts as full
      */
@@ -101,7 +101,10 @@ public final class Availability {
         return new Availability(failedLinks, conflicts, unavailable);
     }
 
-    /** Returns the other ends of each worker's cuts. One direction is enough, because every worker reads from every other. */
+    /**
+     * Returns the workers to which each worker has a failed link. One failed direction is enough, because every worker
+     * reads from every other.
+     */
     private static Map<WorkerId, Set<WorkerId>> conflicts(List<FailedLink> failedLinks) {
         Map<WorkerId, Set<WorkerId>> conflicts = new TreeMap<>();
         for (FailedLink link : failedLinks) {
@@ -114,8 +117,9 @@ public final class Availability {
     }
 
     /**
-     * Orders workers by the slots that keeping them costs. Among equals, a worker whose tasks keep failing comes last: it
-     * may be cut off from the storage as well. The id decides the rest, so that a new leader chooses the same side.
+     * Orders workers by the number of slots that are lost if they are kept. Among equals, a worker whose tasks keep
+     * failing comes last, because it may be cut off from the storage too. The id breaks remaining ties, so that a new
+     * leader chooses the same side.
      */
     private static List<WorkerId> byPreference(
             Map<WorkerId, Integer> slots, Map<WorkerId, Set<WorkerId>> conflicts, Set<WorkerId> failing) {
@@ -165,7 +169,7 @@ public final class Availability {
         return worker.state() == WorkerState.ACTIVE && !unavailable.containsKey(worker.id());
     }
 
-    /** Returns the worker that a report could not reach, or empty if the report is about something else. */
+    /** Returns the worker that the report describes as unreachable, or empty for any other kind of report. */
     public static Optional<Worker> unreachableHolder(ClusterState state, Command.ReportOutputLost report) {
         boolean isOfCheckpoint = state.job(report.reader().task().job())
                 .flatMap(step -> step.steps().step())
@@ -180,8 +184,10 @@ public final class Availability {
     }
 
     /**
-     * Returns what to propose for a worker's report of a failed fetch. Across a known cut, a reader that gets tasks needs no
-     * second witness, and any other reader is no witness: its report is dropped. Otherwise the report stays as it is.
+     * Returns the command to propose for a worker's report of a failed fetch.
+     *
+     * <p>If the link is known to be down, a report from an available reader becomes {@code CUT_OFF} and needs no
+     * confirmation, and a report from any other reader is dropped. Other reports are unchanged.
      */
     public Optional<Command.ReportOutputLost> filterReport(ClusterState state, Command.ReportOutputLost report) {
         Set<WorkerId> beyond = conflicts.getOrDefault(report.worker().worker(), Set.of());
@@ -197,8 +203,8 @@ public final class Availability {
     }
 
     /**
-     * Returns commands that take back the maps and reduces that wait in the queues of unavailable workers. Each of them
-     * would otherwise fail in its turn. Attempts that have started may still succeed, and are left alone.
+     * Returns commands that release the map and reduce attempts queued on unavailable workers, which would otherwise
+     * fail one by one. Attempts that have started may still succeed and are not released.
      */
     public List<Command.ReleaseAttempt> releases(ClusterState state) {
         List<Command.ReleaseAttempt> releases = new ArrayList<>();

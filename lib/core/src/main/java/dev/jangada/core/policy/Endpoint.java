@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param address host:port
  */
 public record Endpoint(Kind kind, String id, String address) {
-    /** Names what listens at an endpoint. */
+    /** The kind of process that listens at an endpoint. */
     public enum Kind {
         /** The data port of a worker. */
         WORKER,

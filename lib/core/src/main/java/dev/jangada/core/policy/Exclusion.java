@@ -24,18 +24,21 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Excludes workers from new tasks when tasks fail there and succeed elsewhere. Evidence is a task with a failed attempt
- * on the worker, in its present epoch, and a committed one on another worker. Two such tasks of a job exclude the
- * worker from that job; such tasks of three jobs within ten minutes exclude it from all, until ten minutes after the
- * last of these failures. Never more than half of the active workers are excluded, those with the most evidence first:
- * code that fails now and then fails everywhere. Failures count as long as their job remembers them.
+ * Excludes a worker from new tasks when tasks fail on it and succeed elsewhere.
  *
- * <p>The steps of a job share their evidence. The tasks of an earlier step are dropped, so its failures count whichever
- * worker finished the task, and only for ten minutes. Workers that the {@link Availability} rules out are excluded from
- * all jobs, and do not count among the active ones.
+ * <p>A task is evidence against a worker if it failed there in the worker's current epoch and committed on another
+ * worker. Two such tasks exclude the worker from their job. Evidence from three jobs within ten minutes excludes it
+ * from all jobs, until ten minutes after the last failure. A failure counts for as long as its job retains it.
+ *
+ * <p>At most half of the active workers are excluded, those with the most evidence first, because flaky user code fails
+ * everywhere. Workers that are unavailable according to {@link Availability} are excluded from all jobs and do not
+ * count as active.
+ *
+ * <p>The steps of a job share their evidence. The tasks of earlier steps are no longer in the state, so their failures
+ * count regardless of which worker finished the task, but only for ten minutes.
  */
 public final class Exclusion {
-    /** Nobody is excluded. */
+    /** No worker is excluded. */
     public static final Exclusion NONE = new Exclusion(Map.of(), Map.of(), Availability.ALL);
 
     private static final int MIN_TASKS_PER_JOB = 2;
@@ -45,7 +48,7 @@ public final class Exclusion {
 
     private final Map<WorkerId, String> everywhere;
 
-    /** By the id of the job's first step. */
+    /** Keyed by the id of the job's first step. */
     private final Map<JobId, Map<WorkerId, String>> byJob;
 
     private final Availability availability;
@@ -57,18 +60,18 @@ public final class Exclusion {
         this.availability = availability;
     }
 
-    /** Who is excluded; {@code nowMillis} is the wall clock of the leader, as in the stamps of the log. */
+    /** Computes the exclusions. {@code nowMillis} is the leader's wall clock, as in log entries. */
     public static Exclusion of(ClusterState state, long nowMillis) {
         return of(state, nowMillis, Availability.ALL);
     }
 
-    /** The same, together with the workers that are unavailable. */
+    /** Computes the exclusions, including the unavailable workers. */
     public static Exclusion of(ClusterState state, long nowMillis, Availability availability) {
         Map<JobId, Map<WorkerId, Set<TaskId>>> evidence = new LinkedHashMap<>();
         Map<WorkerId, Set<JobId>> recentJobs = new TreeMap<>();
         for (Job job : state.jobs()) {
             boolean isOld = job.isEnded() && nowMillis - job.endedMillis() > CLUSTER_MILLIS;
-            // The first step remembers the failures of the later ones.
+            // The first step also records the failures of later steps.
             for (FailedAttempt failed :
                     isOld || job.steps().isLaterStep() ? List.<FailedAttempt>of() : job.recentFailures()) {
                 WorkerId worker = failed.worker().worker();
@@ -103,7 +106,7 @@ public final class Exclusion {
         return state.job(id.job()).flatMap(step -> step.task(id));
     }
 
-    /** The failed attempt, if another worker has committed its task. */
+    /** Returns the failed attempt if another worker has committed its task. */
     private static Optional<Attempt> succeededElsewhere(ClusterState state, FailedAttempt failed) {
         TaskId id = failed.attempt().task();
         return task(state, id)
@@ -150,7 +153,10 @@ public final class Exclusion {
         return new Exclusion(everywhere, byJob, availability);
     }
 
-    /** Those with at least {@code least} items, most first, at most {@code most} of them. */
+    /**
+     * Returns up to {@code max} workers that have at least {@code min} items of evidence, in descending order of
+     * evidence.
+     */
     private static <T> List<Map.Entry<WorkerId, Set<T>>> worst(Map<WorkerId, Set<T>> evidence, int min, long max) {
         List<Map.Entry<WorkerId, Set<T>>> worst = new ArrayList<>(evidence.entrySet());
         worst.removeIf(each -> each.getValue().size() < min);
@@ -170,12 +176,12 @@ public final class Exclusion {
                 + (areAllKnown ? " and succeeded elsewhere" : "");
     }
 
-    /** Why a worker gets no new task of a job, which is named by any of its steps; empty if it may. */
+    /** Returns why a worker is excluded from a job, or empty if it is not. {@code job} may be the id of any step. */
     public Optional<String> from(JobId job, WorkerId worker) {
         return unavailable(worker).or(() -> forFailures(job, worker));
     }
 
-    /** The same, without the workers that are unavailable. */
+    /** Like {@link #from}, but ignores whether the worker is available. */
     public Optional<String> forFailures(JobId job, WorkerId worker) {
         Optional<String> fromAll = fromAll(worker);
         return fromAll.isPresent() || byJob.isEmpty()
@@ -189,12 +195,12 @@ public final class Exclusion {
                 .map(reason -> "gets no tasks: " + reason.clause());
     }
 
-    /** Why failures keep all new tasks from a worker; empty if they do not. */
+    /** Returns why failures exclude a worker from all jobs, or empty if they do not. */
     public Optional<String> fromAll(WorkerId worker) {
         return Optional.ofNullable(everywhere.get(worker));
     }
 
-    /** All reasons that keep new tasks from a worker. */
+    /** Returns all reasons for which a worker is excluded. */
     public List<String> reasons(Worker worker) {
         List<String> reasons = new ArrayList<>();
         unavailable(worker.id()).ifPresent(reasons::add);

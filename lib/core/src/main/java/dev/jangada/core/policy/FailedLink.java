@@ -5,6 +5,6 @@ import dev.jangada.core.WorkerId;
 /**
  * A link that is down: a worker has failed several times in a row to reach an endpoint.
  *
- * @param error what the last failure said
+ * @param error the message of the last failure
  */
 public record FailedLink(WorkerId from, Endpoint to, String error) {}

@@ -6,22 +6,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Raises the format of the log once every master knows a later one. A master that was not heard may be one of an older
- * version, so nothing is raised without it. Only the first leader of a new cluster takes the founders that it has not
- * heard for what it is itself: no old log is there to protect, and a cluster should not begin with old rules because one
- * founder starts late.
+ * Proposes to raise the log format once every master supports a newer one.
+ *
+ * <p>An unreachable master may run an older version, so it blocks the upgrade. The exception is the first leader of a
+ * new cluster, which assumes that unreachable masters run its own version. There is no old log to protect, and a master
+ * that starts late should not make a new cluster use an old format.
  */
 public final class FormatUpgrade {
-    /** Stands for the format of a master that was not heard lately. */
+    /** Represents the format of a master that has not responded recently. */
     public static final int UNHEARD = 0;
 
     private FormatUpgrade() {}
 
     /**
-     * The latest log formats that the masters of a group know.
+     * The newest log format that each master supports.
      *
-     * @param own this master's
-     * @param others of each other master, those included that are about to join or leave, or {@link #UNHEARD}
+     * @param own the format of this master
+     * @param others the formats of all other masters, including joining and leaving ones, or {@link #UNHEARD}
      */
     public record SupportedFormats(int own, List<Integer> others) {
         public SupportedFormats {
@@ -29,7 +30,7 @@ public final class FormatUpgrade {
         }
     }
 
-    /** The format to raise to, if it is time. */
+    /** Returns the command that raises the format, or empty if it cannot be raised now. */
     public static Optional<Command.RaiseFormat> due(ClusterState state, SupportedFormats known) {
         boolean isFounding = state.terms().isEmpty();
         int common = known.own();

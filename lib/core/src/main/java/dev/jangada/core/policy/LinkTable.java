@@ -24,10 +24,10 @@ public final class LinkTable {
     /** Successes in a row after which a link between workers is up again. A link to a master needs one. */
     public static final int SUCCESSES_TO_MARK_UP = 3;
 
-    /** Endpoints that a worker probes in one round, at most. */
+    /** The maximum number of endpoints that a worker probes in one round. */
     public static final int MAX_TARGETS = 16;
 
-    /** Links in the table, at most. Failures of further links are ignored. */
+    /** The maximum number of links in the table. Failures of further links are ignored. */
     static final int MAX_LINKS = 50_000;
 
     private static final int MAX_RETESTS = 12;
@@ -122,8 +122,8 @@ public final class LinkTable {
     }
 
     /**
-     * Records a task that could not fetch from {@code to}. One failed probe then confirms the cut. Tasks alone never do,
-     * because many of them fail together during a short outage.
+     * Records that a task could not fetch from {@code to}. One failed probe then marks the link as down. Failed fetches
+     * alone never do, because many of them occur together during a short outage.
      */
     public void fetchFailed(WorkerId from, Endpoint to) {
         Row row = row(from);

@@ -10,30 +10,31 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects workers that have missed their lease. All times are of one monotonic clock of the leader, in ms.
+ * Detects workers whose lease has expired. All times are milliseconds of the leader's monotonic clock.
  *
- * @param leaseMillis how long a worker may be silent while its session is open
- * @param reconnectMillis how long a worker may take to come back when its session broke
+ * @param leaseMillis how long a worker with an open session may be silent
+ * @param reconnectMillis how long a worker may take to reconnect after its session broke
  */
 public record Liveness(long leaseMillis, long reconnectMillis) {
-    /** For how many leases a leader that hears no worker at all assumes that its own network has failed. */
+    /** For how many leases a leader that hears from no worker assumes that its own network has failed. */
     private static final int MAX_CUT_OFF_LEASES = 12;
 
     /**
-     * Holds the last contact with a worker in this leader's term.
+     * The last contact with a worker in this leader's term.
      *
-     * @param lastHeardMillis when it was heard last
+     * @param lastHeardMillis the time of its last message
      * @param connected whether its session is open
      */
     public record LastContact(long lastHeardMillis, boolean connected) {}
 
     /**
-     * The workers to fence.
+     * Returns commands that fence the overdue workers.
      *
-     * @param seen those that were heard in this term
-     * @param notBeforeMillis the end of the grace, one lease long, after an election or a pause of the leader, in which
-     *     workers find it (again); who was not heard since the grace began is not fenced before, and who was never heard
-     *     is fenced then
+     * <p>After an election or a pause of the leader, workers have a grace period of one lease to reconnect. A worker
+     * that has not been heard during that period is not fenced before it ends.
+     *
+     * @param seen the workers that were heard in this term
+     * @param notBeforeMillis the end of the grace period
      */
     public List<Command.FenceWorker> overdue(
             ClusterState state, Map<WorkerId, LastContact> seen, long notBeforeMillis, long nowMillis) {
@@ -53,9 +54,11 @@ public record Liveness(long leaseMillis, long reconnectMillis) {
     }
 
     /**
-     * Returns whether the leader's own network has more likely failed than its workers: several workers are silent on open
-     * connections, and no worker is heard. A fence would then discard their work, and no other worker could take it over.
-     * The caller then extends the grace until it hears a worker, or until {@link #maxCutOffMillis} have passed.
+     * Returns whether the leader's own network is the likely cause of the silence: several workers are silent on open
+     * connections, and no worker is heard.
+     *
+     * <p>Fencing them would discard their work, and no other worker could take it over. The caller therefore extends
+     * the grace period until it hears a worker, or until {@link #maxCutOffMillis} have passed.
      */
     public boolean isLeaderCutOff(ClusterState state, Map<WorkerId, LastContact> seen, long nowMillis) {
         int silent = 0;

@@ -28,12 +28,17 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assigns ready tasks to workers. Fair: the submitter with the fewest live attempts comes first, and of that one's jobs
- * the one with the fewest. Within a job, tasks that
- * publish or clean up come first, then planning, then reduces, then maps by index, or by their {@link Affinity}. The worker with the most free places
- * comes first, but one on which the task failed comes last, and so does, for kinds of tasks that never get a backup, one
- * that a backup has overtaken in the same job; excluded workers get no task. Cleaning up goes where it must ({@link CleanupPlacement}). Costs O((jobs + assignments + waiting tasks) log (jobs + workers)), and for kinds without backups the
- * tasks of the job.
+ * The fair scheduler. It assigns ready tasks to workers.
+ *
+ * <p>The submitter with the fewest live attempts is served first, and within a submitter the job with the fewest.
+ * Within a job the order is cleanup, publishing, planning, reduces, maps. Maps go by {@link Affinity} or by index.
+ *
+ * <p>The worker with the most free capacity is chosen. A worker on which the task has failed is a last resort. For
+ * tasks that cannot be speculated, so is a worker that was a straggler in the same job. Excluded workers get no tasks,
+ * and {@link CleanupPlacement} restricts where a cleanup runs.
+ *
+ * <p>A call takes O((jobs + assignments + waiting tasks) log (jobs + workers)) time, plus a scan of the job's tasks for
+ * each task that cannot be speculated.
  */
 public final class Placement {
     private static final List<TaskKind> ORDER =
@@ -63,17 +68,17 @@ public final class Placement {
         this.exclusion = exclusion;
     }
 
-    /** A worker, and how many more attempts it should get now. */
+    /** The number of additional attempts that a worker can take now. */
     public record FreeCapacity(WorkerRef worker, int free) {}
 
     /**
-     * The assignments to propose.
+     * Returns the assignments to propose.
      *
-     * @param open workers with free places; those that drain or are not trusted are passed over
-     * @param inFlight tasks whose assignment is proposed and not decided yet
-     * @param limit how many assignments at most
-     * @param nowMillis wall clock of the leader, as in the stamps of the log
-     * @param exclusion workers that get no tasks of some job, or of any
+     * @param open the workers with free capacity; workers that are not active are ignored
+     * @param inFlight the tasks whose assignment is proposed but not yet committed
+     * @param limit the maximum number of assignments
+     * @param nowMillis the leader's wall clock, as in log entries
+     * @param exclusion the excluded workers
      */
     public static List<Command.AssignAttempt> assign(
             ClusterState state,
@@ -90,8 +95,8 @@ public final class Placement {
     }
 
     /**
-     * When a task that failed may be placed again: 100 ms after its first failure, twice as long after each other one, at
-     * most 10 s; at once if the attempt that ended last did not fail.
+     * Returns the earliest time at which a task may be retried. The back-off is 100 ms after the first failure and
+     * doubles up to 10 s. There is none if the last attempt ended without failing.
      */
     public static long notBefore(Task task) {
         List<Attempt> attempts = task.attempts();
@@ -166,8 +171,9 @@ public final class Placement {
     }
 
     /**
-     * Places a task that was never tried with the worker that it prefers, if no other one has more free places. A worker without tasks of
-     * its own takes the last one of others: so it takes the same ones in each job, and has them cached, too.
+     * Assigns a task that has not run yet to its preferred worker, if no other worker has more free capacity. Otherwise
+     * it assigns the last such task to any worker. A worker without preferred tasks thus takes the same partitions in
+     * every job and caches them too.
      */
     private boolean placeNearData(JobQueue queue) {
         TaskId last = null;
@@ -189,7 +195,7 @@ public final class Placement {
         return last != null && placeAnywhere(queue.job, queue.takeEarly(last));
     }
 
-    /** The next task of the job that may be placed now; null if there is none. */
+    /** Returns the job's next task that can be assigned now, or null if there is none. */
     private @Nullable TaskId next(JobQueue queue) {
         for (Stage stage = queue.stage(); stage != null; stage = queue.stage()) {
             int index = stage.nextReady(queue.index);
@@ -210,7 +216,7 @@ public final class Placement {
         return null;
     }
 
-    /** False if no worker with a place may run a task of this job. */
+    /** Assigns a task. Returns false if no worker with free capacity may run it. */
     private boolean place(Job job, TaskId task) {
         if (task.kind() == TaskKind.ABORT && CleanupPlacement.isTooEarly(state, job, nowMillis)) {
             return false;
@@ -262,10 +268,11 @@ public final class Placement {
         return true;
     }
 
-    /** Whether a worker may get a task when no better worker has a place. */
+    /** Returns whether a worker may get a task when no better worker has free capacity. */
     private boolean isLastResort(Job job, TaskId task, WorkerId worker) {
         if (task.kind() == TaskKind.ABORT) {
-            // Cleaning up needs neither room nor other workers, and a job must be able to end when all disks are full.
+            // Cleanup needs neither disk space nor other workers, and a job must be able to end when all disks are
+            // full.
             return exclusion.forFailures(job.id(), worker).isEmpty();
         }
         return exclusion.from(job.id(), worker).isEmpty()
@@ -275,8 +282,8 @@ public final class Placement {
     }
 
     /**
-     * A worker that cannot reach the storage fails fast and always has a free place. It must not spend the task's whole budget
-     * while the other workers are busy.
+     * A worker that cannot reach the storage fails fast and therefore always has free capacity. It must not use up the
+     * task's whole budget while the other workers are busy.
      */
     private boolean shouldWaitForAnother(Job job, Task task, WorkerId worker) {
         long failures = task.attempts().stream()
@@ -299,7 +306,7 @@ public final class Placement {
         }
     }
 
-    /** Where an attempt of the job was slower than its backup. */
+    /** Returns the workers on which an attempt of the job lost to a speculative attempt. */
     private static Set<WorkerId> overtaken(Job job) {
         Set<WorkerId> found = new LinkedHashSet<>();
         for (Stage stage : job.stages()) {
@@ -338,14 +345,14 @@ public final class Placement {
         }
     }
 
-    /** A submitter's jobs that have ready tasks, and the attempts of all its jobs. */
+    /** A submitter's jobs with ready tasks, and the number of live attempts of all of the submitter's jobs. */
     private static final class SubmitterQueue {
         private final PriorityQueue<JobQueue> jobs = new PriorityQueue<>(
                 Comparator.comparingInt((JobQueue queue) -> queue.live).thenComparingInt(queue -> queue.order));
         private int live;
     }
 
-    /** A job's ready tasks in their order, and how far we are. */
+    /** A cursor over a job's ready tasks, in scheduling order. */
     private static final class JobQueue {
         private final Job job;
         private final int order;

@@ -3,19 +3,19 @@ package dev.jangada.core.policy;
 import dev.jangada.core.Limits;
 
 /**
- * Bounds the number of attempts that a worker may hold beyond those that its slots run: enough to keep it busy for the
- * time that the next assignment takes to reach it, and not so many that work waits behind a slow one.
+ * Computes how many attempts a worker may queue in addition to the running ones. The queue should keep the worker busy
+ * until the next assignment arrives, without making tasks wait behind a slow one.
  */
 public final class QueueDepth {
-    /** About the time from a report to the next assignment, through a replicated log entry, with some to spare. */
+    /** The approximate time from a report to the next assignment, including replication and a margin. */
     private static final double AHEAD_MILLIS = 60;
 
     private QueueDepth() {}
 
     /**
-     * The places of a worker, those of its slots included.
+     * Returns how many attempts a worker may hold, running and queued together.
      *
-     * @param meanRunMillis recent mean run time of attempts of the stage that is to be assigned; NaN: not known yet
+     * @param meanRunMillis the recent mean run time of the stage's attempts; NaN if unknown
      */
     public static int capacity(int slots, double meanRunMillis) {
         if (Double.isNaN(meanRunMillis) || meanRunMillis > AHEAD_MILLIS) {

@@ -13,35 +13,35 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Selects the jobs whose state is dropped. Times are wall clock ms, as in the state.
+ * Selects the finished jobs and departed workers to remove from the state. Times are wall clock milliseconds.
  *
- * @param minJobs how many ended jobs are kept in any case
- * @param jobsKeptMillis how long an ended job is kept at least, unless there are more than {@code jobsAtMost}
- * @param maxJobs how many ended jobs are kept at most
- * @param maxBytes what ended jobs hold of {@link Limits#STATE_BYTES} at most, so that new ones find room; an attempt
- *     counts {@value #ATTEMPT_BYTES}
+ * @param minJobs the number of finished jobs that are kept regardless of age
+ * @param jobsKeptMillis how long further finished jobs are kept, unless there are more than {@code maxJobs}
+ * @param maxJobs the maximum number of finished jobs
+ * @param maxBytes the share of {@link Limits#STATE_BYTES} that finished jobs may use; each attempt counts as
+ *     {@value #ATTEMPT_BYTES} bytes
  * @param fencedKeptMillis how long a worker stays fenced before it is retired
  */
 public record Retention(int minJobs, long jobsKeptMillis, int maxJobs, long maxBytes, long fencedKeptMillis) {
-    /** What an attempt takes in a master's memory, or a little less. */
+    /** The approximate heap size of an attempt in a master. */
     static final int ATTEMPT_BYTES = 256;
 
-    /** Who waits for a job learns how it ended, though its leader was replaced at that moment. */
+    /** Lets a waiting client see how its job ended, even if the leader changes at that moment. */
     static final long MIN_RETENTION_MILLIS = 30_000;
 
-    /** How long a worker that has left stays in the state. */
+    /** How long a departed worker stays in the state. */
     static final long DEPARTED_KEPT_MILLIS = 24 * 3_600_000L;
 
-    /** How many such workers stay at most. */
+    /** The maximum number of departed workers in the state. */
     static final int MAX_DEPARTED = 1_000;
 
     /**
-     * 200 jobs and those of the last hour, but no more than 2,000, and fewer if they are large; workers fenced for 10
-     * minutes go.
+     * Keeps the last 200 jobs and all jobs of the last hour, up to 2,000 and fewer if they are large. Retires workers
+     * that have been fenced for 10 minutes.
      */
     public static final Retention DEFAULT = new Retention(200, 3_600_000, 2_000, Limits.STATE_BYTES / 2, 600_000);
 
-    /** The jobs to forget, and the workers to retire. */
+    /** Returns commands that forget old jobs and retire drained or long-fenced workers. */
     public List<Command> expired(ClusterState state, long nowMillis) {
         List<Command> commands = new ArrayList<>();
         forget(state, nowMillis, commands);
@@ -60,9 +60,9 @@ public record Retention(int minJobs, long jobsKeptMillis, int maxJobs, long maxB
     }
 
     /**
-     * The workers to forget, oldest first: those that left a day ago, and all but the latest 1,000.
+     * Returns commands that forget workers, oldest first: those that left over a day ago, and all but the latest 1,000.
      *
-     * @param isAttached whether a worker has a session; a drained worker that has one must stay drained
+     * @param isAttached whether a worker has a session; such a worker is kept, so that a drained one stays drained
      */
     public static List<Command.ForgetWorker> departed(
             ClusterState state, Predicate<WorkerId> isAttached, long nowMillis) {
@@ -108,7 +108,7 @@ public record Retention(int minJobs, long jobsKeptMillis, int maxJobs, long maxB
         }
     }
 
-    /** With its last step, which is forgotten with it. */
+    /** Includes the job's last step, which is forgotten together with the job. */
     private static long bytesOf(ClusterState state, Job job) {
         return bytesOf(job) + state.lastStep(job).map(Retention::bytesOf).orElse(0L);
     }

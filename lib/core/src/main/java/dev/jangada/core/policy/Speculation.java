@@ -23,23 +23,25 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects running attempts for speculative execution on another worker. An attempt gets one if
+ * Selects stragglers for speculative execution on another worker. An attempt is selected in three cases:
  *
  * <ul>
- *   <li>it has given no sign of life for a while, which needs no others to compare with;
- *   <li>its progress rate is well below that of the others of its stage and a new attempt would be done first (LATE,
- *       Zaharia et al., OSDI'08); the number of these is capped, and the one with the most time left comes first;
- *   <li>its stage is near its end and it has taken longer than others (backup tasks, Dean and Ghemawat, OSDI'04).
+ *   <li>It has made no progress for a while.
+ *   <li>Its progress rate is well below that of its stage, and a new attempt would finish first (LATE: Zaharia et al.,
+ *       OSDI 2008). The number of these is capped, and the longest remaining time comes first.
+ *   <li>Its stage is nearly finished, and it has taken longer than the others (backup tasks: Dean and Ghemawat, OSDI
+ *       2004).
  * </ul>
  *
- * <p>Backups take only places that no ready task needs, and none on a worker that is slow itself. Used once.
+ * <p>Speculative attempts use only capacity that no ready task needs, and never run on a slow worker. An instance
+ * serves one call.
  */
 public final class Speculation {
-    /** LATE's SpeculativeCap: at most this share of the slots runs backups of slow attempts. */
+    /** LATE's SpeculativeCap: the maximum fraction of slots for speculating slow attempts. */
     private static final double CAP_SHARE = 0.1;
-    /** So that both attempts on a slow worker with two slots can be overtaken at once, in a small cluster as well. */
+    /** Lets even a small cluster speculate both attempts of a slow worker with two slots at once. */
     private static final int MIN_CAP = 2;
-    /** A task whose backups come to nothing, too, is not helped by another one. */
+    /** If this many speculative attempts have not helped a task, another one will not. */
     private static final int MAX_SPECULATIVE_PER_TASK = 3;
 
     private final ClusterState state;
@@ -61,12 +63,12 @@ public final class Speculation {
     }
 
     /**
-     * The backups to propose.
+     * Returns the speculative assignments to propose.
      *
-     * @param spare workers with places left when all ready tasks that can be placed are
-     * @param waiting how many ready tasks are not placed: so many of the places are left to them
-     * @param inFlight tasks of which an assignment is proposed and not decided yet
-     * @param exclusion workers that get no tasks of some job, or of any
+     * @param spare the capacity that is left after regular placement
+     * @param waiting the number of ready tasks that are not placed; that much capacity is reserved for them
+     * @param inFlight the tasks whose assignment is proposed but not yet committed
+     * @param exclusion the excluded workers
      */
     public static List<Command.AssignAttempt> speculativeAttempts(
             ClusterState state,
@@ -84,7 +86,7 @@ public final class Speculation {
         return speculation.choose(free);
     }
 
-    /** Whether tasks of this kind get backups at all. */
+    /** Returns whether tasks of this kind can be speculated. */
     static boolean supportsSpeculation(TaskKind kind) {
         return kind == TaskKind.MAP || kind == TaskKind.REDUCE;
     }
@@ -109,7 +111,10 @@ public final class Speculation {
         }
     }
 
-    /** The stage, if its job may have backups in it now: a reduce that lacks a map output waits, wherever it runs. */
+    /**
+     * Returns the task's stage if speculation is allowed there now. A reduce that waits for a missing map output would
+     * wait on any worker.
+     */
     private Optional<Stage> stageOf(TaskId task) {
         return state.job(task.job())
                 .filter(job -> job.state() == JobState.RUNNING)
@@ -160,7 +165,10 @@ public final class Speculation {
         return before < MAX_SPECULATIVE_PER_TASK && task.liveAttempts().size() == 1 && !inFlight.contains(task.id());
     }
 
-    /** The worker with the most free places where the task neither runs nor has failed, and that is not slow itself. */
+    /**
+     * Returns the worker with the most free capacity that is not slow and on which the task neither runs nor has
+     * failed.
+     */
     private @Nullable Candidate candidateFor(Attempt attempt) {
         Candidate best = null;
         for (Candidate candidate : candidates) {

@@ -12,9 +12,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds jobs that keep failing attempts and make no progress, whatever the cause. Progress means getting further than
- * ever before, so a job that repeats lost work in a cycle makes none. Holds one entry for each live job. Not replicated,
- * and not thread-safe.
+ * Finds jobs whose attempts keep failing without any progress, whatever the cause. Progress means getting further than
+ * ever before, so repeating lost work does not count.
+ *
+ * <p>Holds one entry for each live job. Not replicated and not thread-safe.
  */
 public final class StallDetector {
     private static final int MIN_FAILURES = 3;

@@ -12,20 +12,26 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Measures the pace of a stage's attempts, and finds the slow ones. Used once, by {@link Speculation}. */
+/**
+ * Finds the stragglers in a stage by comparing each attempt with the stage's median. {@link Speculation} creates one
+ * per call.
+ */
 final class StragglerDetector {
-    /** Some heartbeats: a rate over less is noise. LATE's 60 s are for tasks of minutes. */
+    /** A rate measured over less than a few heartbeats is noise. LATE waits 60 s, but its tasks take minutes. */
     static final long MIN_WATCH_MILLIS = 3_000;
-    /** Twice the usual lease: a healthy attempt gives a sign with each heartbeat unless its code is at one record. */
+    /**
+     * Twice the default lease. A healthy attempt shows activity in every heartbeat, unless it is busy with a single
+     * record.
+     */
     static final long STALL_MILLIS = 10_000;
     /**
-     * An attempt is slow below this share of the median rate. LATE's SlowTaskThreshold is the 25th percentile, which calls
-     * a quarter of a healthy stage slow, and nobody when more than a quarter is.
+     * An attempt is slow below this fraction of the median rate. LATE uses the 25th percentile, which marks a quarter
+     * of a healthy stage as slow and misses stragglers when more than a quarter are slow.
      */
     private static final double SLOW_SHARE = 0.5;
-    /** The MapReduce paper backs up what remains "close to completion", and names no number. */
+    /** The MapReduce paper speculates when a job is "close to completion" but gives no number. */
     private static final double END_SHARE = 0.05;
-    /** Enough for a median. */
+    /** The number of tasks that are sampled for the median. */
     private static final int SAMPLE = 200;
 
     private final Stage stage;
@@ -35,9 +41,9 @@ final class StragglerDetector {
     private final boolean isSilenceNormal;
 
     /**
-     * Looks at a stage.
+     * Measures a stage.
      *
-     * @param live its live attempts
+     * @param live the stage's live attempts
      */
     StragglerDetector(Stage stage, List<Attempt> live, AttemptActivity.Source activity) {
         this.stage = stage;
@@ -47,7 +53,10 @@ final class StragglerDetector {
         this.isSilenceNormal = durations.length == 0 && isSilentEverywhere(live, activity);
     }
 
-    /** Whether attempts on different workers all give no sign: then their code works long at one record. */
+    /**
+     * Returns whether all attempts are idle, on more than one worker. That suggests user code that spends a long time
+     * on each record.
+     */
     private static boolean isSilentEverywhere(List<Attempt> live, AttemptActivity.Source activity) {
         Set<WorkerId> workers = new LinkedHashSet<>();
         for (Attempt attempt : live) {
@@ -63,7 +72,10 @@ final class StragglerDetector {
         return workers.size() > 1;
     }
 
-    /** How long a sample of the tasks took from assignment to commit, shortest first: a start is not always told. */
+    /**
+     * Returns the sorted durations of a sample of committed tasks. They are measured from the assignment, because
+     * workers do not always report the start.
+     */
     private static long[] durations(Stage stage) {
         long[] found = new long[SAMPLE];
         int count = 0;
@@ -98,7 +110,7 @@ final class StragglerDetector {
         return sorted;
     }
 
-    /** The upper one of two, so that of two attempts the faster one counts; 0 without any. */
+    /** Returns the upper median, so that the faster of two attempts sets the pace, or 0 for an empty array. */
     private static double median(double[] sorted) {
         return sorted.length == 0 ? 0 : sorted[sorted.length / 2];
     }
@@ -108,15 +120,15 @@ final class StragglerDetector {
     }
 
     /**
-     * A reason to back up an attempt.
+     * An attempt that should be speculated.
      *
-     * @param remainingMillis the estimated time that it still needs
-     * @param isSuspect whether it reflects on its worker
-     * @param isCapped whether such backups are bounded by LATE's cap
+     * @param remainingMillis the estimated remaining time
+     * @param isSuspect whether its worker is presumed to be slow
+     * @param isCapped whether it counts against LATE's cap
      */
     record Straggler(Attempt attempt, double remainingMillis, boolean isSuspect, boolean isCapped, String reason) {}
 
-    /** Whether a live attempt of the stage should have a backup. */
+    /** Returns the attempt as a straggler, or empty if it is not one. */
     Optional<Straggler> classify(Attempt attempt, AttemptActivity observed) {
         boolean hasTypical = durations.length > 0;
         String who = attempt + " on " + attempt.worker();
@@ -145,7 +157,7 @@ final class StragglerDetector {
         return Optional.empty();
     }
 
-    /** Code that tells no progress until it is done is slow when it takes too long. */
+    /** An attempt that reports no progress until it finishes is judged by its duration. */
     private boolean isSlow(AttemptActivity observed) {
         if (observed.rate() == 0) {
             return rates.length > 0 && observed.watchedMillis() > typicalMillis / SLOW_SHARE;

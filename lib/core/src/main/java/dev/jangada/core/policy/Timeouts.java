@@ -11,11 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Detects attempts without activity, and jobs that have run for longer than their submitter allows. */
+/** Finds attempts that have exceeded their timeout and jobs that have exceeded their deadline. */
 public final class Timeouts {
     private Timeouts() {}
 
-    /** The attempts to time out, without what they printed. One that waits for a slot is not silent by its own fault. */
+    /**
+     * Returns commands that time out idle attempts, with empty log tails. Attempts that are waiting for a slot never
+     * time out.
+     */
     public static List<Command.TimeOutAttempt> timedOutAttempts(ClusterState state, AttemptActivity.Source activity) {
         List<Command.TimeOutAttempt> silent = new ArrayList<>();
         for (Worker worker : state.workers()) {
@@ -33,7 +36,7 @@ public final class Timeouts {
         return silent;
     }
 
-    /** In ms; 0: for ever. */
+    /** Returns the attempt's timeout, or 0 if it has none. */
     private static long timeoutMillis(ClusterState state, Attempt attempt) {
         TaskKind kind = attempt.task().id().kind();
         return kind.runsUserCode() || state.format() >= LogFormat.V8
@@ -43,13 +46,13 @@ public final class Timeouts {
                 : 0;
     }
 
-    /** The jobs to expire; {@code nowMillis} is the wall clock of the leader, as in the stamps of the log. */
+    /** Returns commands that expire overdue jobs. {@code nowMillis} is the leader's wall clock, as in log entries. */
     public static List<Command.ExpireJob> expiredJobs(ClusterState state, long nowMillis) {
         List<Command.ExpireJob> late = new ArrayList<>();
         for (Job job : state.liveJobs()) {
             long deadline = job.spec().options().deadlineMillis();
             boolean isOpen = job.state().canBeStopped(state.format());
-            boolean mayExpire = isOpen && !job.steps().isLaterStep(); // a deadline is that of all steps together
+            boolean mayExpire = isOpen && !job.steps().isLaterStep(); // The deadline covers all steps.
             if (mayExpire && deadline > 0 && nowMillis - job.submittedMillis() >= deadline) {
                 late.add(new Command.ExpireJob(job.id()));
             }

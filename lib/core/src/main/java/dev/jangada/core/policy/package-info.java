@@ -1,7 +1,9 @@
 /**
- * What a leader should propose: functions of the replicated state, of what the leader knows beside it, and of the time.
- * They return commands and change nothing. A wrong policy can waste work; it can't break safety, for the core refuses
- * what must not be.
+ * The leader's scheduling and failure detection policies. They compute commands to propose from the replicated state,
+ * the leader's own observations and the current time.
+ *
+ * <p>Policies never change the replicated state. A wrong policy can waste work but cannot violate safety, because the
+ * coordinator refuses invalid commands.
  */
 @NullMarked
 package dev.jangada.core.policy;

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One try at a task. Mutable, owned by its {@link Task}; changes only in {@link EventApplier}. */
+/** One execution of a task on a worker. Mutable and owned by its {@link Task}. Only {@link EventApplier} changes it. */
 public final class Attempt {
     private static final long[] NO_COUNTERS = {};
 
@@ -39,7 +39,7 @@ public final class Attempt {
     private long[] counters = NO_COUNTERS;
     private AttemptStatistics statistics = AttemptStatistics.NONE;
 
-    /** An attempt that is assigned now, as {@code assigned} says. */
+    /** Creates a newly assigned attempt. */
     Attempt(Task task, Event.AttemptAssigned assigned, EntryPosition now) {
         this.task = task;
         this.number = assigned.attempt().number();
@@ -121,17 +121,17 @@ public final class Attempt {
         }
     }
 
-    /** Its id; made anew at each call. */
+    /** Returns the id. Each call allocates a new object. */
     public AttemptId id() {
         return new AttemptId(task.id(), number);
     }
 
-    /** The task that it tries. */
+    /** Returns the task that this attempt executes. */
     public Task task() {
         return task;
     }
 
-    /** Counted from 0 in its task. */
+    /** Returns the zero-based attempt number within the task. */
     public int number() {
         return number;
     }
@@ -140,27 +140,27 @@ public final class Attempt {
         return state;
     }
 
-    /** Whether a worker holds it. */
+    /** Returns whether the attempt is assigned or running. */
     public boolean isLive() {
         return state.isLive();
     }
 
-    /** Who tries. */
+    /** Returns the worker to which the attempt was assigned. */
     public WorkerRef worker() {
         return worker;
     }
 
-    /** The raft term in which it was assigned. */
+    /** Returns the Raft term in which the attempt was assigned. */
     public long term() {
         return term;
     }
 
-    /** Why it was assigned there. */
+    /** Returns why the scheduler chose this worker. */
     public String reason() {
         return reason;
     }
 
-    /** Whether another attempt of the task was live when it was assigned. */
+    /** Returns whether the task already had a live attempt when this one was assigned. */
     public boolean isSpeculative() {
         return isSpeculative;
     }
@@ -169,58 +169,61 @@ public final class Attempt {
         return assignedMillis;
     }
 
-    /** 0: its worker has not said that it runs. */
+    /** Returns the start time, or 0 if the worker has not reported a start. */
     public long startedMillis() {
         return startedMillis;
     }
 
-    /** When it was live no more; 0: it is. */
+    /** Returns the end time, or 0 while the attempt is live. */
     public long endedMillis() {
         return endedMillis;
     }
 
-    /** What its worker has measured, if it has succeeded. */
+    /** Returns the worker's measurements. They are present only after a successful attempt. */
     public AttemptStatistics statistics() {
         return statistics;
     }
 
-    /** When it got a slot; 0 if it has none yet. Short attempts report only their end, and how long they ran. */
+    /**
+     * Returns when the attempt got a slot, or 0 if it has none yet. For a committed attempt this is computed from the
+     * run time, because short attempts do not report their start.
+     */
     public long slotSinceMillis() {
         return statistics.runMillis() > 0 ? endedMillis - statistics.runMillis() : startedMillis;
     }
 
-    /** What kind of failure ended it. */
+    /** Returns the kind of failure that ended the attempt, if any. */
     public Optional<Failure.Kind> failure() {
         return Optional.ofNullable(failure);
     }
 
-    /** Why it ended, if not with a result that still counts. */
+    /** Returns why the attempt ended or lost its output. It is empty while the attempt is live or committed. */
     public String endReason() {
         return endReason;
     }
 
-    /** Length of the run file that a committed attempt has left with its worker; 0 if it left none. */
+    /** Returns the length of a committed attempt's run file, or 0 if there is none. */
     public long outputBytes() {
         return outputBytes;
     }
 
-    /** The version of the map outputs that a committed reduce attempt read; 0 otherwise. */
+    /** Returns the version of the map outputs that a committed reduce attempt read, or 0 for other attempts. */
     public long consumedVersion() {
         return consumedVersion;
     }
 
-    /** The output part of a committed attempt. */
+    /** Returns the output part of a committed attempt, if it wrote one. */
     public Optional<PartMetadata> part() {
         return Optional.ofNullable(part);
     }
 
-    /** Whether its output is a run file that its worker keeps. */
+    /** Returns whether the attempt is committed and its output is a run file on its worker. */
     public boolean keepsRunFile() {
         boolean leavesOutput = task.kind() == TaskKind.MAP || task.kind() == TaskKind.REDUCE;
         return state == AttemptState.COMMITTED && part == null && leavesOutput;
     }
 
-    /** The counters, by their index in the job's {@link CounterTable}. */
+    /** Returns the counter values, indexed as in the job's {@link CounterTable}. */
     long[] counters() {
         return counters;
     }
@@ -247,7 +250,7 @@ public final class Attempt {
         result.accept(new ResultRecorder());
     }
 
-    /** What it committed counts no more. */
+    /** Discards the committed result. */
     void uncommit(AttemptState to, String why) {
         state = to;
         endReason = why;
@@ -262,7 +265,7 @@ public final class Attempt {
         return id().toString();
     }
 
-    /** Keeps of a result what is needed later. */
+    /** Copies the needed fields of a result into the attempt. */
     private final class ResultRecorder implements AttemptResult.Visitor<Attempt> {
         @Override
         public Attempt planned(AttemptResult.Planned result) {

@@ -9,17 +9,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Names a place where a job must be cleaned up. A PLAN attempt makes the staging directory, and one that was stopped in
- * the core may not have heard of it: it may make that directory after another worker has removed it. So its own worker
- * cleans up, which begins with that only when the attempt has ended. A worker that is fenced is waited for no more.
+ * Determines on which worker a job's ABORT task must run.
+ *
+ * <p>A PLAN attempt creates the staging directory. If the core has stopped the attempt, its worker may not know that
+ * yet, and could create the directory after another worker has removed it. The cleanup therefore runs on the same
+ * worker, which starts it only after the PLAN attempt has ended. This does not apply once that worker is fenced.
  */
 public final class CleanupPlacement {
-    /** By then a worker has heard of a stop and ended the attempt, by force if need be, or it is fenced. */
+    /** Within this time a worker has either ended a stopped attempt, by force if necessary, or been fenced. */
     private static final long STOP_TIMEOUT_MILLIS = 30_000;
 
     private CleanupPlacement() {}
 
-    /** The only worker that may run the ABORT task of {@code job}; empty if any may. */
+    /** Returns the only worker that may run the job's ABORT task, or empty if any worker may. */
     public static Optional<WorkerRef> requiredWorker(ClusterState state, Job job) {
         List<Attempt> plans = attempts(job, TaskKind.PLAN);
         for (int i = plans.size() - 1; i >= 0; i--) {
@@ -31,7 +33,10 @@ public final class CleanupPlacement {
         return Optional.empty();
     }
 
-    /** Whether cleaning up should wait, since a plan may go on with a worker that drains, and so can't be given that task. */
+    /**
+     * Returns whether the cleanup must wait. That is the case while a stopped PLAN attempt may still be running on a
+     * draining worker, which cannot take the ABORT task.
+     */
     public static boolean isTooEarly(ClusterState state, Job job, long nowMillis) {
         return attempts(job, TaskKind.PLAN).stream()
                 .anyMatch(plan -> mayStillRun(plan)
@@ -47,7 +52,7 @@ public final class CleanupPlacement {
                 .orElse(List.of());
     }
 
-    /** Whether it was ended by the core, and not by its worker. */
+    /** Returns whether the core ended the attempt without a report from its worker. */
     private static boolean mayStillRun(Attempt plan) {
         return plan.state() == AttemptState.STOPPED
                 || plan.failure().filter(Failure.Kind.TIMED_OUT::equals).isPresent();
@@ -59,7 +64,7 @@ public final class CleanupPlacement {
                 .isPresent();
     }
 
-    /** Whether an ABORT attempt failed there: it began when nothing was planned there any more. */
+    /** Returns whether an ABORT attempt has failed on the worker. If so, the PLAN attempt there had already ended. */
     private static boolean hasCleanupFailedOn(Job job, WorkerRef worker) {
         return attempts(job, TaskKind.ABORT).stream()
                 .anyMatch(abort ->

@@ -32,21 +32,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The whole state as values, for snapshots: {@link ClusterState#image} and {@link ClusterState#of}. What can be computed
- * (indexes, sums) is left out.
+ * An immutable copy of the cluster state, for snapshots. {@link ClusterState#image} creates it and
+ * {@link ClusterState#of} restores it. Derived data, such as indexes and sums, is omitted.
  *
  * @param timeMillis the time of the last event
- * @param jobsSubmitted how many jobs were ever submitted; the next one has this number plus 1
- * @param format that the masters have agreed on
- * @param incarnation the life that the cluster is in
- * @param terms the last terms, oldest first
- * @param jobs in the order of submission
- * @param forgotten tokens of dropped jobs, oldest first
- * @param workers by id
- * @param forgottenEpoch the highest epoch of a worker that was forgotten; 0 if none was
- * @param journal oldest first
- * @param usage by hour
- * @param revocations by subject
+ * @param jobsSubmitted the number of jobs ever submitted
+ * @param format the log format that the masters have agreed on
+ * @param incarnation the current incarnation of the cluster
+ * @param terms the recent terms, oldest first
+ * @param jobs the jobs in submission order
+ * @param forgotten the tokens of removed jobs, oldest first
+ * @param workers the workers, sorted by id
+ * @param forgottenEpoch the highest epoch of a forgotten worker; 0 if there is none
+ * @param journal the journal entries, oldest first
+ * @param usage the slot usage, sorted by hour
+ * @param revocations the certificate revocations, sorted by subject
  */
 public record ClusterImage(
         long timeMillis,
@@ -72,16 +72,16 @@ public record ClusterImage(
     }
 
     /**
-     * A {@link Job}.
+     * An immutable copy of a {@link Job}.
      *
-     * @param incarnation the life of the cluster in which it was submitted; empty if that had no name
-     * @param splits empty once they are not needed any more
-     * @param stages in the order of {@link TaskKind}; those that exist by now
-     * @param counterNames in the order of the attempts' {@link AttemptImage#counters}
-     * @param history first and last entries
-     * @param historyDropped how many between them are missing
-     * @param fetchFailures oldest first
-     * @param steps where it stands among steps
+     * @param incarnation the cluster incarnation in which the job was submitted; empty if that had no name
+     * @param splits the splits; empty once they are no longer needed
+     * @param stages the stages that exist so far, in the order of {@link TaskKind}
+     * @param counterNames the names of the values in {@link AttemptImage#counters}
+     * @param history the first and the last history entries
+     * @param historyDropped the number of entries omitted between them
+     * @param fetchFailures the unreachable holders that were reported, oldest first
+     * @param steps the state of a multi-step job
      */
     public record JobImage(
             JobId id,
@@ -115,15 +115,15 @@ public record ClusterImage(
         }
     }
 
-    /** A {@link JobSteps}; all of it is empty for a job of one step. */
+    /** An immutable copy of a {@link JobSteps}. All components are empty for a single-step job. */
     public record StepsImage(
             Optional<Step> step, Optional<NextStep> next, Optional<StepsTaken> taken, Checkpoints checkpoints) {}
 
     /**
-     * A {@link Stage}.
+     * An immutable copy of a {@link Stage}.
      *
-     * @param states of every task, by index
-     * @param tasks those that were ever assigned, by index
+     * @param states the state of every task, by index
+     * @param tasks the tasks that have been assigned at least once, sorted by index
      */
     public record StageImage(TaskKind kind, List<TaskState> states, List<TaskImage> tasks) {
         public StageImage {
@@ -132,7 +132,7 @@ public record ClusterImage(
         }
     }
 
-    /** A {@link Task} that was ever assigned; attempts oldest first. */
+    /** An immutable copy of a {@link Task}. Its attempts are sorted oldest first. */
     public record TaskImage(
             int index,
             int started,
@@ -148,9 +148,9 @@ public record ClusterImage(
     }
 
     /**
-     * An {@link Attempt}.
+     * An immutable copy of an {@link Attempt}.
      *
-     * @param counters values by the index of their name in {@link JobImage#counterNames}; may be shorter
+     * @param counters the values, indexed like {@link JobImage#counterNames}; the list may be shorter
      */
     public record AttemptImage(
             int number,
@@ -174,7 +174,7 @@ public record ClusterImage(
         }
     }
 
-    /** A {@link Worker}; {@code superseded} are the processes that were replaced, oldest first. */
+    /** An immutable copy of a {@link Worker}. {@code superseded} lists the replaced incarnations, oldest first. */
     public record WorkerImage(
             WorkerRef ref,
             String incarnation,

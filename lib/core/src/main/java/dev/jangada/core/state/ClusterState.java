@@ -29,14 +29,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that the masters agree on. Changes only through {@link #apply}. Not safe for use by several threads: its owner is
- * the thread that applies the log.
+ * The replicated state of the cluster: jobs, workers, terms and the journal. It changes only through {@link #apply}.
+ *
+ * <p>Not thread-safe. It is owned by the thread that applies the log.
  */
 public final class ClusterState {
     private final Map<JobId, Job> jobs = new LinkedHashMap<>();
     private final Map<String, ForgottenJob> forgotten = new LinkedHashMap<>();
     private final Map<WorkerId, Worker> workers = new TreeMap<>();
-    /** Grows whenever {@link #hash} is computed in another way; hashes of different versions can't be compared. */
+    /** Increases whenever the computation of {@link #hash} changes. Hashes of different versions cannot be compared. */
     public static final int HASH_VERSION = 2;
 
     private final ArrayDeque<TermRecord> terms = new ArrayDeque<>();
@@ -49,7 +50,7 @@ public final class ClusterState {
     private int format = LogFormat.FIRST;
     private Incarnation incarnation = Incarnation.NONE;
 
-    /** Derived from the jobs. */
+    /** The following indexes are derived from the jobs. */
     private final Map<JobId, Job> liveJobs = new LinkedHashMap<>();
 
     private final Map<String, Job> byToken = new TreeMap<>();
@@ -57,22 +58,22 @@ public final class ClusterState {
 
     private final EventApplier applier;
 
-    /** An empty cluster. */
+    /** Creates the state of an empty cluster. */
     public ClusterState() {
         this(TransitionListener.NONE);
     }
 
-    /** An empty cluster; {@code watcher} is told of each transition. */
+    /** Creates the state of an empty cluster that reports each transition to {@code listener}. */
     public ClusterState(TransitionListener listener) {
         this.applier = new EventApplier(this, listener);
     }
 
-    /** The state that {@code image} shows. */
+    /** Restores the state from an image. */
     public static ClusterState of(ClusterImage image) {
         return of(image, TransitionListener.NONE);
     }
 
-    /** The state that {@code image} shows; {@code watcher} is told of each transition from now on. */
+    /** Restores the state from an image, and reports each later transition to {@code listener}. */
     public static ClusterState of(ClusterImage image, TransitionListener listener) {
         ClusterState state = new ClusterState(listener);
         state.timeMillis = image.timeMillis();
@@ -92,7 +93,7 @@ public final class ClusterState {
         return state;
     }
 
-    /** This state as values that don't change. */
+    /** Returns an immutable copy of the state. */
     public ClusterImage image() {
         List<ClusterImage.JobImage> jobImages = new ArrayList<>();
         jobs.values().forEach(job -> jobImages.add(job.image()));
@@ -115,7 +116,7 @@ public final class ClusterState {
                         .toList());
     }
 
-    /** A hash of everything in it; equal on all replicas that applied the same log. */
+    /** Returns a hash of the whole state. It is equal on all replicas that have applied the same log. */
     public long hash() {
         StableHash hash = new StableHash();
         hash.add(timeMillis).add(jobsSubmitted).add(terms.size());
@@ -131,7 +132,7 @@ public final class ClusterState {
         }
         hash.add(workers.size());
         workers.values().forEach(worker -> worker.addTo(hash));
-        if (format > LogFormat.FIRST) { // masters of the version before hash the same as long as they take part
+        if (format > LogFormat.FIRST) { // Keeps the hash equal to that of older masters until the format is raised.
             hash.add(format).add(incarnation.name()).add(incarnation.term());
         }
         if (forgottenEpoch > 0) {
@@ -143,18 +144,18 @@ public final class ClusterState {
         return hash.value();
     }
 
-    /** Makes {@code event} part of the state. */
+    /** Applies an event to the state. */
     public void apply(EntryPosition position, Event event) {
         timeMillis = Math.max(timeMillis, position.timeMillis());
         applier.apply(new EntryPosition(position.term(), position.index(), timeMillis, position.format()), event);
     }
 
-    /** The time of the last event, in ms since the Unix epoch. */
+    /** Returns the time of the last event, in milliseconds since the Unix epoch. */
     public long timeMillis() {
         return timeMillis;
     }
 
-    /** The {@link LogFormat} that the masters have agreed on. */
+    /** Returns the {@link LogFormat} that the masters have agreed on. */
     public int format() {
         return format;
     }
@@ -163,7 +164,7 @@ public final class ClusterState {
         format = next;
     }
 
-    /** The life that the cluster is in. */
+    /** Returns the current incarnation of the cluster. */
     public Incarnation incarnation() {
         return incarnation;
     }
@@ -172,22 +173,22 @@ public final class ClusterState {
         incarnation = next;
     }
 
-    /** What has happened. */
+    /** Returns the journal of cluster events. */
     public Journal journal() {
         return journal;
     }
 
-    /** Who has used the slots. */
+    /** Returns the slot time used by each submitter and job. */
     public SlotUsage usage() {
         return usage;
     }
 
-    /** Certificates of {@code subject} that were issued before this time are void; 0 if it was never revoked. */
+    /** Returns the time before which certificates of {@code subject} are revoked, or 0 if none are. */
     public long revokedBefore(String subject) {
         return revoked.getOrDefault(subject, 0L);
     }
 
-    /** How many subjects were ever revoked. */
+    /** Returns the number of subjects with revoked certificates. */
     public int revokedSubjects() {
         return revoked.size();
     }
@@ -196,34 +197,34 @@ public final class ClusterState {
         revoked.put(subject, issuedBeforeMillis);
     }
 
-    /** How many jobs were ever submitted. */
+    /** Returns the number of jobs ever submitted. */
     public long jobsSubmitted() {
         return jobsSubmitted;
     }
 
-    /** The id of the next job. */
+    /** Returns the id that the next job will get. */
     public JobId nextJobId() {
         return new JobId("job-" + (jobsSubmitted + 1));
     }
 
-    /** Every job that is not forgotten, in the order of submission. */
+    /** Returns all retained jobs and steps, in submission order. */
     public Collection<Job> jobs() {
         return Collections.unmodifiableCollection(jobs.values());
     }
 
-    /** The jobs that have not ended, in the order of submission. */
+    /** Returns the unfinished jobs and steps, in submission order. */
     public Collection<Job> liveJobs() {
         return Collections.unmodifiableCollection(liveJobs.values());
     }
 
-    /** How many of these clients have submitted: later steps are not counted. */
+    /** Returns the number of unfinished jobs, not counting later steps. */
     public long liveSubmitted() {
         return liveJobs.values().stream()
                 .filter(job -> !job.steps().isLaterStep())
                 .count();
     }
 
-    /** The job that a client has submitted: the given one, or the one of which that is a later step. */
+    /** Returns the submitted job to which {@code job} belongs. That is {@code job} itself unless it is a later step. */
     public Job firstStep(Job job) {
         JobId id = job.steps().step().map(Step::first).orElse(job.id());
         Job first = jobs.get(id);
@@ -233,7 +234,7 @@ public final class ClusterState {
         return first;
     }
 
-    /** The latest step of a job that has gone on after its first one: the live one, or the one that was last. */
+    /** Returns the most recent later step of a job, or empty if the job is still in its first step. */
     public Optional<Job> lastStep(Job first) {
         return first.steps()
                 .taken()
@@ -241,7 +242,7 @@ public final class ClusterState {
                 .flatMap(taken -> job(Step.id(first.id(), taken.last())));
     }
 
-    /** What all jobs hold of {@link Limits#STATE_BYTES}. */
+    /** Returns the total size that counts against {@link Limits#STATE_BYTES}. */
     public long stateBytes() {
         long bytes = 0;
         for (Job job : jobs.values()) {
@@ -259,27 +260,27 @@ public final class ClusterState {
         return jobs.get(id);
     }
 
-    /** The job submitted with {@code token}, unless it is forgotten. */
+    /** Returns the job that was submitted with {@code token}, unless it has been forgotten. */
     public Optional<Job> jobByToken(String token) {
         return Optional.ofNullable(byToken.get(token));
     }
 
-    /** The live job that writes to {@code output}. */
+    /** Returns the live job that writes to {@code output}, if any. */
     public Optional<Job> jobByOutput(String output) {
         return Optional.ofNullable(byOutput.get(outputKey(output)));
     }
 
-    /** What is left of a dropped job. */
+    /** Returns the record of the forgotten job that was submitted with {@code token}, if any. */
     public Optional<ForgottenJob> forgotten(String token) {
         return Optional.ofNullable(forgotten.get(token));
     }
 
-    /** The highest epoch of a worker that was forgotten; 0 if none was. A new worker id starts above it. */
+    /** Returns the highest epoch of a forgotten worker, or 0 if there is none. A new worker id starts above it. */
     public long forgottenEpoch() {
         return forgottenEpoch;
     }
 
-    /** Every worker that is not forgotten, retired ones included, by id. */
+    /** Returns all workers, including retired ones, sorted by id. */
     public Collection<Worker> workers() {
         return Collections.unmodifiableCollection(workers.values());
     }
@@ -293,7 +294,7 @@ public final class ClusterState {
         return workers.get(id);
     }
 
-    /** The worker, if this is its epoch and the epoch is good. */
+    /** Returns the worker if {@code ref} names its current epoch and that epoch is valid. */
     public Optional<Worker> trusted(WorkerRef ref) {
         Worker worker = workers.get(ref.worker());
         return worker != null && worker.isTrusted() && worker.ref().equals(ref)
@@ -301,7 +302,7 @@ public final class ClusterState {
                 : Optional.empty();
     }
 
-    /** The last terms, oldest first. */
+    /** Returns the recent terms, oldest first. */
     public Collection<TermRecord> terms() {
         return Collections.unmodifiableCollection(terms);
     }
@@ -326,7 +327,7 @@ public final class ClusterState {
         index(job);
     }
 
-    /** {@code step} of {@code first} begins, and may read what it says it reads. */
+    /** Adds a later step of the job {@code first}, and marks the results that it reads as needed. */
     void begin(Job first, Job step) {
         Step stepInfo = step.steps().step().orElseThrow();
         if (stepInfo.number() <= first.steps().taken().map(StepsTaken::last).orElse(1)) {
@@ -343,7 +344,7 @@ public final class ClusterState {
         }
     }
 
-    /** Nobody needs the result of {@code step} any more; of a later step nothing else is needed. */
+    /** Releases the result of {@code step}. A later step is removed from the state entirely. */
     void release(Job step) {
         step.steps().setResultNeeded(false);
         workers.values().forEach(worker -> worker.releaseOutputs(step.id()));
@@ -372,7 +373,7 @@ public final class ClusterState {
     void forget(Job job) {
         jobs.remove(job.id());
         if (job.steps().isLaterStep()) {
-            return; // it has no token, and its first step owns the output
+            return; // A later step has no token, and the first step owns the output.
         }
         byToken.remove(job.token());
         forgotten.put(job.token(), new ForgottenJob(job.token(), job.id(), SpecHash.of(job.spec())));
@@ -396,7 +397,7 @@ public final class ClusterState {
         job.stages().forEach(this::index);
     }
 
-    /** What a step reads that is still to be done. */
+    /** Marks the results that an unfinished step reads as needed. */
     private void markNeededResults(Job step) {
         if (step.state().isWorking()) {
             step.steps()
@@ -428,7 +429,7 @@ public final class ClusterState {
         }
     }
 
-    /** Outputs that differ in slashes at their end only are the same. */
+    /** Removes trailing slashes, so that equivalent output paths compare equal. */
     private static String outputKey(String output) {
         int end = output.length();
         while (end > 1 && output.charAt(end - 1) == '/') {

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * A job's counters: each name once, in the order in which they came up, and the sums over the committed attempts. The
- * attempts keep their own as plain numbers by index. Mutable, owned by its {@link Job}.
+ * The counter names of a job and their sums over the committed attempts. Each name is stored once, so that an attempt
+ * only needs an array of values. Mutable and owned by its {@link Job}.
  */
 final class CounterTable {
     private final ArrayList<String> names = new ArrayList<>();
@@ -22,7 +22,7 @@ final class CounterTable {
         return table;
     }
 
-    /** Gives names an index before any attempt has them, so that the bound on names holds for all steps of a job together. */
+    /** Registers the names of earlier steps, so that the limit on names applies to the whole job. */
     void registerNames(Iterable<String> earlier) {
         earlier.forEach(this::index);
     }
@@ -39,7 +39,7 @@ final class CounterTable {
         return indexes.containsKey(name);
     }
 
-    /** The values of {@code set} by the index of their names; new names get an index. */
+    /** Returns the values of {@code set} by the index of their names. New names are registered. */
     long[] indexed(CounterSet set) {
         long[] values = {};
         for (var entry : set.values().entrySet()) {
@@ -95,7 +95,7 @@ final class CounterTable {
         return index;
     }
 
-    /** The value of {@code name} among those of an attempt. */
+    /** Returns the value of the counter {@code name} in an attempt's array, or 0 if it is absent. */
     long of(long[] values, String name) {
         int index = indexes.getOrDefault(name, values.length);
         return index < values.length ? values[index] : 0;

@@ -35,7 +35,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies events to the state: the only code that changes it. Every change of a state goes through the tables of {@link Transitions}; an event that does not fit is an {@link InvariantViolation}. Owned by its {@link ClusterState}.
+ * Applies events to the cluster state. No other code changes the state. Owned by its {@link ClusterState}.
+ *
+ * <p>Every lifecycle change is checked against {@link Transitions}. An event that does not fit the state causes an
+ * {@link InvariantViolation}.
  */
 final class EventApplier implements Event.Visitor {
     private static final int MAX_MAPS_IN_HISTORY = 100;
@@ -474,7 +477,10 @@ final class EventApplier implements Event.Visitor {
         stage.set(index, to);
     }
 
-    /** Which job remembers what happened in {@code step}: later steps are dropped, and the first one is not. */
+    /**
+     * Returns the job that stores the history of {@code step}. This is the first step, because later steps are removed
+     * early.
+     */
     private Job historyOwner(Job step) {
         return now.format() >= LogFormat.V5 ? cluster.firstStep(step) : step;
     }
@@ -487,7 +493,7 @@ final class EventApplier implements Event.Visitor {
         }
     }
 
-    /** What attempts printed gives way when the state is full, for a failure can't be refused. */
+    /** Drops the log tail if the state is full, because a failure cannot be refused. */
     private void recordFailure(Job job, AttemptId attempt, WorkerRef worker, Failure failure) {
         boolean isFull =
                 now.format() >= LogFormat.V3 && cluster.stateBytes() + StateBytes.of(failure) > Limits.STATE_BYTES;

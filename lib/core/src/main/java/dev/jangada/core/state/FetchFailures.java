@@ -10,8 +10,8 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Records the workers that could not reach a holder of a job's map outputs, oldest first; evidence that passes: what a
- * reader reached since, and what is about another epoch, is dropped. Mutable, owned by its {@link Job}.
+ * The recent fetch failures of a job, oldest first. An entry is removed when its reader later fetches successfully, or
+ * when either worker is fenced. Mutable and owned by its {@link Job}.
  */
 final class FetchFailures {
     private final Set<FetchFailure> failures = new LinkedHashSet<>();
@@ -22,12 +22,12 @@ final class FetchFailures {
         }
     }
 
-    /** The reader has read every map output that there is. */
+    /** Removes the entries of a reader that has just fetched all map outputs. */
     void reachedAll(WorkerRef reader) {
         failures.removeIf(failure -> failure.reader().equals(reader));
     }
 
-    /** The worker's epoch is over. */
+    /** Removes the entries that involve a fenced worker. */
     void forget(WorkerRef worker) {
         failures.removeIf(
                 failure -> failure.reader().equals(worker) || failure.holder().equals(worker));
@@ -41,7 +41,7 @@ final class FetchFailures {
         return Collections.unmodifiableSet(failures);
     }
 
-    /** Adds nothing when there is nothing, so that states from before it was kept have the same hash. */
+    /** Adds nothing when empty, so that states from older versions keep their hash. */
     void addTo(StableHash hash) {
         for (FetchFailure failure : failures) {
             hash.add(failure.reader().toString()).add(failure.holder().toString());

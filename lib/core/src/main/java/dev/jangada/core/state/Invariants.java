@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks what is true of every state between two commands. Costs time in proportion to the state, and almost no memory;
- * for tests, the simulator and a master after a failover.
+ * Checks the invariants that hold between any two commands. It takes time proportional to the size of the state and
+ * almost no memory. Tests, the simulator and a master after a failover call it.
  */
 public final class Invariants {
     private final ClusterState state;
@@ -24,7 +24,7 @@ public final class Invariants {
         this.state = state;
     }
 
-    /** Throws {@link InvariantViolation} with all that is wrong. */
+    /** Throws an {@link InvariantViolation} that lists all violations, if there are any. */
     public static void check(ClusterState state) {
         List<String> violations = violations(state);
         if (!violations.isEmpty()) {
@@ -32,7 +32,7 @@ public final class Invariants {
         }
     }
 
-    /** All that is wrong; empty if nothing is. */
+    /** Returns a message for each violated invariant. */
     public static List<String> violations(ClusterState state) {
         Invariants invariants = new Invariants(state);
         int live = 0;
@@ -201,7 +201,7 @@ public final class Invariants {
         }
     }
 
-    /** Where maps are not deterministic, all reduces must have read the same outputs: those that are there now. */
+    /** With nondeterministic maps, all reduces must have read the current version of the map outputs. */
     private void checkNoMixedOutputs(Job job) {
         Stage reduces = job.stageOrNull(TaskKind.REDUCE);
         if (job.isDeterministic() || reduces == null || job.state().isStopping() || job.isEnded()) {

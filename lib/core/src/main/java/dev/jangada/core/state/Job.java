@@ -36,7 +36,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A job and all that belongs to it. Mutable, owned by its {@link ClusterState}; changes only in {@link EventApplier}. */
+/**
+ * A job, or one step of a multi-step job, with its tasks, counters and history. Mutable and owned by its
+ * {@link ClusterState}. Only {@link EventApplier} changes it.
+ */
 public final class Job {
     private final JobId id;
     private final String token;
@@ -86,7 +89,7 @@ public final class Job {
         this.specBytes = StateBytes.of(spec);
     }
 
-    /** A later step of {@code first}, which begins now. */
+    /** Creates a later step of the job {@code first}. */
     static Job of(Step step, Job first, long millis) {
         Job job = new Job(step.id(), "", first.spec, millis, first.incarnation);
         job.steps = new JobSteps(step);
@@ -120,7 +123,7 @@ public final class Job {
         return job;
     }
 
-    /** Computes the sums of counters and the log of map outputs from the tasks. */
+    /** Rebuilds the counter sums, the skip count and the map output log from the tasks. */
     private void rebuildDerivedState() {
         changes.resetTo(mapOutputsVersion);
         for (Stage stage : stages.values()) {
@@ -203,12 +206,14 @@ public final class Job {
         return id;
     }
 
-    /** The life of the cluster in which it was submitted; empty if that had no name. */
+    /**
+     * Returns the name of the cluster incarnation in which the job was submitted, or an empty string if it had none.
+     */
     public String incarnation() {
         return incarnation;
     }
 
-    /** The client's token. */
+    /** Returns the idempotency token with which the client submitted the job. */
     public String token() {
         return token;
     }
@@ -225,30 +230,30 @@ public final class Job {
         return state.isEnded();
     }
 
-    /** Why it fails or is cancelled. */
+    /** Returns why the job is failing, has failed or was cancelled. */
     public Optional<FailureCause> failureCause() {
         return Optional.ofNullable(failureCause);
     }
 
-    /** What planning found; its shared bytes are dropped when the maps and reduces are done. */
+    /** Returns the plan, once there is one. Its shared data is dropped when the maps and reduces are done. */
     public Optional<PlanSummary> plan() {
         return Optional.ofNullable(plan);
     }
 
-    /** The splits found so far; dropped when the maps and reduces are done. */
+    /** Returns the splits added so far. They are dropped when the maps and reduces are done. */
     public List<Blob> splits() {
         return Collections.unmodifiableList(splits);
     }
 
-    /** Bytes of all splits. */
+    /** Returns the total size of the splits. */
     public long splitBytes() {
         return splitBytes;
     }
 
-    /** What it counts for {@link Limits#STATE_BYTES}. */
+    /** Returns the size that counts against {@link Limits#STATE_BYTES}. */
     public long stateBytes() {
         int shared = plan == null ? 0 : plan.shared().size();
-        long own = steps.isLaterStep() ? 0 : specBytes; // a later step has the spec of the first one
+        long own = steps.isLaterStep() ? 0 : specBytes; // A later step shares the spec of the first.
         return own + splitBytes + shared + failureBytes + steps.bytes();
     }
 
@@ -256,77 +261,80 @@ public final class Job {
         return submittedMillis;
     }
 
-    /** When its first attempt was assigned; 0: not yet. */
+    /** Returns when the first attempt was assigned, or 0 if none has been. */
     public long startedMillis() {
         return startedMillis;
     }
 
-    /** When it reached its last state; 0: not yet. */
+    /** Returns when the job reached a final state, or 0 if it has not. */
     public long endedMillis() {
         return endedMillis;
     }
 
-    /** Grows with each map output that is committed or lost. */
+    /** Returns a version number that increases whenever a map output is committed or lost. */
     public long mapOutputsVersion() {
         return mapOutputsVersion;
     }
 
-    /** How often another leader took over while it was live. */
+    /** Returns the number of leader changes while the job was live. */
     public int failovers() {
         return failovers;
     }
 
-    /** How many attempts it had, and what became of them. */
+    /** Returns the numbers of started, failed, lost and live attempts. */
     public JobCounts counts() {
         return counts;
     }
 
-    /** Its last failures, and losses of attempts whose last words are known, oldest first. */
+    /** Returns the most recent failed attempts, and lost attempts that have a log tail, oldest first. */
     public Collection<FailedAttempt> recentFailures() {
         return Collections.unmodifiableCollection(failures);
     }
 
-    /** What happened to it, oldest first; see {@link #historyDropped}. A copy. */
+    /** Returns a copy of the history, oldest first. It may have a gap; see {@link #historyDropped}. */
     public List<HistoryEntry> history() {
         return history.entries();
     }
 
-    /** How many entries are missing after the first {@link Limits#HISTORY_HEAD}. */
+    /** Returns how many history entries were dropped after the first {@link Limits#HISTORY_HEAD}. */
     public long historyDropped() {
         return history.dropped();
     }
 
-    /** The sums over the committed attempts; of a job that has gone on, over the steps that count and are done. */
+    /**
+     * Returns the counters of the committed attempts. For a multi-step job, these are the sums over the completed steps
+     * that were not rolled back.
+     */
     public CounterSet counters() {
         return steps.taken().map(StepsTaken::counters).orElseGet(counters::totals);
     }
 
-    /** The sums over its own committed attempts, whatever steps follow. */
+    /** Returns the counters of this step alone. */
     public CounterSet stepCounters() {
         return counters.totals();
     }
 
-    /** A counter of one of its committed attempts; 0 if that has none of this name. */
+    /** Returns a counter of a committed attempt, or 0 if the attempt has no counter of that name. */
     public long counter(Attempt attempt, String name) {
         return counters.of(attempt.counters(), name);
     }
 
-    /** Where it stands among steps. */
+    /** Returns the state of a multi-step job. */
     public JobSteps steps() {
         return steps;
     }
 
-    /** How many different counters it has. */
+    /** Returns the number of distinct counter names. */
     public int counterNames() {
         return counters.size();
     }
 
-    /** Whether some attempt has had a counter of this name. */
+    /** Returns whether any attempt has reported a counter of this name. */
     public boolean hasCounter(String name) {
         return counters.contains(name);
     }
 
-    /** How many records its tasks are told to leave out. */
+    /** Returns the number of records that the tasks skip. */
     public int skips() {
         return skips;
     }
@@ -335,7 +343,7 @@ public final class Job {
         skips++;
     }
 
-    /** Which workers could not reach which holders of map outputs, oldest first. */
+    /** Returns the pairs of workers between which a fetch failed, oldest first. */
     public Collection<FetchFailure> fetchFailures() {
         return fetchFailureLog.all();
     }
@@ -348,12 +356,15 @@ public final class Job {
         return counters;
     }
 
-    /** Its stages, in the order of {@link TaskKind}: PLAN from the start, the others when they are known. */
+    /**
+     * Returns the stages in the order of {@link TaskKind}. The PLAN stage exists from the start, and the others are
+     * added later.
+     */
     public Collection<Stage> stages() {
         return Collections.unmodifiableCollection(stages.values());
     }
 
-    /** The stage of {@code kind}, if it has one by now. */
+    /** Returns the stage of {@code kind}, if it exists yet. */
     public Optional<Stage> stage(TaskKind kind) {
         return Optional.ofNullable(stages.get(kind));
     }
@@ -363,7 +374,7 @@ public final class Job {
         return stages.get(kind);
     }
 
-    /** The task, if there is one and it was ever assigned. */
+    /** Returns the task, if it exists and has been assigned at least once. */
     public Optional<Task> task(TaskId task) {
         Stage stage = stages.get(task.kind());
         return stage == null || task.index() >= stage.size()
@@ -371,12 +382,12 @@ public final class Job {
                 : Optional.ofNullable(stage.taskOrNull(task.index()));
     }
 
-    /** The attempt, if it is remembered. */
+    /** Returns the attempt, if it is still retained. */
     public Optional<Attempt> attempt(AttemptId attempt) {
         return task(attempt.task()).flatMap(task -> task.attempt(attempt.number()));
     }
 
-    /** The committed attempts that made a part of the output, in the order of the parts: what is to be published. */
+    /** Returns the committed attempts that wrote an output part, in part order. These are the parts to publish. */
     public List<Attempt> committedParts() {
         List<Attempt> winners = new ArrayList<>();
         for (TaskKind kind : List.of(TaskKind.MAP, TaskKind.REDUCE)) {
@@ -393,7 +404,10 @@ public final class Job {
         return winners;
     }
 
-    /** Whether a reduce task may still read map outputs; before a next step any may, since its result may be lost. */
+    /**
+     * Returns whether a reduce task may still read the map outputs. If another step follows, they are needed until this
+     * step ends, because a reduce may have to be rerun.
+     */
     public boolean needsMapOutputs() {
         Stage reduces = stages.get(TaskKind.REDUCE);
         if (state != JobState.RUNNING || reduces == null) {
@@ -402,18 +416,18 @@ public final class Job {
         return !reduces.isCommitted() || steps.hasNext();
     }
 
-    /** Whether running a map again gives the same output; true until it is planned. */
+    /** Returns whether rerunning a map gives the same output. It is true until the job is planned. */
     public boolean isDeterministic() {
         return plan == null || plan.deterministic();
     }
 
-    /** Whether every task of {@code kind} is committed; so it is where there are none. */
+    /** Returns whether the stage of {@code kind} exists and all of its tasks are committed. */
     public boolean isCommitted(TaskKind kind) {
         Stage stage = stages.get(kind);
         return stage != null && stage.isCommitted();
     }
 
-    /** The last change of each map output that changed after {@code version}, in the order of the changes. */
+    /** Returns the latest change of each map output that changed after {@code version}, in the order of the changes. */
     public List<MapOutputChange> mapOutputsSince(long version) {
         List<MapOutputChange> since = new ArrayList<>();
         Stage maps = stages.get(TaskKind.MAP);
@@ -443,7 +457,7 @@ public final class Job {
         if (to != JobState.PLANNING && to != JobState.RUNNING) {
             steps.setNext(null);
             steps.updateCheckpoints(
-                    Checkpoints::withoutLatest); // it has none yet, or no step is left that could need it
+                    Checkpoints::withoutLatest); // There is no checkpoint yet, or no step is left to need it.
 
             dropSplits();
         }

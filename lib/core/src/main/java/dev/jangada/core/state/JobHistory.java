@@ -8,7 +8,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The first and the last entries of a job's history, and how many between them were dropped. Owned by its job. */
+/**
+ * A job's bounded history: its first entries, its last entries, and the number dropped in between. Owned by its
+ * {@link Job}.
+ */
 final class JobHistory {
     private final ArrayList<HistoryEntry> head = new ArrayList<>();
     private final ArrayDeque<HistoryEntry> tail = new ArrayDeque<>();

@@ -14,8 +14,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks where a job stands among steps: whether it is a later step itself, what its plan says comes next, and which steps
- * it has taken. Mutable, owned by its {@link Job}; changes only in {@link EventApplier}.
+ * The multi-step state of a {@link Job}: which step it is, which step follows, and which steps and checkpoints are
+ * done. Mutable and owned by its job. Only {@link EventApplier} changes it.
  */
 public final class JobSteps {
     private final @Nullable Step step;
@@ -23,7 +23,7 @@ public final class JobSteps {
     private @Nullable StepsTaken taken;
     private Checkpoints checkpoints = Checkpoints.NONE;
 
-    /** Derived from what the live step reads. */
+    /** Derived from the inputs of the running step. */
     private boolean isResultNeeded;
 
     JobSteps(@Nullable Step step) {
@@ -42,7 +42,7 @@ public final class JobSteps {
         return new ClusterImage.StepsImage(step(), next(), taken(), checkpoints);
     }
 
-    /** Adds nothing for a job of one step: it hashes as it did before there were others. */
+    /** Adds nothing for a single-step job, so that it has the same hash as before log format 4. */
     void addTo(StableHash hash) {
         if (step != null) {
             hash.add("step").add(step.first().value()).add(step.number()).add(step.from());
@@ -63,28 +63,28 @@ public final class JobSteps {
             hash.add(taken.skips()).add(taken.counters().values().size());
             taken.counters().values().forEach((name, sum) -> hash.add(name).add(sum));
             JobCounts attempts = taken.attempts();
-            if (attempts.started() > 0) { // since log format 5
+            if (attempts.started() > 0) { // Since log format 5.
                 hash.add(attempts.started()).add(attempts.failed()).add(attempts.lost());
             }
         }
     }
 
-    /** Its place among the steps of its job; empty for a job that a client has submitted. */
+    /** Returns the description of this later step, or empty for a job that a client submitted. */
     public Optional<Step> step() {
         return Optional.ofNullable(step);
     }
 
-    /** Whether it is a later step of another job. */
+    /** Returns whether this is the second or a later step of a submitted job. */
     public boolean isLaterStep() {
         return step != null;
     }
 
-    /** Whether its job has this step only, as far as it has gone: then there is nothing to know of others. */
+    /** Returns whether the job has had only one step so far. */
     boolean isSingleStep() {
         return step == null && taken == null && !isResultNeeded;
     }
 
-    /** What comes after it, by its plan; dropped when its tasks are committed. */
+    /** Returns the next step according to the plan. It is dropped once this step's tasks are committed. */
     public Optional<NextStep> next() {
         return Optional.ofNullable(next);
     }
@@ -93,27 +93,27 @@ public final class JobSteps {
         return next != null;
     }
 
-    /** The steps that a job has taken; empty while it has not gone on after its first one. */
+    /** Returns the summary of the job's steps, or empty while the job is in its first step. */
     public Optional<StepsTaken> taken() {
         return Optional.ofNullable(taken);
     }
 
-    /** The checkpoints of a job that a client has submitted. */
+    /** Returns the checkpoint status. Only the first step has one. */
     public Checkpoints checkpoints() {
         return checkpoints;
     }
 
-    /** Whether it is a step that writes a checkpoint. */
+    /** Returns whether this step writes a checkpoint. */
     public boolean writesCheckpoint() {
         return step != null && step.writesCheckpoint();
     }
 
-    /** Whether the live step may read the result of this one. */
+    /** Returns whether the running step may read this step's result. */
     public boolean isResultNeeded() {
         return isResultNeeded;
     }
 
-    /** What it counts for {@link Limits#STATE_BYTES}. */
+    /** Returns the size that counts against {@link Limits#STATE_BYTES}. */
     long bytes() {
         return (step == null ? 0L : step.from().size())
                 + (next == null ? 0L : next.from().size())

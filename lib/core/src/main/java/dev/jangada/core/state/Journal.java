@@ -11,21 +11,23 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Keeps the cluster's events for {@link Limits#JOURNAL_RETENTION_MILLIS}, and {@link Limits#EVENTS_PER_KIND} of each kind. It is
- * replicated state, so all masters give an event the same number. Owned by its {@link ClusterState}.
+ * The log of cluster events. It keeps events for {@link Limits#JOURNAL_RETENTION_MILLIS}, and at most
+ * {@link Limits#EVENTS_PER_KIND} of each kind.
+ *
+ * <p>It is replicated, so an event has the same sequence number on all masters. Owned by its {@link ClusterState}.
  */
 public final class Journal {
     private final NavigableMap<Long, Entry> entries = new TreeMap<>();
     private final Map<EventKind, NavigableMap<Long, Entry>> byKind = new EnumMap<>(EventKind.class);
 
-    /** The sum of the hashes of the entries, so that hashing the state need not read them. */
+    /** The sum of the entries' hashes, so that hashing the state does not have to read them. */
     private long digest;
 
     /**
-     * Holds an event with its place.
+     * An event with its sequence number and time.
      *
-     * @param sequence counts events from 1
-     * @param timeMillis by the leader's clock; never less than that of the entry before
+     * @param sequence starts at 1
+     * @param timeMillis the time on the leader's clock; never less than that of the previous entry
      */
     public record Entry(long sequence, long timeMillis, ClusterEvent event) {
         private long hash() {
@@ -40,17 +42,17 @@ public final class Journal {
         }
     }
 
-    /** All entries, by sequence. */
+    /** Returns all entries by sequence number. */
     public NavigableMap<Long, Entry> entries() {
         return Collections.unmodifiableNavigableMap(entries);
     }
 
-    /** Those of one kind, by sequence. */
+    /** Returns the entries of one kind by sequence number. */
     public NavigableMap<Long, Entry> entries(EventKind kind) {
         return Collections.unmodifiableNavigableMap(byKind.getOrDefault(kind, Collections.emptyNavigableMap()));
     }
 
-    /** The sequence of the latest entry, which is never dropped; 0 before the first. */
+    /** Returns the sequence number of the latest entry, which is never dropped, or 0 if there is none. */
     public long lastSequence() {
         return entries.isEmpty() ? 0 : entries.lastKey();
     }
@@ -92,7 +94,7 @@ public final class Journal {
         }
     }
 
-    /** Whether times grow with the sequence, the bounds are kept, and the index by kind has as many as there are. */
+    /** Returns whether the entries are in time order, within the limits and all indexed by kind. */
     boolean isConsistent() {
         long time = Long.MIN_VALUE;
         for (Entry entry : entries.values()) {

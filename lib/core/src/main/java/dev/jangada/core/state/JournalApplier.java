@@ -12,11 +12,14 @@ import dev.jangada.core.value.TermRecord;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Writes those facts into the {@link Journal} that an operator looks for, in the entry that makes them: none can be missed. */
+/**
+ * Adds {@link Journal} entries for the events that matter to operators. It runs in the same log entry as the event, so
+ * none is missed. The texts are part of the state hash, so changing one requires a new log format.
+ */
 final class JournalApplier {
     private JournalApplier() {}
 
-    /** Called once {@code fact} is part of the state. */
+    /** Called after {@code fact} has been applied to the state. */
     static void apply(ClusterState state, EntryPosition now, Event fact) {
         ClusterEvent event = now.format() >= LogFormat.V7 ? describe(state, now, fact) : null;
         if (event != null) {
@@ -68,8 +71,8 @@ final class JournalApplier {
     }
 
     /**
-     * A job without a result is recorded with its verdict, because the cleanup may wait long for a worker. A job that may
-     * have published is recorded when it ends, because it can still succeed.
+     * A failed or cancelled job is recorded as soon as the cause is known, because its cleanup may wait a long time for
+     * a worker. A job that may have published is recorded when it ends, because it can still succeed.
      */
     private static @Nullable ClusterEvent end(Job job, Event.JobStateChanged moved, EntryPosition now) {
         if (job.steps().isLaterStep()) {

@@ -3,13 +3,15 @@ package dev.jangada.core.state;
 import java.util.Arrays;
 
 /**
- * Records the map whose output changed at each version of a job's map outputs: an int a version. Derived from the
- * tasks, so that "what changed since version v" costs as much as the answer. Owned by its job.
+ * Records which map task changed at each version of a job's map outputs, in one int per version. Listing the changes
+ * since a version therefore takes time proportional to their number.
+ *
+ * <p>It is derived from the tasks and owned by its {@link Job}.
  */
 final class MapOutputLog {
     private static final int NONE = -1;
 
-    /** The map that changed at version {@code i + 1}. */
+    /** Element {@code i} is the map that changed at version {@code i + 1}. */
     private int[] maps = {};
 
     private int size;
@@ -21,7 +23,7 @@ final class MapOutputLog {
         maps[size++] = map;
     }
 
-    /** Makes room for {@code versions} changes that are not known yet. */
+    /** Resets the log to {@code versions} unknown changes. */
     void resetTo(long versions) {
         maps = new int[Math.toIntExact(versions)];
         Arrays.fill(maps, NONE);
@@ -32,7 +34,10 @@ final class MapOutputLog {
         maps[Math.toIntExact(version) - 1] = map;
     }
 
-    /** The map that changed at {@code version}, counted from 1; -1 if it changed again later and that is all we know. */
+    /**
+     * Returns the map that changed at {@code version}, which starts at 1. Returns -1 if the log was rebuilt from a
+     * snapshot and that map has changed again since.
+     */
     int mapAt(long version) {
         return maps[(int) version - 1];
     }

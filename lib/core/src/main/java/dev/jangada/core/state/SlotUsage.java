@@ -15,8 +15,11 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Sums up for how long attempts held slots, by hour, submitter, job name and labels; it outlives the jobs. An attempt is charged
- * when it ends, however it does. Beyond the bounds of {@link Limits} an hour loses detail, never time. Owned by its {@link ClusterState}.
+ * The time for which attempts occupied slots, summed by hour, submitter, job name and labels. It outlives the jobs.
+ * Owned by its {@link ClusterState}.
+ *
+ * <p>An attempt is charged when it ends, whether or not it succeeded. If an hour has more rows than {@link Limits}
+ * allows, further usage is recorded with less detail, and the total stays correct.
  */
 public final class SlotUsage {
     public static final long HOUR_MILLIS = 3_600_000;
@@ -28,9 +31,12 @@ public final class SlotUsage {
     private final NavigableMap<Long, Map<Account, Row>> hours = new TreeMap<>();
     private int size;
 
-    /** Names who is charged; a part is empty if it is not known, or if there was no room for it. */
+    /**
+     * The key under which slot time is charged. A component is empty if it is unknown or was dropped to stay within the
+     * limits.
+     */
     public record Account(String submitter, String name, String labels) {
-        /** That of a job. */
+        /** Returns the account of a job. */
         public static Account of(JobSpec spec) {
             return new Account(
                     spec.origin().submitter(), spec.name(), spec.origin().labelText());
@@ -38,14 +44,14 @@ public final class SlotUsage {
     }
 
     /**
-     * Holds the slot time of one account in one hour.
+     * The slot time of one account in one hour.
      *
-     * @param hour since the Unix epoch
-     * @param lastJob the last one that was charged here
+     * @param hour the number of hours since the Unix epoch
+     * @param lastJob the last job that was charged to this row
      */
     public record Row(long hour, Account account, long slotMillis, JobId lastJob) {}
 
-    /** What an attempt has used until {@code untilMillis}, a row for each hour. */
+    /** Returns the slot time of an attempt up to {@code untilMillis}, with one row per hour. */
     public static List<Row> of(Job job, Attempt attempt, long untilMillis) {
         List<Row> rows = new ArrayList<>(1);
         long since = attempt.slotSinceMillis();
@@ -59,7 +65,7 @@ public final class SlotUsage {
         return rows;
     }
 
-    /** All rows, the oldest first. A copy. */
+    /** Returns a copy of all rows, oldest first. */
     public List<Row> rows() {
         List<Row> rows = new ArrayList<>(size);
         hours.values().forEach(hour -> rows.addAll(hour.values()));
@@ -109,7 +115,7 @@ public final class SlotUsage {
         }
     }
 
-    /** Whether the bounds are kept, and each row has some time, in an hour that has begun. */
+    /** Returns whether the limits hold and every row has a positive time in an hour that has begun. */
     boolean isConsistent(long nowMillis) {
         List<Row> rows = rows();
         return rows.size() == size

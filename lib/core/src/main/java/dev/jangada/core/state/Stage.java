@@ -13,10 +13,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tasks of one kind in a job: a byte for each, and more only for those that were assigned once. Mutable, owned by
- * its {@link Job}; changes only in {@link EventApplier}.
+ * The tasks of one kind in a job. A task takes one byte until it is first assigned, when it gets a {@link Task} object.
+ * Mutable and owned by its {@link Job}. Only {@link EventApplier} changes it.
  */
-@SuppressWarnings("EnumOrdinal") // A byte a task; the order of the constants is neither stored nor sent.
+@SuppressWarnings("EnumOrdinal") // One byte per task. Ordinals are neither stored nor sent.
 public final class Stage {
     private static final TaskState[] STATES = TaskState.values();
 
@@ -77,7 +77,7 @@ public final class Stage {
         }
     }
 
-    /** Whose stage it is. */
+    /** Returns the job to which the stage belongs. */
     public JobId job() {
         return job;
     }
@@ -86,32 +86,32 @@ public final class Stage {
         return kind;
     }
 
-    /** Number of tasks. */
+    /** Returns the number of tasks. */
     public int size() {
         return states.length;
     }
 
-    /** The state of the task at {@code index}. */
+    /** Returns the state of the task at {@code index}. */
     public TaskState state(int index) {
         return STATES[states[index]];
     }
 
-    /** How many tasks are in {@code state}. */
+    /** Returns the number of tasks in {@code state}. */
     public int count(TaskState state) {
         return counts[state.ordinal()];
     }
 
-    /** Whether every task is committed; so is a stage without tasks. */
+    /** Returns whether all tasks are committed. This is true for an empty stage. */
     public boolean isCommitted() {
         return count(TaskState.COMMITTED) == states.length;
     }
 
-    /** The lowest index of a READY task that is at least {@code from}, or -1. */
+    /** Returns the lowest index of a READY task that is at least {@code from}, or -1 if there is none. */
     public int nextReady(int from) {
         return ready.nextSetBit(from);
     }
 
-    /** The task at {@code index}, if it was ever assigned. */
+    /** Returns the task at {@code index}, if it has been assigned at least once. */
     public Optional<Task> task(int index) {
         return Optional.ofNullable(tasks[index]);
     }
@@ -130,12 +130,12 @@ public final class Stage {
         return task;
     }
 
-    /** The id of the task at {@code index}. */
+    /** Returns the id of the task at {@code index}. */
     public TaskId id(int index) {
         return new TaskId(job, kind, index);
     }
 
-    /** Sets a state without asking whether it may follow. */
+    /** Sets a task's state without checking the transition. */
     void set(int index, TaskState to) {
         counts[states[index]]--;
         counts[to.ordinal()]++;

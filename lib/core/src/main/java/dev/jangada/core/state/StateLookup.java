@@ -7,7 +7,9 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 
-/** Finds what events are about, which must be there. */
+/**
+ * Looks up the jobs, stages, attempts and workers that events refer to. A missing one is an {@link InvariantViolation}.
+ */
 record StateLookup(ClusterState cluster) {
     Job job(JobId id) {
         Job job = cluster.jobOrNull(id);
@@ -51,7 +53,7 @@ record StateLookup(ClusterState cluster) {
         }
     }
 
-    /** For what is asked of each attempt: no text is made that nobody reads. */
+    /** Builds the message only on failure, because this check runs for every attempt. */
     static void require(boolean condition, Object thing, String what, Object of) {
         if (!condition) {
             throw new InvariantViolation(thing + " " + what + " " + of);

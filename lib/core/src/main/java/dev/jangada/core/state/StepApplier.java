@@ -36,7 +36,7 @@ final class StepApplier {
         step.remember(now, new JobHistoryEvent.JobStateChanged(JobState.SUBMITTED, ""));
     }
 
-    /** Adds a step to the sums of its job, if it is over in the state that it has just reached. */
+    /** Adds a step to its job's totals if the step has just finished. */
     static void stateChanged(Job first, Job step, EntryPosition now) {
         boolean isLater = step.steps().isLaterStep();
         boolean isDone = step.state() == JobState.STEPPING || (step.state() == JobState.SUCCEEDED && isLater);

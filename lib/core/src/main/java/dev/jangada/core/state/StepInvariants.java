@@ -9,14 +9,14 @@ import dev.jangada.core.value.StepsTaken;
 import java.util.Optional;
 
 /**
- * Checks what is true of jobs that go on in steps: one step is live, what it may read is whole, nothing else is kept, and
- * counters are the sums over the steps that count. Part of {@link Invariants}.
+ * Checks the invariants of multi-step jobs for {@link Invariants}. Exactly one step is running, its inputs are
+ * complete, no other result is kept, and the job's counters are the sums over its completed steps.
  */
 final class StepInvariants {
     private final ClusterState state;
     private final Report report;
 
-    /** Receives each claim. */
+    /** Receives the result of each check. */
     interface Report {
         void require(boolean condition, String what, Object about);
     }
@@ -57,13 +57,13 @@ final class StepInvariants {
                                     <= steps.checkpoints().sinceMillis(),
                     "its checkpoints record a rollback that did not happen",
                     job);
-            if (steps.checkpoints().begun() == 0) { // else the steps that count have no numbers in a row
+            if (steps.checkpoints().begun() == 0) { // With checkpoints, the counted steps are not numbered consecutively.
                 steps.taken().ifPresent(taken -> checkCounters(job, taken));
             }
         }
     }
 
-    /** The step of the job of {@code step} that is still to be done. */
+    /** Returns the running later step of the job to which {@code step} belongs. */
     private Optional<Job> live(Job step) {
         JobId id = step.steps().step().map(Step::first).orElse(step.id());
         return state.job(id)
@@ -97,7 +97,7 @@ final class StepInvariants {
         }
     }
 
-    /** As far as the steps that count are all here. */
+    /** Checks the sums only if all counted steps are still in the state. */
     private void checkCounters(Job first, StepsTaken taken) {
         CounterSet sum = CounterSet.EMPTY;
         for (int number = taken.since(); number <= taken.last(); number++) {

@@ -6,19 +6,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds the result that a step leaves to later ones: run files of its reduces, or of its maps if it has no reduces. Workers
- * keep them as they keep map outputs.
+ * Locates the result that a step passes to later steps. It consists of the run files of the step's reduces, or of its
+ * maps if it has no reduces. Workers store these like map outputs.
  */
 public final class StepResult {
     private StepResult() {}
 
-    /** The kind of task that makes the parts. */
+    /** Returns the kind of task that produces the parts of the result. */
     public static TaskKind producerKind(Job step) {
         Stage reduces = step.stageOrNull(TaskKind.REDUCE);
         return reduces != null && reduces.size() > 0 ? TaskKind.REDUCE : TaskKind.MAP;
     }
 
-    /** The attempts that have made parts and whose workers keep them, in the order of the tasks. */
+    /** Returns the committed attempts whose run files form the result, in task order. */
     public static List<Attempt> parts(Job step) {
         List<Attempt> parts = new ArrayList<>();
         Stage stage = step.stageOrNull(producerKind(step));
@@ -31,12 +31,14 @@ public final class StepResult {
         return parts;
     }
 
-    /** Whether the job has gone on, and no step may read its result any more: workers may delete all that they have of it. */
+    /**
+     * Returns whether the step is complete and no step may read its result any more. Workers may then delete its files.
+     */
     public static boolean isReleased(Job step) {
         return step.state() == JobState.STEPPING && !step.steps().isResultNeeded();
     }
 
-    /** Whether somebody may still read what committed tasks of {@code kind} have left with their workers. */
+    /** Returns whether the run files of the committed tasks of {@code kind} may still be read. */
     static boolean isOutputNeeded(Job job, TaskKind kind) {
         boolean isLeaving =
                 job.state() == JobState.RUNNING && job.steps().next().isPresent();

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A task that was assigned at least once; the others are no more than a state in their {@link Stage}. Mutable, owned by
- * its stage; changes only in {@link EventApplier}.
+ * A task that has been assigned at least once. Before that, a task is only a state in its {@link Stage}. Mutable and
+ * owned by its stage. Only {@link EventApplier} changes it.
  */
 public final class Task {
     private final Stage stage;
@@ -58,7 +58,7 @@ public final class Task {
         restrictions.addTo(hash);
     }
 
-    /** Its id; made anew at each call. */
+    /** Returns the id. Each call allocates a new object. */
     public TaskId id() {
         return new TaskId(stage.job(), stage.kind(), index);
     }
@@ -71,7 +71,7 @@ public final class Task {
         return stage.state(index);
     }
 
-    /** Of which stage it is. */
+    /** Returns the kind of the task's stage. */
     public TaskKind kind() {
         return stage.kind();
     }
@@ -80,42 +80,42 @@ public final class Task {
         return stage.kind() == TaskKind.MAP;
     }
 
-    /** How many attempts it had so far; the next one has this number. */
+    /** Returns the number of attempts so far, which is also the number of the next attempt. */
     public int started() {
         return started;
     }
 
-    /** Attempts that failed, failed fetches apart: what the failure budget counts. */
+    /** Returns the count for the failure budget: failed attempts, except fetch failures. */
     public int failures() {
         return failures;
     }
 
-    /** Attempts that were lost or could not fetch, and outputs that were lost: what the loss budget counts. */
+    /** Returns the count for the loss budget: lost attempts, fetch failures and lost outputs. */
     public int losses() {
         return losses;
     }
 
-    /** Attempts that their workers gave back. */
+    /** Returns the number of released attempts. */
     public int releases() {
         return releases;
     }
 
-    /** What its failures teach about its next attempts. */
+    /** Returns the restrictions that earlier failures put on the next attempts. */
     public RetryRestrictions restrictions() {
         return restrictions;
     }
 
-    /** The version of the job's map outputs at which the one of this map task changed last; 0: never. */
+    /** Returns the version of the job's map outputs at which this map's output last changed, or 0 if it never has. */
     public long lastChange() {
         return lastChange;
     }
 
-    /** The attempts that are remembered, oldest first; live and committed ones always are. */
+    /** Returns the retained attempts, oldest first. Live and committed attempts are always retained. */
     public List<Attempt> attempts() {
         return Collections.unmodifiableList(attempts);
     }
 
-    /** The attempt of that number, if it is remembered. */
+    /** Returns the attempt with this number, if it is still retained. */
     public Optional<Attempt> attempt(int number) {
         for (int i = attempts.size() - 1; i >= 0; i--) {
             if (attempts.get(i).number() == number) {
@@ -125,12 +125,12 @@ public final class Task {
         return Optional.empty();
     }
 
-    /** The attempt that won, if any. */
+    /** Returns the committed attempt, if any. */
     public Optional<Attempt> committed() {
         return inState(AttemptState.COMMITTED);
     }
 
-    /** The attempt that last held a committed output: the winner, or one whose output is lost since. */
+    /** Returns the committed attempt or, if there is none, the last attempt whose output was lost. */
     Optional<Attempt> lastCommitted() {
         Optional<Attempt> committed = committed();
         return committed.isPresent() ? committed : inState(AttemptState.OUTPUT_LOST);
@@ -145,7 +145,7 @@ public final class Task {
         return Optional.empty();
     }
 
-    /** Whether an attempt of it is live. */
+    /** Returns whether the task has a live attempt. */
     public boolean hasLiveAttempt() {
         for (int i = attempts.size() - 1; i >= 0; i--) {
             if (attempts.get(i).isLive()) {
@@ -155,7 +155,7 @@ public final class Task {
         return false;
     }
 
-    /** Its live attempts, oldest first: none, one, or one and its backup. A copy. */
+    /** Returns a copy of the live attempts, oldest first. There are at most two, of which the second is speculative. */
     public List<Attempt> liveAttempts() {
         List<Attempt> live = new ArrayList<>(2);
         for (Attempt attempt : attempts) {
@@ -189,7 +189,7 @@ public final class Task {
         failures++;
     }
 
-    /** Failures that led to something better than another try count no more. */
+    /** Stops counting failures that were resolved by skipping a record. */
     void forgiveFailures(int number) {
         failures -= number;
     }
@@ -210,7 +210,7 @@ public final class Task {
         lastChange = version;
     }
 
-    /** The id that the next attempt gets. */
+    /** Returns the id that the next attempt will get. */
     public AttemptId nextAttempt() {
         return id().attempt(started);
     }

@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** A worker in its current epoch. Mutable, owned by its {@link ClusterState}; changes only in {@link EventApplier}. */
+/**
+ * A worker in its current epoch. Mutable and owned by its {@link ClusterState}. Only {@link EventApplier} changes it.
+ */
 public final class Worker {
     private WorkerRef ref;
     private String incarnation;
@@ -30,7 +32,7 @@ public final class Worker {
     private boolean isDrained;
     private final ArrayDeque<String> superseded = new ArrayDeque<>();
 
-    /** Derived from the tasks: what it runs, and how many outputs that are still needed it keeps for each job. */
+    /** Derived from the tasks: the worker's live attempts, and the number of its needed outputs per job. */
     private final Set<Attempt> live = new LinkedHashSet<>();
 
     private final Map<JobId, Integer> outputs = new LinkedHashMap<>();
@@ -72,12 +74,12 @@ public final class Worker {
         return ref.worker();
     }
 
-    /** Its id and current epoch. */
+    /** Returns the id and the current epoch. */
     public WorkerRef ref() {
         return ref;
     }
 
-    /** The random id of its current process. */
+    /** Returns the random id of the worker's current process. */
     public String incarnation() {
         return incarnation;
     }
@@ -90,44 +92,44 @@ public final class Worker {
         return state;
     }
 
-    /** Whether its epoch is good: it may report, and its outputs may be read. */
+    /** Returns whether the epoch is valid, so that the worker's reports are accepted and its outputs may be read. */
     public boolean isTrusted() {
         return state.isTrusted();
     }
 
-    /** When it reached its state. */
+    /** Returns when the worker entered its current state. */
     public long sinceMillis() {
         return sinceMillis;
     }
 
-    /** Why it was fenced last. */
+    /** Returns why the worker was last fenced. */
     public String reason() {
         return reason;
     }
 
-    /** Whether {@code process} was replaced by another one under this id. */
+    /** Returns whether the incarnation {@code process} has been replaced by a newer one. */
     public boolean wasSuperseded(String process) {
         return superseded.contains(process);
     }
 
-    /** The live attempts that it holds, in no order that means anything. */
+    /** Returns the live attempts, in no particular order. */
     public Collection<Attempt> live() {
         return Collections.unmodifiableSet(live);
     }
 
-    /** The live attempts that it holds, by id. A copy. */
+    /** Returns a copy of the live attempts, sorted by id. */
     public List<Attempt> liveById() {
         List<Attempt> sorted = new ArrayList<>(live);
         sorted.sort((one, other) -> one.id().compareTo(other.id()));
         return sorted;
     }
 
-    /** How many live attempts it may hold. */
+    /** Returns the maximum number of live attempts. */
     public int capacity() {
         return profile.slots() * Limits.ATTEMPTS_PER_SLOT;
     }
 
-    /** How many committed map outputs it keeps that a job still needs. */
+    /** Returns the number of committed outputs on this worker that jobs still need. */
     public int neededOutputs() {
         int sum = 0;
         for (int count : outputs.values()) {
@@ -136,7 +138,7 @@ public final class Worker {
         return sum;
     }
 
-    /** How many committed map outputs it keeps that {@code job} still needs. */
+    /** Returns the number of committed outputs on this worker that {@code job} still needs. */
     public int neededOutputs(JobId job) {
         return outputs.getOrDefault(job, 0);
     }
@@ -157,7 +159,10 @@ public final class Worker {
         profile = reported;
     }
 
-    /** Whether it is GONE by draining: its process stays without work, whoever leads, until it is resumed. */
+    /**
+     * Returns whether the worker is GONE because it was drained. Its process gets no tasks from any leader until it is
+     * resumed.
+     */
     public boolean isDrained() {
         return isDrained;
     }

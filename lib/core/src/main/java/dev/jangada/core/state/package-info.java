@@ -1,9 +1,11 @@
 /**
- * The replicated state and the facts that change it. {@link dev.jangada.core.state.ClusterState#apply} is the
- * only way in; everything else here reads. Each noun has its states, its table of transitions and its class.
+ * The mutable replicated state and the code that applies events to it.
  *
- * <p>Invariants: {@link dev.jangada.core.state.Invariants}. What does not belong here: deciding whether a
- * command may be done (package {@code decide}) and choosing what should be done (package {@code policy}).
+ * <p>{@link dev.jangada.core.state.ClusterState#apply} is the only way to change the state. All mutators are
+ * package-private, which is why the state classes and their appliers share one package.
+ * {@link dev.jangada.core.state.Invariants} lists the properties that hold between commands.
+ *
+ * <p>Deciding whether a command is allowed belongs in {@code decide}, and choosing commands belongs in {@code policy}.
  */
 @NullMarked
 package dev.jangada.core.state;

@@ -7,15 +7,15 @@ import dev.jangada.core.Limits;
 import java.util.List;
 
 /**
- * Holds all that a job needs to go on from the end of a step. The parts of the results lie in the job's staging area.
+ * The state that a job needs to resume after a step. The data itself is in the job's staging directory.
  *
- * @param from where in the job's definition the next step begins
- * @param results all that this step may read, oldest first
- * @param lastCounters those of the step before it alone, by which a loop may end
- * @param counters the sums over all steps before it
- * @param skips how many records those have left out
- * @param steps how many they are
- * @param round the round of a loop that the last of them belongs to, from 1; 0 if to none
+ * @param from the position in the job definition at which the next step starts
+ * @param results the results that the next step may read, oldest first
+ * @param lastCounters the counters of the last completed step, which may end a loop
+ * @param counters the sums over all completed steps
+ * @param skips the number of records that those steps skipped
+ * @param steps the number of completed steps
+ * @param round the loop iteration of the last completed step, starting at 1; 0 outside a loop
  */
 public record Checkpoint(
         Blob from,
@@ -26,22 +26,22 @@ public record Checkpoint(
         int steps,
         int round) {
 
-    /** What a result takes in a master's memory, roughly. */
+    /** The approximate heap size of a result entry in a master. */
     private static final long RESULT_BYTES = 128;
 
     public Checkpoint {
         results = List.copyOf(results);
     }
 
-    /** Names the result of a step, and says how many parts it has. */
+    /** A step whose result is in the checkpoint, and its number of parts. */
     public record Result(JobId step, int parts) {}
 
-    /** The steps whose results it has, oldest first. */
+    /** Returns the steps whose results are in the checkpoint, oldest first. */
     public List<JobId> ids() {
         return results.stream().map(Result::step).toList();
     }
 
-    /** What it counts for {@link Limits#STATE_BYTES}. */
+    /** Returns the size that counts against {@link Limits#STATE_BYTES}. */
     public long bytes() {
         return from.size() + RESULT_BYTES * results.size();
     }

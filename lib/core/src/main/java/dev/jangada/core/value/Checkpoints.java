@@ -7,15 +7,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Tracks the checkpoints of a job. Since log format 6.
+ * The checkpoint status of a job, since log format 6.
  *
- * @param latest the one to which the job would go back; empty before the first, when it is lost, and when no step is left
- * @param begun how many steps have begun to write one
- * @param written how many of those were completed
- * @param lastStep the number of the last step that has begun to write one; 0 if none has
- * @param sinceMillis when one was last completed or abandoned, or the job went back; 0 if none of that has happened
- * @param rollbackMillis when the job last went back; 0 if it has not, and before log format 8
- * @param rollbacks how often the job went back since it last completed a checkpoint; 0 before log format 8
+ * @param latest the checkpoint to which the job would roll back; empty if there is none, if it is lost, or after the
+ *     last step
+ * @param begun the number of checkpoints started
+ * @param written the number of checkpoints completed
+ * @param lastStep the number of the last step that started a checkpoint; 0 if none has
+ * @param sinceMillis the time of the last completed or abandoned checkpoint or rollback; 0 if there was none
+ * @param rollbackMillis the time of the last rollback; 0 if there was none, and before log format 8
+ * @param rollbacks the number of rollbacks since the last completed checkpoint; 0 before log format 8
  */
 public record Checkpoints(
         Optional<Checkpoint> latest,
@@ -26,10 +27,10 @@ public record Checkpoints(
         long rollbackMillis,
         int rollbacks) {
 
-    /** Those of a job that has needed none. */
+    /** The status of a job that has never started a checkpoint. */
     public static final Checkpoints NONE = new Checkpoints(Optional.empty(), 0, 0, 0, 0, 0, 0);
 
-    /** The results that the latest one has of {@code steps}, oldest first. */
+    /** Returns the results of {@code steps} that are in the latest checkpoint, oldest first. */
     public List<Checkpoint.Result> resultsOf(List<JobId> steps) {
         Set<JobId> wanted = new LinkedHashSet<>(steps);
         return latest.map(Checkpoint::results).orElse(List.of()).stream()
@@ -37,7 +38,10 @@ public record Checkpoints(
                 .toList();
     }
 
-    /** Those of {@code steps} whose results the latest one lacks. A result never changes, so it is copied once. */
+    /**
+     * Returns the {@code steps} whose results are not in the latest checkpoint. Results are immutable, so each is
+     * copied only once.
+     */
     public List<JobId> missing(List<JobId> steps) {
         Set<JobId> there = new LinkedHashSet<>(latest.map(Checkpoint::ids).orElse(List.of()));
         return steps.stream().filter(step -> !there.contains(step)).toList();
@@ -63,7 +67,7 @@ public record Checkpoints(
         return new Checkpoints(latest, begun, written, lastStep, sinceMillis, millis, rollbacks + 1);
     }
 
-    /** Adds nothing for a job that has needed none: it hashes as it did before there were any. */
+    /** Adds nothing for {@link #NONE}, so that such a job has the same hash as before log format 6. */
     public void addTo(StableHash hash) {
         if (!equals(NONE)) {
             hash.add("checkpoints").add(begun).add(written).add(lastStep).add(sinceMillis);

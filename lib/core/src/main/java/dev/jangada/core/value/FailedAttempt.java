@@ -5,5 +5,5 @@ import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Failure;
 
-/** A failure with its log tail; a job keeps the last {@link Limits#RECENT_FAILURES}. */
+/** A failed attempt with its error and log tail. A job keeps the last {@link Limits#RECENT_FAILURES} of them. */
 public record FailedAttempt(AttemptId attempt, WorkerRef worker, Failure failure) {}

@@ -5,41 +5,41 @@ import dev.jangada.core.WorkerRef;
 import java.util.Optional;
 
 /**
- * Holds the cause for which a job does not succeed.
+ * The reason why a job failed or was cancelled.
  *
- * @param kind what decided it
- * @param attempt the attempt that decided it; empty for a job that was cancelled or is late
- * @param worker where that attempt ran
- * @param count how often the task failed, or was lost, or results were; 0 for a job that was cancelled or is late
- * @param message what the canceller or the attempt said
- * @param logTail the last lines that the attempt printed
+ * @param kind the category
+ * @param attempt the attempt that caused it; empty for a cancellation or a missed deadline
+ * @param worker the worker of that attempt
+ * @param count the number of failures, losses or rollbacks; 0 for a cancellation or a missed deadline
+ * @param message the attempt's error or the reason for the cancellation
+ * @param logTail the last output of the attempt
  */
 public record FailureCause(
         Kind kind, Optional<AttemptId> attempt, Optional<WorkerRef> worker, int count, String message, String logTail) {
-    /** Names the kind of cause. */
+    /** The category of a failure cause. */
     public enum Kind {
-        /** Somebody cancelled it. */
+        /** The job was cancelled. */
         CANCELLED,
-        /** A failure that no other attempt can mend. */
+        /** A task failed in a way that a retry cannot fix. */
         PERMANENT_FAILURE,
         /** A task failed too often. */
         FAILURE_BUDGET_SPENT,
-        /** A task, or the output of one, was lost or given back too often. */
+        /** A task's attempts or outputs were lost or released too often. */
         LOSS_BUDGET_SPENT,
-        /** Results of its steps were lost too often, and each time it had to begin anew. */
+        /** The job was rolled back too often, because results of its steps were lost. */
         RESULTS_LOST,
-        /** It took longer than its deadline. */
+        /** The job exceeded its deadline. */
         DEADLINE_PASSED,
-        /** It was stopped while it published, and no cleanup found out whether the output is published. */
+        /** The job was stopped while publishing, and no cleanup determined whether the output is published. */
         OUTCOME_UNKNOWN
     }
 
-    /** A verdict of somebody who cancels. */
+    /** Returns the cause of a cancelled job. */
     public static FailureCause cancelled(String reason) {
         return new FailureCause(Kind.CANCELLED, Optional.empty(), Optional.empty(), 0, reason, "");
     }
 
-    /** A verdict about a job that took longer than {@code deadlineMillis}. */
+    /** Returns the cause of a job that took longer than {@code deadlineMillis}. */
     public static FailureCause deadlinePassed(long deadlineMillis) {
         return new FailureCause(
                 Kind.DEADLINE_PASSED,
@@ -50,14 +50,20 @@ public record FailureCause(
                 "");
     }
 
-    /** This cause, for a job whose output may be published. The warning comes first, because long texts are cut. */
+    /**
+     * Returns this cause with a warning that the output may be published. The warning comes first, because long
+     * messages are truncated.
+     */
     public FailureCause withUnknownOutcome() {
         String warning = "its output may have been published, or may still be: check it before you use it or run the"
                 + " job again. The job was stopped while publishing: ";
         return new FailureCause(Kind.OUTCOME_UNKNOWN, attempt, worker, count, warning + describe(), logTail);
     }
 
-    /** For people; names the attempt, its worker and what it said. */
+    /**
+     * Returns a message that names the attempt, its worker and its error. The text is part of the replicated state and
+     * its hash, so changing it requires a new log format.
+     */
     public String describe() {
         if (kind == Kind.CANCELLED) {
             return message.isEmpty() ? "cancelled" : "cancelled: " + message;

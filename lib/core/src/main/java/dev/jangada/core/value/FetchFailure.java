@@ -3,9 +3,9 @@ package dev.jangada.core.value;
 import dev.jangada.core.WorkerRef;
 
 /**
- * A reduce attempt of a job could not reach the holder of a map output.
+ * Records that one worker could not reach another to fetch a map output.
  *
- * @param reader the worker that tried
- * @param holder the worker that it could not reach
+ * @param reader the worker that tried to fetch
+ * @param holder the worker that stores the output
  */
 public record FetchFailure(WorkerRef reader, WorkerRef holder) {}

@@ -3,8 +3,9 @@ package dev.jangada.core.value;
 import dev.jangada.api.internal.JobId;
 
 /**
- * Keeps the token of a job that was dropped, so that it is never used for another one.
+ * The token of a job that was removed from the state. It is kept so that the token cannot be reused for a different
+ * job.
  *
- * @param specHash {@link SpecHash} of its spec
+ * @param specHash the {@link SpecHash} of the job's spec
  */
 public record ForgottenJob(String token, JobId job, long specHash) {}

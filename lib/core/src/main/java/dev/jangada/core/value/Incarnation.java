@@ -4,24 +4,26 @@ import dev.jangada.core.Generations;
 import java.util.regex.Pattern;
 
 /**
- * Names one life of a cluster: from its founding, or from a recovery that lost data, up to the next one. Job ids are given out
- * again in the next life, and so what a job keeps outside the masters carries the name as well.
+ * The period from a cluster's bootstrap, or from a recovery with data loss, to the next such recovery.
  *
- * @param name empty: the masters know no incarnations yet
- * @param term the raft term in which it began
+ * <p>Job ids can repeat in the next incarnation, so a job's files outside the masters also carry the incarnation's
+ * name.
+ *
+ * @param name a random name; empty before log format 3
+ * @param term the Raft term in which the incarnation began
  */
 public record Incarnation(String name, long term) {
-    /** Of a cluster that was never named. */
+    /** The incarnation of a cluster that has not been given a name. */
     public static final Incarnation NONE = new Incarnation("", 0);
 
     private static final Pattern NAME = Pattern.compile("[a-z0-9]{1,32}");
 
-    /** Whether a cluster can have that name; it becomes part of file names. */
+    /** Returns whether {@code name} is valid. It is restricted because it becomes part of file names. */
     public static boolean isValidName(String name) {
         return NAME.matcher(name).matches();
     }
 
-    /** Whether it goes on in {@code later}. */
+    /** Returns whether this incarnation has a name and is still the current one in the term {@code later}. */
     public boolean isCurrentIn(long later) {
         return !name.isEmpty() && Generations.of(term) == Generations.of(later);
     }

@@ -5,10 +5,10 @@ import dev.jangada.core.lifecycle.AttemptState;
 /**
  * Counts the attempts of all tasks of a job.
  *
- * @param started all of them
- * @param failed those that failed
- * @param lost those whose worker was fenced under them
- * @param live those that a worker holds now
+ * @param started all attempts ever assigned
+ * @param failed the attempts that failed
+ * @param lost the attempts that were lost with their worker or executor
+ * @param live the attempts that are assigned or running
  */
 public record JobCounts(int started, int failed, int lost, int live) {
     public static final JobCounts NONE = new JobCounts(0, 0, 0, 0);
@@ -17,7 +17,7 @@ public record JobCounts(int started, int failed, int lost, int live) {
         return new JobCounts(started + 1, failed, lost, live + 1);
     }
 
-    /** The sums of both. */
+    /** Returns the sum of these counts and {@code other}. */
     public JobCounts plus(JobCounts other) {
         return new JobCounts(started + other.started, failed + other.failed, lost + other.lost, live + other.live);
     }

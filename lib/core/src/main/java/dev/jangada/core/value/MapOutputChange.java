@@ -3,11 +3,11 @@ package dev.jangada.core.value;
 import dev.jangada.core.WorkerRef;
 
 /**
- * The last thing that happened to one map output.
+ * The latest change to a map output: it was committed or lost.
  *
- * @param map index of the map task
- * @param attempt number of the attempt that made it
- * @param worker who holds it, or held it
- * @param lost whether it is gone
+ * @param map the index of the map task
+ * @param attempt the number of the attempt that produced the output
+ * @param worker the worker that stores or stored it
+ * @param lost whether the output is lost
  */
 public record MapOutputChange(int map, int attempt, WorkerRef worker, boolean lost) {}

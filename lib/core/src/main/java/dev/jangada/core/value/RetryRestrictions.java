@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Restricts the next attempts of a task by the failures of former ones.
+ * The restrictions that earlier failures put on a task's next attempts.
  *
- * @param runsAlone whether it is suspected to end the process that it runs in, and so gets one of its own
- * @param skips the records that its attempts leave out, in the order in which that was decided
- * @param failedAt the record that its last failure with a known record was at, unless it is skipped since
- * @param consecutiveFailures how many failures in a row were at that record
+ * @param runsAlone whether the task is suspected of crashing its executor and therefore gets a process of its own
+ * @param skips the records to skip, in the order in which they were added
+ * @param failedAt the record of the last failure that named one, unless that record is now skipped
+ * @param consecutiveFailures the number of consecutive failures on that record
  */
 public record RetryRestrictions(
         boolean runsAlone, List<PoisonRecord> skips, Optional<PoisonRecord> failedAt, int consecutiveFailures) {
-    /** Of a task that nothing is known against. */
+    /** No restrictions. */
     public static final RetryRestrictions NONE = new RetryRestrictions(false, List.of(), Optional.empty(), 0);
 
     public RetryRestrictions {
@@ -26,20 +26,20 @@ public record RetryRestrictions(
         return new RetryRestrictions(alone, skips, failedAt, consecutiveFailures);
     }
 
-    /** After another failure, at {@code record}. */
+    /** Returns a copy that counts one more failure on {@code record}. */
     public RetryRestrictions afterFailureAt(PoisonRecord record) {
         boolean again = failedAt.isPresent() && failedAt.get().position() == record.position();
         return new RetryRestrictions(runsAlone, skips, Optional.of(record), again ? consecutiveFailures + 1 : 1);
     }
 
-    /** The record of the last failures is left out from now on. */
+    /** Returns a copy that skips {@code record}. */
     public RetryRestrictions withSkipped(PoisonRecord record) {
         List<PoisonRecord> more = new ArrayList<>(skips);
         more.add(record);
         return new RetryRestrictions(runsAlone, more, Optional.empty(), 0);
     }
 
-    /** Adds nothing when there is nothing, so that states from before it was kept have the same hash. */
+    /** Adds nothing for {@link #NONE}, so that states from older versions keep their hash. */
     public void addTo(StableHash hash) {
         if (equals(NONE)) {
             return;

@@ -3,11 +3,14 @@ package dev.jangada.core.value;
 import dev.jangada.core.command.JobOrigin;
 import dev.jangada.core.command.JobSpec;
 
-/** A stable hash of what a client asked for, to tell a repeated submit from another one. */
+/**
+ * Computes a stable hash of a job spec. It distinguishes a retried submission from a conflicting one after the job is
+ * forgotten.
+ */
 public final class SpecHash {
     private SpecHash() {}
 
-    /** The hash of all parts of {@code spec} but its origin. */
+    /** Returns the hash of {@code spec}, excluding its origin. */
     public static long of(JobSpec spec) {
         StableHash hash = new StableHash();
         addTo(hash, spec.with(JobOrigin.NONE));
@@ -32,18 +35,18 @@ public final class SpecHash {
                 .add(options.failureBudget())
                 .add(options.lossBudget());
         addNonDefaultOptions(hash, options);
-        if (options.checkpointMillis() != JobSpec.Options.CHECKPOINT_MILLIS) { // since log format 6
+        if (options.checkpointMillis() != JobSpec.Options.CHECKPOINT_MILLIS) { // Since log format 6.
             hash.add("checkpoints").add(options.checkpointMillis());
         }
-        if (!spec.origin().equals(JobOrigin.NONE)) { // since log format 7
+        if (!spec.origin().equals(JobOrigin.NONE)) { // Since log format 7.
             hash.add(spec.origin().submitter()).add(spec.origin().labelText());
         }
-        if (!spec.origin().principal().isEmpty()) { // since log format 8
+        if (!spec.origin().principal().isEmpty()) { // Since log format 8.
             hash.add(spec.origin().principal()).add(spec.origin().isOperator());
         }
     }
 
-    /** Adds nothing for the defaults: the hashes of jobs forgotten before there were such options stay the same. */
+    /** Adds nothing for default values, so that jobs forgotten before these options existed keep their hash. */
     private static void addNonDefaultOptions(StableHash hash, JobSpec.Options options) {
         JobSpec.Options fallback = JobSpec.Options.DEFAULT;
         boolean isUsual = options.speculation() == fallback.speculation()

@@ -4,8 +4,8 @@ import dev.jangada.core.Blob;
 import dev.jangada.core.command.StepLabel;
 
 /**
- * A 64-bit hash of a sequence of values that depends on nothing else: the same on every machine and Java version. Made
- * to compare replicas, not to resist an attacker. Mixing and finish are those of MurmurHash3 x64 (public domain).
+ * A 64-bit hash of a sequence of values that is the same on every machine and Java version. It is used to compare
+ * replicas and is not cryptographic. The mixing and finalization steps are those of MurmurHash3 x64 (public domain).
  */
 public final class StableHash {
     private static final long FIRST = 0x87c37b91114253d5L;
@@ -22,17 +22,17 @@ public final class StableHash {
         return this;
     }
 
-    /** Adds a truth value. */
+    /** Adds a boolean. */
     public StableHash add(boolean value) {
         return add(value ? 1L : 0L);
     }
 
-    /** Adds a constant, by its name. */
+    /** Adds an enum constant by its name. */
     public StableHash add(Enum<?> value) {
         return add(value.name());
     }
 
-    /** Adds a text, with its length. */
+    /** Adds a string and its length. */
     public StableHash add(String text) {
         int length = text.length();
         add((long) length);
@@ -47,12 +47,12 @@ public final class StableHash {
         return (length & 3) == 0 ? this : add(packed);
     }
 
-    /** Adds what a step does. */
+    /** Adds a step label. */
     public StableHash add(StepLabel label) {
         return add(label.call()).add(label.left().orElse(-1)).add(label.round()).add(label.maxRounds());
     }
 
-    /** Adds bytes, with their number. */
+    /** Adds a blob and its length. */
     public StableHash add(Blob blob) {
         int length = blob.size();
         add((long) length);
@@ -67,7 +67,7 @@ public final class StableHash {
         return (length & 7) == 0 ? this : add(packed);
     }
 
-    /** The hash of all that was added; more may be added afterwards. */
+    /** Returns the hash of the values added so far. More values may be added afterwards. */
     public long value() {
         long value = hash ^ count;
         value = (value ^ value >>> 33) * 0xff51afd7ed558ccdL;

@@ -4,16 +4,19 @@ import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.JobOrigin;
 import dev.jangada.core.command.JobSpec;
 
-/** Estimates the memory that texts of the replicated state take; equal on all masters, whatever their JVMs do. */
+/**
+ * Estimates the heap size of the strings in the replicated state. The estimate is the same on all masters, regardless
+ * of their JVMs.
+ */
 public final class StateBytes {
-    /** Of the objects around a text. */
+    /** The overhead of the objects around a string. */
     private static final long TEXT = 64;
 
     private static final int LATIN = 0xff;
 
     private StateBytes() {}
 
-    /** What a job takes that was submitted so. */
+    /** Returns the estimated size of a job spec. */
     public static long of(JobSpec spec) {
         long bytes = of(spec.name())
                 + of(spec.definition())
@@ -42,7 +45,7 @@ public final class StateBytes {
         return of(failure.message()) + of(failure.logTail());
     }
 
-    /** A JVM keeps a byte for each character, or two if one of them is not Latin. */
+    /** A JVM stores one byte per character, or two if any character is outside Latin-1. */
     private static long of(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) > LATIN) {

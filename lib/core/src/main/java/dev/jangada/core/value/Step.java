@@ -7,14 +7,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Places a later step in its job. To workers it is a job of its own; its id is that of the first step and its number.
+ * Describes a later step of a job. Workers treat it as a separate job, whose id is the first step's id followed by the
+ * step number.
  *
- * @param first the job that a client has submitted, which is its own first step
- * @param number of the step; numbers grow, and none is used twice
- * @param from where in the job's definition it begins; empty: at the beginning
+ * @param first the submitted job, which is also its own first step
+ * @param number the step number; numbers increase and are never reused
+ * @param from the position in the job definition at which the step starts; empty for the beginning
  * @param reads the steps whose results it may read from workers, oldest first
- * @param stored the steps whose results it may read from the job's checkpoint, oldest first; all are older than {@code reads}
- * @param writesCheckpoint whether it computes nothing, but copies into a checkpoint what the step after it may read
+ * @param stored the steps whose results it may read from the checkpoint, oldest first; all are older than {@code reads}
+ * @param writesCheckpoint whether the step only copies results into a checkpoint
  */
 public record Step(
         JobId first, int number, Blob from, List<JobId> reads, List<JobId> stored, boolean writesCheckpoint) {
@@ -25,18 +26,18 @@ public record Step(
         stored = List.copyOf(stored);
     }
 
-    /** Its id as a job. */
+    /** Returns the job id of this step. */
     public JobId id() {
         return id(first, number);
     }
 
-    /** The job that a client has submitted, by the id of any of its steps. */
+    /** Returns the id of the submitted job, given the id of any of its steps. */
     public static JobId first(JobId step) {
         Matcher later = LATER.matcher(step.value());
         return later.matches() ? new JobId(later.group(1)) : step;
     }
 
-    /** The number of a step, by its id. */
+    /** Returns the step number in a job id. */
     public static int number(JobId step) {
         Matcher later = LATER.matcher(step.value());
         return later.matches() ? Integer.parseInt(later.group(2)) : 1;

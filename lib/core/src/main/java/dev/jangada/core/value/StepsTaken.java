@@ -4,30 +4,32 @@ import dev.jangada.core.CounterSet;
 import dev.jangada.core.state.Job;
 
 /**
- * Sums up the steps that a job has taken. The steps themselves are dropped when nobody needs their results: a job may take
- * thousands.
+ * A summary of the steps that a job has run. A job can have thousands of steps, so each is removed once its result is
+ * no longer needed.
  *
- * @param since one more than the number of steps that don't count, since they were undone or wrote checkpoints
- * @param last the number of the latest step that has begun
- * @param undone how often the job went back
- * @param counters the sums over the steps that count and are done
- * @param skips how many records those have left out
- * @param attempts those of the later steps that have ended, undone ones too
+ * <p>A step is counted unless it was rolled back or wrote a checkpoint.
+ *
+ * @param since one more than the number of steps that are not counted
+ * @param last the number of the most recently started step
+ * @param undone the number of rollbacks
+ * @param counters the sums over the counted steps that are complete
+ * @param skips the number of records that those steps skipped
+ * @param attempts the attempts of all later steps that have ended, including steps that were rolled back
  */
 public record StepsTaken(int since, int last, int undone, CounterSet counters, int skips, JobCounts attempts) {
-    /** Those of a job that is in its first step. */
+    /** The summary of a job that is in its first step. */
     public static final StepsTaken NONE = new StepsTaken(1, 1, 0, CounterSet.EMPTY, 0, JobCounts.NONE);
 
     public StepsTaken done(Job step) {
         return new StepsTaken(since, last, undone, counters.plus(step.stepCounters()), skips + step.skips(), attempts);
     }
 
-    /** A later step has ended, whichever way. */
+    /** Adds the attempts of a later step that has ended, successfully or not. */
     public StepsTaken ended(Job step) {
         return new StepsTaken(since, last, undone, counters, skips, attempts.plus(step.counts()));
     }
 
-    /** How many steps count, the latest one included unless it writes a checkpoint. */
+    /** Returns the number of counted steps, including the current one unless it writes a checkpoint. */
     public int counted() {
         return last - since + 1;
     }

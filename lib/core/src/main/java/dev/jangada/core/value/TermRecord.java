@@ -1,16 +1,16 @@
 package dev.jangada.core.value;
 
 /**
- * A term that a leader began.
+ * The start of a leader's term.
  *
- * @param term the raft term
+ * @param term the Raft term
  * @param leader the master's id
- * @param timeMillis when the leader was ready
- * @param outageMillis how long nobody led before, as the new leader saw it
- * @param firstAssignedMillis when the first task was assigned in it; 0 until then
+ * @param timeMillis when the leader became ready
+ * @param outageMillis how long the cluster had no leader, as the new leader measured it
+ * @param firstAssignedMillis when the first task of the term was assigned; 0 until then
  */
 public record TermRecord(long term, String leader, long timeMillis, long outageMillis, long firstAssignedMillis) {
-    /** The same once its first task is assigned. */
+    /** Returns a copy with the time of the first assignment. */
     public TermRecord withFirstAssignment(long millis) {
         return new TermRecord(term, leader, timeMillis, outageMillis, millis);
     }

@@ -29,6 +29,6 @@ class TransitionsTest {
                 .isEqualTo(HASH);
     }
 
-    /** Written down once: a hash that changes makes replicas of different versions disagree. */
+    /** The expected value is fixed, because a changed hash makes replicas of different versions disagree. */
     private static final long HASH = 3048815674231993841L;
 }

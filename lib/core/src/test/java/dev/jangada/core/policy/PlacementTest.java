@@ -100,7 +100,7 @@ class PlacementTest {
         List<FreeCapacity> open = List.of(new FreeCapacity(w1, 5), new FreeCapacity(w2, 1));
         assertThat(assign(open, Set.of(), 5, NOW + 99)).isEmpty();
         assertThat(assign(open, Set.of(), 5, NOW + 100)).containsExactly("job-1/map/0 w2@1");
-        // Nobody else has a place: it is tried there again rather than never.
+        // No other worker has free capacity, so the task is retried on the same one.
         assertThat(assign(List.of(new FreeCapacity(w1, 5)), Set.of(), 5, NOW + 100))
                 .containsExactly("job-1/map/0 w1@1");
         world.assign(map, w2);

@@ -49,14 +49,14 @@ class SpeculationTest {
         return new TaskId(job, TaskKind.MAP, index);
     }
 
-    /** An attempt that has run for so long and is so far. */
+    /** Adds a running attempt with the given run time and progress. */
     private AttemptId running(TaskId task, WorkerRef worker, double fraction, long watchedMillis) {
         AttemptId attempt = world.run(task, worker);
         signs.put(attempt, new AttemptActivity(fraction, 0, watchedMillis, 500));
         return attempt;
     }
 
-    /** A map that was done in so long. */
+    /** Adds a committed map with the given duration. */
     private void done(TaskId task, WorkerRef worker, long tookMillis) {
         world.at(world.state().timeMillis());
         AttemptId attempt = world.run(task, worker);
@@ -92,9 +92,9 @@ class SpeculationTest {
         for (int i = 0; i < 5; i++) {
             done(map(job, i), w2, 4_000);
         }
-        running(map(job, 5), w1, 0.9, 20_000); // slow, but done in 2.2 s, where a new one would take 4
-        running(map(job, 6), w2, 0.3, 2_900); // of a rate that is not known well
-        running(map(job, 7), w2, 0.6, 4_000); // not much slower than the others
+        running(map(job, 5), w1, 0.9, 20_000); // Slow, but done in 2.2 s, while a new attempt would take 4 s.
+        running(map(job, 6), w2, 0.3, 2_900); // Observed too briefly for a reliable rate.
+        running(map(job, 7), w2, 0.6, 4_000); // Not much slower than the others.
         assertThat(backups(places(w3, 2))).isEmpty();
     }
 

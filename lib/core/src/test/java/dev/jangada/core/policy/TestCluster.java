@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A small cluster for tests of policies; every command must be accepted. */
+/** A small cluster for policy tests. Every command must be accepted. */
 final class TestCluster {
     private final Coordinator coordinator = new Coordinator(new ClusterState());
     private JobOrigin origin = JobOrigin.NONE;
@@ -68,7 +68,7 @@ final class TestCluster {
         return job;
     }
 
-    /** A job that is planned, by {@code worker}. */
+    /** Submits a job and plans it on {@code worker}. */
     JobId planned(WorkerRef worker, int maps, int reduces) {
         return planned(worker, maps, reduces, JobSpec.Options.DEFAULT);
     }
@@ -87,7 +87,7 @@ final class TestCluster {
         return job;
     }
 
-    /** Plans {@code step} as maps alone, whose result the next step reads. */
+    /** Plans {@code step} as a map-only step whose result the next step reads. */
     void planWithNextStep(JobId step, WorkerRef worker, int maps) {
         AttemptId plan = run(new TaskId(step, TaskKind.PLAN, 0), worker);
         apply(new Command.AddSplits(plan, worker, 0, Collections.nCopies(maps, Blob.EMPTY)));
