@@ -130,7 +130,7 @@ final class FetchFailureDecisions {
 
     private static void loseHolder(CommandContext context, Job job, WorkerRef holder, String cause) {
         String told = Limits.truncate(cause, Limits.REASON_LENGTH);
-        StepLosses.resultsLost(context, job, holder, told);
+        LossDecisions.resultsLost(context, job, holder, told);
         if (job.state() == JobState.RUNNING) {
             LossDecisions.outputsLost(context, job, holder, LossDecisions.outputsOn(job, holder), told);
         }

@@ -1,5 +1,6 @@
 package dev.jangada.core.decide;
 
+import dev.jangada.core.state.StepResult;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.Limits;
 import dev.jangada.core.TaskKind;
@@ -48,7 +49,7 @@ final class LossDecisions {
             }
         }
         for (Job job : List.copyOf(context.state().liveJobs())) {
-            StepLosses.resultsLost(context, job, ref, cause);
+            resultsLost(context, job, ref, cause);
             if (worker.neededOutputs(job.id()) > 0) {
                 outputsLost(context, job, ref, outputsOn(job, ref), cause);
             }
@@ -122,5 +123,46 @@ final class LossDecisions {
                 .flatMap(Task::committed)
                 .filter(attempt::equals)
                 .isPresent();
+    }
+
+    /**
+     * Handles the loss of the result parts that {@code holder} stores for later steps. If the step {@code job} is still
+     * running, the reduces that produced them are rerun. If a later step already reads them, the job rolls back.
+     */
+    static void resultsLost(CommandContext context, Job job, WorkerRef holder, String cause) {
+        boolean isLeaving =
+                job.state() == JobState.RUNNING && job.steps().next().isPresent();
+        if (!isLeaving && !job.steps().isResultNeeded()) {
+            return;
+        }
+        List<Attempt> lost = new ArrayList<>(StepResult.parts(job));
+        lost.removeIf(part -> !part.worker().equals(holder));
+        if (lost.isEmpty()) {
+            return;
+        }
+        if (job.steps().isResultNeeded()) {
+            StepDecisions.rollBack(context, lost.get(0), cause);
+        } else if (StepResult.producerKind(job) == TaskKind.REDUCE) {
+            rerunReduces(context, job, lost, cause);
+        } // Otherwise maps produced the result, and they are rerun like any lost map.
+    }
+
+    private static void rerunReduces(CommandContext context, Job job, List<Attempt> lost, String cause) {
+        List<Integer> reduces = lost.stream().map(part -> part.task().index()).toList();
+        context.emit(new Event.ReduceOutputsLost(job.id(), lost.get(0).worker(), reduces, cause));
+        for (Attempt part : lost) {
+            Task task = part.task();
+            if (task.losses() >= RetryBudgets.lossBudget(job, TaskKind.REDUCE)) {
+                context.emit(new Event.TaskFailed(task.id()));
+                FailureCause failureCause =
+                        RetryBudgets.failureCause(FailureCause.Kind.LOSS_BUDGET_SPENT, part, task.losses(), cause);
+                JobTermination.stop(context, job, JobState.FAILING, failureCause);
+                return;
+            }
+        }
+        Stage maps = job.stage(TaskKind.MAP).orElseThrow();
+        if (!maps.isCommitted()) {
+            context.emit(new Event.StageBlocked(job.id(), TaskKind.REDUCE));
+        }
     }
 }

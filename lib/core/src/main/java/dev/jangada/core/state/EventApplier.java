@@ -1,7 +1,11 @@
 package dev.jangada.core.state;
 
-import static dev.jangada.core.state.StateLookup.require;
 
+import dev.jangada.core.value.StepsTaken;
+import dev.jangada.core.value.Step;
+import dev.jangada.core.value.Checkpoint;
+import dev.jangada.core.command.StepLabel;
+import dev.jangada.core.command.PlanSummary;
 import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.EntryPosition;
@@ -44,16 +48,12 @@ final class EventApplier implements Event.Visitor {
     private static final int MAX_MAPS_IN_HISTORY = 100;
 
     private final ClusterState cluster;
-    private final StateLookup lookup;
-    private final WorkerApplier workers;
     private final TransitionListener listener;
     private EntryPosition now = new EntryPosition(0, 0, 0, LogFormat.FIRST);
 
     EventApplier(ClusterState cluster, TransitionListener listener) {
         this.cluster = cluster;
-        this.lookup = new StateLookup(cluster);
         this.listener = listener;
-        this.workers = new WorkerApplier(cluster, listener);
     }
 
     void apply(EntryPosition position, Event event) {
@@ -104,13 +104,13 @@ final class EventApplier implements Event.Visitor {
         boolean needed = job.needsMapOutputs();
         job.transitionTo(event.to(), event.failureCause().orElse(null), now.timeMillis());
         releaseOutputs(job, needed);
-        StepApplier.stateChanged(cluster.firstStep(job), job, now);
+        addToJobTotals(job);
         if (job.isEnded()) {
             cluster.ended(job);
         }
-        String because = event.failureCause().map(FailureCause::describe).orElse("");
+        String reason = event.failureCause().map(FailureCause::describe).orElse("");
         addHistory(
-                job, new JobHistoryEvent.JobStateChanged(event.to(), Limits.truncate(because, Limits.REASON_LENGTH)));
+                job, new JobHistoryEvent.JobStateChanged(event.to(), Limits.truncate(reason, Limits.REASON_LENGTH)));
     }
 
     @Override
@@ -338,14 +338,14 @@ final class EventApplier implements Event.Visitor {
             job.mapOutputChanged(task);
             holder.removeOutput(job.id());
         }
-        List<Integer> told = event.maps()
+        List<Integer> listed = event.maps()
                 .subList(0, Math.min(MAX_MAPS_IN_HISTORY, event.maps().size()));
-        Job keeper = historyOwner(job);
-        Optional<JobId> step = keeper == job ? Optional.empty() : Optional.of(job.id());
+        Job owner = historyOwner(job);
+        Optional<JobId> step = owner == job ? Optional.empty() : Optional.of(job.id());
         addHistory(
-                keeper,
+                owner,
                 new JobHistoryEvent.OutputsLost(
-                        step, event.holder(), event.maps().size(), told, event.cause()));
+                        step, event.holder(), event.maps().size(), listed, event.cause()));
     }
 
     @Override
@@ -372,22 +372,75 @@ final class EventApplier implements Event.Visitor {
 
     @Override
     public void stepBegan(Event.StepBegan event) {
-        StepApplier.began(cluster, job(event.step().first()), event.step(), now);
+        Step stepInfo = event.step();
+        Job first = job(stepInfo.first());
+        Job step = Job.of(stepInfo, first, now.timeMillis());
+        step.addStage(TaskKind.PLAN, stepInfo.writesCheckpoint() ? 0 : 1, TaskState.READY);
+        cluster.begin(first, step);
+        List<JobId> reads = stepInfo.reads();
+        Optional<StepLabel> done = reads.isEmpty()
+                ? Optional.empty()
+                : cluster.job(reads.get(reads.size() - 1)).flatMap(Job::plan).flatMap(PlanSummary::label);
+        if (!stepInfo.writesCheckpoint()) {
+            addHistory(first, new JobHistoryEvent.StepBegan(step.id(), done));
+        }
+        addHistory(step, new JobHistoryEvent.JobStateChanged(JobState.SUBMITTED, ""));
+    }
+
+    /** Adds a step to its job's totals if the step has just finished. */
+    private void addToJobTotals(Job step) {
+        Job first = cluster.firstStep(step);
+        boolean isLater = step.steps().isLaterStep();
+        boolean isDone = step.state() == JobState.STEPPING || (step.state() == JobState.SUCCEEDED && isLater);
+        if (isDone) {
+            first.steps().done(step);
+        }
+        if (now.format() >= LogFormat.V5 && isLater && (isDone || step.isEnded())) {
+            first.steps().ended(step);
+        }
     }
 
     @Override
     public void stepsUndone(Event.StepsUndone event) {
-        StepApplier.undone(job(event.job()), event.cause(), now);
+        Job first = job(event.job());
+        addHistory(
+                first,
+                new JobHistoryEvent.StepsUndone(Limits.truncate(event.cause(), Limits.REASON_LENGTH), rollback(first.steps())));
+        first.steps().undo();
+        if (now.format() >= LogFormat.V6) {
+            first.steps().updateCheckpoints(checkpoints -> checkpoints.since(now.timeMillis()));
+        }
+        if (now.format() >= LogFormat.V8) {
+            first.steps().updateCheckpoints(checkpoints -> checkpoints.rolledBack(now.timeMillis()));
+        }
+    }
+
+    private static Optional<JobHistoryEvent.Rollback> rollback(JobSteps steps) {
+        Checkpoints checkpoints = steps.checkpoints();
+        if (checkpoints.begun() == 0) {
+            return Optional.empty();
+        }
+        StepsTaken taken = steps.taken().orElseThrow();
+        int finished = checkpoints.lastStep() == taken.last() ? taken.counted() : taken.counted() - 1;
+        int kept = checkpoints.latest().map(Checkpoint::steps).orElse(0);
+        int round = checkpoints.latest().map(Checkpoint::round).orElse(0);
+        return Optional.of(new JobHistoryEvent.Rollback(kept, round, finished - kept));
     }
 
     @Override
     public void checkpointWritten(Event.CheckpointWritten event) {
-        StepApplier.checkpointWritten(cluster, job(event.job()), event.checkpoint(), now);
+        Job first = job(event.job());
+        Checkpoint written = event.checkpoint();
+        long took = now.timeMillis() - cluster.lastStep(first).orElseThrow().submittedMillis();
+        first.steps().updateCheckpoints(checkpoints -> checkpoints.with(written).since(now.timeMillis()));
+        addHistory(first, new JobHistoryEvent.CheckpointWritten(written.steps(), written.round(), took));
     }
 
     @Override
     public void checkpointAbandoned(Event.CheckpointAbandoned event) {
-        StepApplier.checkpointAbandoned(job(event.job()), event.reason(), now);
+        Job first = job(event.job());
+        first.steps().updateCheckpoints(checkpoints -> checkpoints.since(now.timeMillis()));
+        addHistory(first, new JobHistoryEvent.CheckpointAbandoned(Limits.truncate(event.reason(), Limits.REASON_LENGTH)));
     }
 
     @Override
@@ -419,12 +472,21 @@ final class EventApplier implements Event.Visitor {
 
     @Override
     public void workerRegistered(Event.WorkerRegistered event) {
-        workers.registered(event, now);
+        Worker worker = cluster.workerOrNull(event.worker().worker());
+        if (worker == null) {
+            cluster.add(new Worker(event.worker(), event.incarnation(), event.profile(), now.timeMillis()));
+            return;
+        }
+        require(event.worker().epoch() > worker.ref().epoch(), worker, "gets epoch " + event.worker());
+        worker.register(event.worker(), event.incarnation(), event.profile());
+        move(worker, WorkerState.ACTIVE, "");
     }
 
     @Override
     public void workerResumed(Event.WorkerResumed event) {
-        workers.resumed(worker(event.worker()), now);
+        Worker worker = worker(event.worker());
+        require(worker.isTrusted() || worker.isDrained(), worker, "is resumed in an epoch that is void");
+        move(worker, WorkerState.ACTIVE, "");
     }
 
     @Override
@@ -444,23 +506,31 @@ final class EventApplier implements Event.Visitor {
 
     @Override
     public void workerDraining(Event.WorkerDraining event) {
-        workers.move(worker(event.worker()), WorkerState.DRAINING, "", now);
+        move(worker(event.worker()), WorkerState.DRAINING, "");
     }
 
     @Override
     public void workerFenced(Event.WorkerFenced event) {
         cluster.liveJobs().forEach(job -> job.fetchFailureLog().forget(event.worker()));
-        workers.move(worker(event.worker()), WorkerState.FENCED, event.reason(), now);
+        move(worker(event.worker()), WorkerState.FENCED, event.reason());
     }
 
     @Override
     public void workerRetired(Event.WorkerRetired event) {
-        workers.retired(worker(event.worker()), now);
+        Worker worker = worker(event.worker());
+        move(worker, WorkerState.GONE, worker.reason());
     }
 
     @Override
     public void workerForgotten(Event.WorkerForgotten event) {
-        workers.forgotten(worker(event.worker()));
+        Worker worker = worker(event.worker());
+        require(!worker.isTrusted(), worker, "is forgotten while it is trusted");
+        cluster.forget(worker);
+    }
+
+    private void move(Worker worker, WorkerState to, String reason) {
+        listener.onTransition(Transitions.WORKER.edge(worker.state(), to, worker));
+        worker.transitionTo(to, Limits.truncate(reason, Limits.REASON_LENGTH), now);
     }
 
     private void moveAll(Stage stage, TaskState from, TaskState to) {
@@ -501,27 +571,56 @@ final class EventApplier implements Event.Visitor {
         job.remember(new FailedAttempt(attempt, worker, kept));
     }
 
-    private void addHistory(Job job, JobHistoryEvent what) {
-        job.remember(now, what);
+    private void addHistory(Job job, JobHistoryEvent event) {
+        job.remember(now, event);
     }
 
     private Job job(JobId id) {
-        return lookup.job(id);
+        Job job = cluster.jobOrNull(id);
+        if (job == null) {
+            throw new InvariantViolation("an event is about job " + id.value() + ", which does not exist");
+        }
+        return job;
     }
 
     private Stage stage(JobId job, TaskKind kind) {
-        return lookup.stage(job, kind);
+        Stage stage = job(job).stageOrNull(kind);
+        if (stage == null) {
+            throw new InvariantViolation("an event is about stage " + kind + " of " + job.value() + ", which has none");
+        }
+        return stage;
     }
 
     private Attempt attempt(AttemptId id) {
-        return lookup.attempt(id);
+        return job(id.task().job())
+                .attempt(id)
+                .orElseThrow(() -> new InvariantViolation("an event is about " + id + ", which does not exist"));
     }
 
     private Worker worker(WorkerRef ref) {
-        return lookup.worker(ref);
+        Worker worker = worker(ref.worker());
+        require(worker.ref().epoch() == ref.epoch(), worker, "is meant as", ref);
+        return worker;
     }
 
     private Worker worker(WorkerId id) {
-        return lookup.worker(id);
+        Worker worker = cluster.workerOrNull(id);
+        if (worker == null) {
+            throw new InvariantViolation("an event is about worker " + id + ", which is not known");
+        }
+        return worker;
+    }
+
+    private static void require(boolean condition, Object thing, String what) {
+        if (!condition) {
+            throw new InvariantViolation(thing + " " + what);
+        }
+    }
+
+    /** Builds the message only on failure, because this check runs for every attempt. */
+    private static void require(boolean condition, Object thing, String what, Object of) {
+        if (!condition) {
+            throw new InvariantViolation(thing + " " + what + " " + of);
+        }
     }
 }

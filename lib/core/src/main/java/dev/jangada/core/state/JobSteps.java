@@ -133,11 +133,11 @@ public final class JobSteps {
     }
 
     void done(Job step) {
-        taken = (taken == null ? StepsTaken.NONE : taken).done(step);
+        taken = (taken == null ? StepsTaken.NONE : taken).done(step.stepCounters(), step.skips());
     }
 
     void ended(Job step) {
-        taken = (taken == null ? StepsTaken.NONE : taken).ended(step);
+        taken = (taken == null ? StepsTaken.NONE : taken).ended(step.counts());
     }
 
     void begun(Step step) {

@@ -34,9 +34,9 @@ final class JournalApplier {
             return new ClusterEvent(
                     EventKind.UPGRADE, "", "The masters have agreed on log format " + raised.format() + ".", false);
         } else if (fact instanceof Event.JobSubmitted submitted) {
-            return of(new StateLookup(state).job(submitted.job()), EventKind.JOB_SUBMITTED, "was submitted");
+            return of(state.job(submitted.job()).orElseThrow(), EventKind.JOB_SUBMITTED, "was submitted");
         } else if (fact instanceof Event.JobStateChanged moved) {
-            return end(new StateLookup(state).job(moved.job()), moved, now);
+            return end(state.job(moved.job()).orElseThrow(), moved, now);
         } else if (fact instanceof Event.WorkerRegistered joined) {
             return of(
                     joined.worker().worker(),
@@ -49,7 +49,7 @@ final class JournalApplier {
         } else if (fact instanceof Event.WorkerResumed resumed) {
             return of(resumed.worker(), EventKind.WORKER_RESUMED, "gets tasks again");
         } else if (fact instanceof Event.WorkerRetired gone
-                && new StateLookup(state).worker(gone.worker()).isDrained()) {
+                && state.worker(gone.worker()).orElseThrow().isDrained()) {
             return of(gone.worker(), EventKind.WORKER_DRAINED, "is drained: nothing needs it any more");
         }
         return null;

@@ -1,7 +1,6 @@
 package dev.jangada.core.value;
 
 import dev.jangada.core.CounterSet;
-import dev.jangada.core.state.Job;
 
 /**
  * A summary of the steps that a job has run. A job can have thousands of steps, so each is removed once its result is
@@ -20,13 +19,14 @@ public record StepsTaken(int since, int last, int undone, CounterSet counters, i
     /** The summary of a job that is in its first step. */
     public static final StepsTaken NONE = new StepsTaken(1, 1, 0, CounterSet.EMPTY, 0, JobCounts.NONE);
 
-    public StepsTaken done(Job step) {
-        return new StepsTaken(since, last, undone, counters.plus(step.stepCounters()), skips + step.skips(), attempts);
+    /** Adds the counters and the skipped records of a completed step. */
+    public StepsTaken done(CounterSet stepCounters, int stepSkips) {
+        return new StepsTaken(since, last, undone, counters.plus(stepCounters), skips + stepSkips, attempts);
     }
 
     /** Adds the attempts of a later step that has ended, successfully or not. */
-    public StepsTaken ended(Job step) {
-        return new StepsTaken(since, last, undone, counters, skips, attempts.plus(step.counts()));
+    public StepsTaken ended(JobCounts stepAttempts) {
+        return new StepsTaken(since, last, undone, counters, skips, attempts.plus(stepAttempts));
     }
 
     /** Returns the number of counted steps, including the current one unless it writes a checkpoint. */
@@ -34,15 +34,18 @@ public record StepsTaken(int since, int last, int undone, CounterSet counters, i
         return last - since + 1;
     }
 
+    /** Records the start of a later step. */
     public StepsTaken begun(Step step) {
         return new StepsTaken(
                 step.writesCheckpoint() ? since + 1 : since, step.number(), undone, counters, skips, attempts);
     }
 
+    /** Records a rollback to a checkpoint. */
     public StepsTaken backTo(Checkpoint to) {
         return new StepsTaken(last + 1 - to.steps(), last, undone + 1, to.counters(), to.skips(), attempts);
     }
 
+    /** Records a rollback to the job's beginning. */
     public StepsTaken undo() {
         return new StepsTaken(last + 1, last, undone + 1, CounterSet.EMPTY, 0, attempts);
     }
