@@ -84,7 +84,7 @@ final class RandomCommands {
             };
         }
         if (dice < 20) {
-            return backup().orElseGet(this::nonsense);
+            return speculativeAssignment().orElseGet(this::nonsense);
         }
         if (dice < 50) {
             return placed().orElseGet(this::nonsense);
@@ -103,7 +103,7 @@ final class RandomCommands {
     }
 
     /** Returns a speculative assignment of a running task, usually to another worker. */
-    private Optional<Command> backup() {
+    private Optional<Command> speculativeAssignment() {
         return liveAttempt()
                 .map(attempt -> new Command.AssignAttempt(attempt.id().task(), anyWorker(), "drawn", true));
     }

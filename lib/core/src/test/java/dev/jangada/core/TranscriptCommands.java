@@ -57,7 +57,7 @@ final class TranscriptCommands {
             case "fence" -> new Command.FenceWorker(worker(rest.get(0)), text(rest, 1));
             case "retire" -> new Command.RetireWorker(new WorkerId(rest.get(0)));
             case "assign" -> new Command.AssignAttempt(task(rest.get(0)), worker(rest.get(1)), "free");
-            case "back-up" -> new Command.AssignAttempt(task(rest.get(0)), worker(rest.get(1)), "it is slow", true);
+            case "speculate" -> new Command.AssignAttempt(task(rest.get(0)), worker(rest.get(1)), "it is slow", true);
             case "lost" -> lost(rest, FetchErrorKind.MISSING);
             case "corrupt" -> lost(rest, FetchErrorKind.CORRUPT);
             case "cut-off" -> lost(rest, FetchErrorKind.CUT_OFF);
@@ -135,7 +135,7 @@ final class TranscriptCommands {
                 false,
                 number(words, "failures", 4),
                 number(words, "losses", 100),
-                !words.contains("no-backups"),
+                !words.contains("no-speculation"),
                 number(words, "timeout", 600_000),
                 number(words, "deadline", 0),
                 number(words, "skip", 0),
