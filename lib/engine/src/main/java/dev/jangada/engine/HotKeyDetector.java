@@ -8,17 +8,17 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Notices keys with so many values that their task may take longer than all others, and names them in the log of the attempt, where {@code
- * jangada logs} and {@code jobs explain} find them while it runs.
+ * Detects keys with so many values that they can make a reduce task a straggler. It reports them in the attempt's log,
+ * where {@code jangada logs} and {@code jobs explain} find them while the task runs. Owned by the task's thread.
  */
 final class HotKeyDetector implements Runnable {
-    /** Begins the lines that the engine writes into the logs of attempts. */
+    /** The prefix of the lines that the engine writes to an attempt's log. */
     private static final String NOTICE = "jangada: ";
 
     private static final long FIRST_NOTICE_VALUES = 1_000_000;
     private static final int FACTOR = 10;
 
-    /** Fewer values hold no task up. */
+    /** A key with at most this many values is never reported. */
     private static final long MAX_ORDINARY_VALUES = 999;
 
     private final ShuffleSpec spec;
@@ -33,16 +33,16 @@ final class HotKeyDetector implements Runnable {
         this.groups = groups;
     }
 
-    /** A group begins. */
+    /** Called at the start of each group. */
     void begin() {
         seen = FIRST_NOTICE_VALUES;
         groups.alarmAfter(FIRST_NOTICE_VALUES, this);
     }
 
-    /** The group is done with. */
+    /** Called at the end of each group. */
     void end() throws IOException, TaskException {
         while (groups.nextValue()) {
-            // those that the reduce function has left count, too
+            // Count the values that the reduce function did not read.
         }
         long passed = groups.records();
         if (passed - recordsBefore > maxValues) {
@@ -52,16 +52,16 @@ final class HotKeyDetector implements Runnable {
         recordsBefore = passed;
     }
 
-    /** The key with most values, once all groups have ended, if it stands out. */
+    /** Returns the largest group if it has at least a quarter of all values. Call this after the last group. */
     Optional<ReduceResult.HotKey> hottest() {
         return largestKey.isEmpty() || maxValues < groups.records() / 4
                 ? Optional.empty()
                 : Optional.of(new ReduceResult.HotKey(largestKey, maxValues));
     }
 
-    /** The group has many values. */
+    /** Logs the current key. The group cursor calls this when the group reaches the next threshold. */
     @Override
-    @SuppressWarnings("SystemOut") // which is the log of the attempt
+    @SuppressWarnings("SystemOut") // Standard error is the attempt's log.
     public void run() {
         System.err.printf(
                 "%sthe key %s has %,d values and more, and one task gets them all%n",

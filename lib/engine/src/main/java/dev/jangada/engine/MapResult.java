@@ -6,10 +6,10 @@ import dev.jangada.storage.PartSummary;
 import java.util.Optional;
 
 /**
- * Holds the result of a map attempt.
+ * The result of a map attempt.
  *
- * @param run the run file in the work directory; absent in a map-only job
- * @param part the durable output part of a map-only job; absent when it discards its output
- * @param counters what was counted
+ * @param run the run file in the work directory, or empty if the task writes the job's output
+ * @param part the durable output part, or empty if the task writes a run file or discards its output
+ * @param counters the attempt's counters
  */
 public record MapResult(Optional<RunFile> run, Optional<PartSummary> part, Counters counters) {}

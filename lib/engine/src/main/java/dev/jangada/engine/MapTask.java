@@ -4,12 +4,12 @@ import dev.jangada.engine.collect.KeyRanges;
 import dev.jangada.engine.input.Split;
 
 /**
- * One attempt at a map task.
+ * The parameters of one map attempt.
  *
- * @param index the task's index among the map tasks of the job
- * @param attempt the attempt's number, unlike that of every other attempt of the task
- * @param split what to read
- * @param partitions how many reduce tasks the job has; ignored in a map-only job
- * @param ranges the ranges of keys that planning found
+ * @param index the index of the task among the step's map tasks
+ * @param attempt a number that is unique among the attempts of the task
+ * @param split the input to read
+ * @param partitions the number of reduce tasks; ignored in a map-only step
+ * @param ranges the sampled key ranges, for a total order
  */
 public record MapTask(int index, int attempt, Split split, int partitions, KeyRanges ranges) {}

@@ -12,8 +12,8 @@ import dev.jangada.planner.shuffle.ShuffleSpec;
 import java.io.IOException;
 
 /**
- * Asks the job's partitioner again, where its keys arrive. One that gives another answer than in the map task, such as the hash
- * code of an array, has sent equal keys to several partitions.
+ * Calls a user partitioner again in the reduce task and checks that each key belongs to this partition. An unstable
+ * partitioner, such as one that uses the hash code of an array, would otherwise split equal keys silently.
  */
 final class PartitionCheck extends RecordCursor {
 
@@ -29,7 +29,7 @@ final class PartitionCheck extends RecordCursor {
         this.partition = task.partition();
     }
 
-    /** The records of a cursor, checked if the partitioner is the job's own. */
+    /** Wraps a cursor in the check if the shuffle has a user partitioner and several partitions. */
     static RecordCursor of(RecordCursor source, ShuffleSpec stage, ReduceTask task) {
         return stage.partitioning() instanceof Partitioning.ByFunction && task.partitions() > 1
                 ? new PartitionCheck(source, stage, task)

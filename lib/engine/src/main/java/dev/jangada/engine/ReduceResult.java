@@ -6,14 +6,15 @@ import dev.jangada.storage.PartSummary;
 import java.util.Optional;
 
 /**
- * Holds the result of a reduce attempt.
+ * The result of a reduce attempt.
  *
- * @param part the durable output part; absent when the job discards its output, or goes on
- * @param run the run file in the work directory that later steps read; absent in the last step
- * @param counters what was counted
+ * @param part the durable output part, or empty if the output is discarded or this is not the last step
+ * @param run the run file in the work directory for later steps, or empty in the last step
+ * @param counters the attempt's counters
+ * @param hotKey the key with the most values, if it dominates the task
  */
 public record ReduceResult(
         Optional<PartSummary> part, Optional<RunFile> run, Counters counters, Optional<HotKey> hotKey) {
-    /** Names the key that had most values, if they were a quarter of all or more. */
+    /** A key that has at least a quarter of a task's values, and its number of values. */
     public record HotKey(String key, long values) {}
 }

@@ -33,7 +33,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** Runs all steps of a job in the calling thread, one task after the other, with no workers and no masters. */
+/**
+ * Runs all steps of a job in the calling thread, one task at a time, without masters or workers. Workers use it for
+ * very small jobs and for the warm-up.
+ */
 public final class SequentialJob {
     private final TaskEnvironment environment;
     private final SplitRequest request;
@@ -47,9 +50,9 @@ public final class SequentialJob {
     /**
      * Prepares a run.
      *
-     * @param environment what tasks have; they share its directory, which is created if need be
-     * @param request what to read; how many reduces each step has
-     * @param delivery how segments reach a reduce: in which order, as files or as streams
+     * @param environment the environment of all tasks; its work directory is created if necessary
+     * @param request the inputs and the number of reduce tasks
+     * @param delivery transforms the segments of each reduce task, so that tests can reorder or stream them
      */
     public SequentialJob(TaskEnvironment environment, SplitRequest request, UnaryOperator<List<Segment>> delivery) {
         this.environment = environment.with(new Results());
@@ -58,10 +61,10 @@ public final class SequentialJob {
     }
 
     /**
-     * Runs the job, and leaves its output unpublished.
+     * Runs the job. The output parts are written but not published.
      *
-     * @param graphs defines the job again on each call. Each task and each planner gets its own graph, as on a cluster, so what a
-     *     function or a condition remembers has the same effect here as there
+     * @param graphs builds a new graph on each call. Each task and each planning phase gets its own graph, as on a
+     *     cluster, so state in a function has the same effect in both
      */
     public SequentialJob run(Supplier<JobGraph> graphs) throws TaskException, IOException {
         Files.createDirectories(environment.workDirectory());
@@ -137,7 +140,10 @@ public final class SequentialJob {
         return Objects.requireNonNull(results.get(step), () -> "the result of " + step + " was not kept");
     }
 
-    /** Moves the output of a task out of the way of the next one. A directory for each task would cost more than a tiny task. */
+    /**
+     * Renames a task's run file so that the next task does not overwrite it. A directory for each task would cost more
+     * than a tiny task.
+     */
     private void keep(Optional<RunFile> output, List<RunFile> kept) throws IOException {
         if (output.isPresent()) {
             kept.add(RunFile.move(output.get(), environment.workDirectory().resolve("task-" + tasks + ".run")));
@@ -159,27 +165,27 @@ public final class SequentialJob {
         return segments;
     }
 
-    /** The parts of the output. */
+    /** Returns the parts of the output. */
     public List<PartSummary> parts() {
         return parts;
     }
 
-    /** What was counted in all steps. */
+    /** Returns the counters, summed over all steps. */
     public Counters counters() {
         return counters;
     }
 
-    /** How many map and reduce tasks ran. */
+    /** Returns the number of map and reduce tasks that ran. */
     public int tasks() {
         return tasks;
     }
 
-    /** How many steps the job took. */
+    /** Returns the number of steps that ran. */
     public int steps() {
         return steps;
     }
 
-    /** What the steps have left. */
+    /** Serves the results of earlier steps from the work directory. */
     private final class Results implements StepResultParts {
         @Override
         public int count(String step) {
@@ -198,7 +204,7 @@ public final class SequentialJob {
 
                 @Override
                 public void close() {
-                    // files stay until no step needs them
+                    // The files are deleted when no later step needs them.
                 }
             };
         }

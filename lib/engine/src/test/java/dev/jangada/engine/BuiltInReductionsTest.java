@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code average}, {@code top} and {@code first} give what a plain program gives, whatever the memory is. */
+/** Checks {@code average}, {@code top} and {@code first} against plain Java, with several memory budgets. */
 class BuiltInReductionsTest {
     private static final long SEED = 77;
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Programs over data sets give what plain Java makes of lists, however the input is cut and however little memory there is. */
+/** Checks the data set operators against plain Java on lists, with several split sizes and memory budgets. */
 class DataSetJobTest {
     private static final long SEED = 2026;
 
@@ -42,7 +42,7 @@ class DataSetJobTest {
 
     DataSetJobTest() {
         Random random = new Random(SEED);
-        visits.add(new Visit("\0\1", "/", 0)); // which no text in UTF-16 begins with
+        visits.add(new Visit("\0\1", "/", 0)); // Must not be mistaken for UTF-16.
         for (int i = 0; i < 3_000; i++) {
             visits.add(new Visit("u\0".repeat(random.nextInt(4)), "/" + random.nextInt(40), random.nextInt(500) - 250));
         }

@@ -19,7 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Runs a program over the lines b, a, c, a, through the engine and in {@link LocalRun}. */
+/** Runs a job on the lines b, a, c, a, both in the engine and in {@link LocalRun}. */
 record EngineAndLocalRun(Path work) {
     private static final String INPUT = "b\na\nc\na\n";
 
@@ -50,7 +50,7 @@ record EngineAndLocalRun(Path work) {
         assertThat(local(program).output()).as("LocalRun").containsExactlyInAnyOrder(lines);
     }
 
-    /** Asserts that both runs fail with all these words, and returns their messages. */
+    /** Asserts that both runs fail with messages that contain all the given words, and returns the messages. */
     List<String> assertFails(JobDefinition program, String... words) {
         Throwable engine =
                 catchThrowable(() -> job(program, new InMemoryStorage()).run());

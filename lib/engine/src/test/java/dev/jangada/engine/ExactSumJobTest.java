@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Sums and means of {@code double} are the same bytes whatever splits, memory and number of keys are. */
+/** Checks that sums and means of {@code double} are identical for any split size, memory budget and number of keys. */
 class ExactSumJobTest {
     private static final long SEED = 2015;
 

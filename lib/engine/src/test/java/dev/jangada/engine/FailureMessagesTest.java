@@ -23,7 +23,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A failure names what the program did, in the program's terms, and includes the root cause. */
+/** Checks that a failure message describes the problem in terms of the user's job and includes the root cause. */
 @SuppressWarnings("NullAway") // Functions return null on purpose.
 class FailureMessagesTest {
     @TempDir
@@ -199,7 +199,7 @@ class FailureMessagesTest {
                         "record Doubled changes its component n");
     }
 
-    /** After some thousand records, other code decodes them. */
+    /** After a few thousand records, a specialized decoder takes over. */
     @Test
     void aChangeIsNoticedAfterManyRecords() {
         both().assertFails(

@@ -20,7 +20,7 @@ import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What user code was given is refused to other threads, and to everybody once the attempt has ended. */
+/** Checks that emitters, counters and value iterators reject other threads, and any use after the attempt has ended. */
 class ForeignThreadTest {
 
     private static final JobDefinition COUNT = job -> job.readText()
@@ -46,14 +46,14 @@ class ForeignThreadTest {
         assertThat(storage.parts()).isEmpty();
     }
 
-    /** As user code does that cares for no failure. */
+    /** Runs an action in another thread and swallows its failure, as careless user code would. */
     private static void elsewhere(Runnable action) throws InterruptedException {
         Thread thread = new Thread(
                 () -> {
                     try {
                         action.run();
                     } catch (RuntimeException e) {
-                        // nobody hears of it
+                        // Swallowed on purpose.
                     }
                 },
                 "crawler-1");
@@ -144,7 +144,7 @@ class ForeignThreadTest {
                     try {
                         Objects.requireNonNull(first.get()).emit(line, 1);
                     } catch (RuntimeException e) {
-                        // nobody hears of it
+                        // Swallowed on purpose.
                     }
                 })
                 .sum()

@@ -40,7 +40,7 @@ class HotKeyTest {
                 .writeText();
     }
 
-    /** The keys are k0, k1 ..., with so many values. */
+    /** Runs a job whose keys k0, k1, ... have the given numbers of values. */
     private Optional<ReduceResult.HotKey> hotKey(JobDefinition definition, int... values) throws Exception {
         StringBuilder text = new StringBuilder();
         for (int key = 0; key < values.length; key++) {

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.CRC32C;
 
-/** Files and parts in memory. Reads return few bytes at a time, so that readers have to cope with that. */
+/** An in-memory storage for tests. Reads return only a few bytes at a time, to exercise the handling of short reads. */
 public final class InMemoryStorage implements Storage {
 
     private final SortedMap<String, byte[]> files = new TreeMap<>();
@@ -104,7 +104,7 @@ public final class InMemoryStorage implements Storage {
         };
     }
 
-    /** The one area; attempts commit to it. */
+    /** Returns the only output area. */
     public OutputArea area() {
         return output("out", new JobIdentity("test", "", "job"));
     }

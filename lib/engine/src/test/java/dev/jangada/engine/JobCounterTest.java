@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A counter of {@code job.counter(name)} has exactly what functions added to it, or the job fails. */
+/** Checks that a user counter is exact, or else that the job fails. */
 class JobCounterTest {
     @TempDir
     private Path work;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Joins give what loops over both lists give, also for keys that begin with one another. */
+/** Checks joins against nested loops, including keys that are prefixes of each other. */
 class JoinJobTest {
     private static final long SEED = 12;
     private static final String[] KEYS = {
@@ -39,7 +39,7 @@ class JoinJobTest {
 
     JoinJobTest() {
         Random random = new Random(SEED);
-        users.add(new User("\0\1", -1)); // which no text in UTF-16 begins with
+        users.add(new User("\0\1", -1)); // Must not be mistaken for UTF-16.
         visits.add(new Visit("\0\1", "/"));
         for (int i = 0; i < 40; i++) {
             users.add(new User(KEYS[random.nextInt(KEYS.length - 1)], i));

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** No key and no group comes out twice, whatever the job's own partitioners and keys do. */
+/** Checks that a faulty partitioner or key type cannot split a key into several groups unnoticed. */
 class KeyContractTest {
 
     private static final int REDUCERS = 3;
@@ -51,7 +51,7 @@ class KeyContractTest {
     }
 
     @Test
-    @SuppressWarnings("ArrayHashCode") // what is tested
+    @SuppressWarnings("ArrayHashCode") // The unstable hash code is the subject of the test.
     void partitionsThatDoNotFollowFromTheKeyAreRefused() {
         storage.with("f", "a\nb\nc\nd\ne\nf\ng\n".repeat(100));
         assertThatExceptionOfType(JobContractException.class)

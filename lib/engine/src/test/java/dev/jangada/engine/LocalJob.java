@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 
-/** Runs a whole job in one thread, with the knobs that tests turn. */
+/** Runs a whole job in one thread, with settings that tests can vary. */
 public final class LocalJob {
 
     private final JobDefinition definition;
@@ -48,7 +48,7 @@ public final class LocalJob {
         this.work = work;
     }
 
-    /** Gives a file by a name that the definition has for it; without this, all files are read. */
+    /** Assigns a file to a named input. By default, the job reads all files. */
     LocalJob input(String name, String file) {
         inputs.add(new InputPattern(name, file, file));
         return this;
@@ -69,14 +69,14 @@ public final class LocalJob {
         return this;
     }
 
-    /** Segments come as streams and in random order, instead of as files and in order. */
+    /** Delivers segments as streams in random order, instead of as files in map order. */
     public LocalJob streamed(long seed) {
         streamed = true;
         shuffleSeed = seed;
         return this;
     }
 
-    /** Leaves these records out, in every task. */
+    /** Skips the records at these positions in every task. */
     LocalJob skip(long... positions) {
         skipMode = new SkipMode(
                 Arrays.stream(positions).boxed().collect(Collectors.toUnmodifiableSet()), SkipMode.Listener.NONE);
@@ -108,7 +108,7 @@ public final class LocalJob {
         return job.counters();
     }
 
-    /** How many steps the job took. */
+    /** Returns the number of steps that ran. */
     int steps() {
         return steps;
     }

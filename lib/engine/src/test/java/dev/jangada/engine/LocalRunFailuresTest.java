@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A program that fails says the same in a {@link LocalRun} as through the engine. */
+/** Checks that a failing job has the same message in {@link LocalRun} and in the engine. */
 class LocalRunFailuresTest {
     private static final String INPUT = "one 1\ntwo 2\none x\n";
 

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What crosses the border of a loop or of a round has one meaning, however the program is run, or is refused. */
+/**
+ * Checks the scope rules of loops. A use across a loop or iteration boundary has one meaning in every runner, or is
+ * rejected.
+ */
 class LoopScopeTest {
     private static final String NOT_THERE = "a shared value is not there yet, or not any more";
 
@@ -45,7 +48,7 @@ class LoopScopeTest {
         return nums(job).top(1, n -> n);
     }
 
-    /** A loop that adds 1 in each of three rounds, and lets something of its body escape. */
+    /** Returns a loop that adds 1 in each of three iterations and leaks an object from its body. */
     private static <T> JobDefinition leaking(
             BiFunction<DataSet<Long>, Iteration, T> inBody, BiConsumer<DataSet<Long>, T> afterwards) {
         return job -> {

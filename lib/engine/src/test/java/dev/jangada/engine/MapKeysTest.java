@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Keys that are one key for a join are one key in every map that the engine gives to a function. */
+/** Checks that the maps passed to user functions compare keys in the same way as a join. */
 class MapKeysTest {
     @TempDir
     private Path work;

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Jobs that go on after a reduce give what loops over lists give, whatever their number of partitions. */
+/** Checks jobs with several steps against plain Java on lists, with several partition counts. */
 class MultiStepJobTest {
     private static final String TEXT = "a b c a\nb a\nd d d d\nc\ne e\n";
 
@@ -191,7 +191,7 @@ class MultiStepJobTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void loopsUntilNothingChanges(int reducers) throws Exception {
-        // The least name that each can be reached from, by spreading it along the edges.
+        // Label each node with the smallest name that reaches it, by propagating names along the edges.
         JobDefinition job = all -> {
             Counter changed = all.counter("changed");
             KeyedDataSet<String, Edge> edges = all.readTsv(Edge.class).keyBy(Edge::from);
@@ -317,7 +317,7 @@ class MultiStepJobTest {
         }
     }
 
-    /** Finds what can be reached in a graph, and writes what each round has found besides. */
+    /** Computes reachability in a graph, and also writes the nodes that each iteration finds. */
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void severalOutputsAppearTogether(int reducers) throws Exception {

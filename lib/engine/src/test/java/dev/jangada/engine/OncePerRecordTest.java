@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Whatever plan is chosen, a function is called once for each record. */
+/** Checks that a function is called once for each record, for every plan. */
 class OncePerRecordTest {
     @TempDir
     private Path work;

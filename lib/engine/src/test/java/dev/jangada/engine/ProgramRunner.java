@@ -19,18 +19,18 @@ import java.util.TreeMap;
 /** The ways to run a program. All of them must give the same result. */
 public enum ProgramRunner {
     LOCAL_RUN,
-    /** The engine with one split for each source and one reducer, as a small job runs. */
+    /** The engine with one split for each source and one reduce task, as in a single-task job. */
     ONE_TASK,
-    /** The engine with tiny splits, three reducers, the least memory, and segments that arrive in random order. */
+    /** The engine with tiny splits, three reduce tasks, minimal memory, and segments in random order. */
     MANY_TASKS;
 
     private static final int TINY_SPLIT_BYTES = 16;
 
     /**
-     * What a user can see of a run.
+     * The observable result of a run.
      *
-     * @param outputs the sorted lines of each output that has any; the name of the only output is empty
-     * @param counters the user's counters that are not zero
+     * @param outputs the sorted lines of each non-empty output; a single output has an empty name
+     * @param counters the non-zero user counters
      */
     public record Result(Map<String, List<String>> outputs, Map<String, Long> counters) {
 

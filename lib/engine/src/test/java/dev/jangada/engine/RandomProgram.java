@@ -15,12 +15,12 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Draws a definition from a seed: one or two sources with steps, a union, a grouping, a join or none, and a way to write. It reads
- * the inputs {@code a} and perhaps {@code b}, whose lines have a word of two letters, a tab and a number of two digits.
+ * A random one-step job: one or two sources with transforms, an optional union, grouping or join, and a sink. It reads
+ * the inputs {@code a} and possibly {@code b}. Their lines have two letters, a tab and two digits.
  */
 record RandomProgram(int seed) implements JobDefinition {
     private static final int LINE = 5;
-    /** So many of the groupings give the same in whatever order the values of a key come. */
+    /** The number of groupings whose result does not depend on the order of values. */
     private static final int WITHOUT_ORDER = 13;
 
     private static final int GROUPINGS = 19;

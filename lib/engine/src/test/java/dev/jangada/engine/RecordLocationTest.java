@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A record has its location until it is grouped or joined, and has none after that, whatever plan is chosen. */
+/** Checks that, for every plan, a record has its input location until it is grouped or joined and none afterwards. */
 class RecordLocationTest {
     private static final List<String> LOCATED = List.of("a words 2 2", "a words 6 4", "b words 0 1", "c words 4 3");
 
@@ -119,17 +119,17 @@ class RecordLocationTest {
     @EnumSource
     void groupedRecordHasNoLocation(ProgramRunner runner) {
         List<Function<JobBuilder, DataSet<?>>> grouped = List.of(
-                job -> { // kept for a second use
+                job -> { // Materialized for a second consumer.
                     DataSet<String> distinct = words(job).distinct();
                     distinct.toList();
                     return distinct;
                 },
-                job -> // joined by maps that hold the second data set
+                job -> // Broadcast join.
                 words(job)
                         .keyBy(word -> word)
                         .join(words(job).keyBy(word -> word), String::concat)
                         .values(),
-                job -> // joined where the partitions are
+                job -> // Merge join.
                 words(job).count().join(words(job).count(), Long::sum).values());
         for (var records : grouped) {
             JobDefinition program = job -> records.apply(job)

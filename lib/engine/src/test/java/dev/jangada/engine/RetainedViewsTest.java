@@ -21,7 +21,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What user code keeps in collections while it is called stays what it was. */
+/** Checks that keys and values that user code retains stay valid, and that expired views are rejected. */
 class RetainedViewsTest {
 
     private record Visit(long time, Utf8 page) {}
@@ -97,7 +97,7 @@ class RetainedViewsTest {
                 .withMessageContaining("a text of an earlier record was used");
     }
 
-    /** The usual way to find where a sorted file begins with something new, and wrong once the buffer is read anew. */
+    /** Compares each record with a retained view of the previous one, which is a common bug. */
     private void assertRefused(Function<Utf8, Utf8> part, BiPredicate<Utf8, Utf8> use) {
         assertThatExceptionOfType(UserCodeException.class)
                 .isThrownBy(() -> run(job -> {

@@ -57,7 +57,7 @@ class UserCodeTest {
         throw new IOException("boom");
     }
 
-    /** Raw types get past the compiler, and types that are erased past the cast. */
+    /** Raw types bypass the compiler's check, and erasure removes the cast. */
     @Test
     @SuppressWarnings({"unchecked", "rawtypes", "NullAway"})
     void emittedObjectsOfAnotherTypeAreNamed() {
@@ -309,7 +309,7 @@ class UserCodeTest {
                     if (key.startsWith("k")) {
                         Utf8 first = iterator.next();
                         assertThat(iterator.hasNext()).isTrue();
-                        pairs.add(key + "=" + first); // The other values are left.
+                        pairs.add(key + "=" + first); // The other values are not read.
                     } else {
                         assertThat(iterator.next()).hasToString("d");
                         assertThat(iterator.hasNext()).isFalse();
@@ -384,7 +384,7 @@ class UserCodeTest {
                         try {
                             out.emit(line, 1);
                         } catch (RuntimeException e) {
-                            return; // User code that swallows what the engine throws does not get away with it.
+                            return; // The task must fail even though user code swallows the exception.
                         }
                     }
                 })

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Word count against a naive reference, through every path that the pairs can take. */
+/** Checks word count against a naive reference, on every path that pairs can take through the engine. */
 class WordCountTest {
 
     private static final long SEED = 4711;

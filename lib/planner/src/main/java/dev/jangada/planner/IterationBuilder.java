@@ -14,7 +14,7 @@ import dev.jangada.planner.transform.Throwables;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Learns what a round of a loop is, by running its body once. */
+/** Builds a loop node by calling the loop body once and recording the nodes that the body creates. */
 final class IterationBuilder implements Iteration {
     private final GraphBuilder job;
     private final Node.IterationInput input;
@@ -48,7 +48,7 @@ final class IterationBuilder implements Iteration {
         }
     }
 
-    /** Each round begins with what the one before has made, so both are encoded alike. */
+    /** Checks that the input and the result of the body have the same type, because each result is the next input. */
     void requireSame(LazyType begin, LazyType end) {
         if (!begin.type().name().equals(end.type().name())) {
             throw new JobDefinitionException(

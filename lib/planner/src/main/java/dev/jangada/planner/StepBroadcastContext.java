@@ -8,9 +8,9 @@ import dev.jangada.planner.physical.PlanCursor;
 import java.util.List;
 
 /**
- * Supplies shared values to the functions of a step.
+ * Supplies broadcast values to the functions of one step, from the cursor and the results of earlier steps.
  *
- * @param loop the loop that the step is in, as {@link BroadcastValue#loop} names it
+ * @param loop the id of the loop that contains the step, or {@link BroadcastValue#NO_LOOP}
  */
 record StepBroadcastContext(JobGraph graph, PlanCursor cursor, int loop, StepResults results)
         implements BroadcastValue.Context {

@@ -203,7 +203,7 @@ class PhysicalStepTest {
                 "ask for it in a function");
     }
 
-    /** A type that is needed in a later step only is missed before the first one begins. */
+    /** A missing type in a later step is reported before the first step starts. */
     @Test
     @SuppressWarnings("unchecked")
     void laterStepsAreCheckedToo() {
@@ -295,7 +295,7 @@ class PhysicalStepTest {
                 .withMessageContaining("constructor without parameters");
     }
 
-    /** Cannot be made by the engine. */
+    /** Has no constructor that the planner can call. */
     record NoDefaultConstructor(int n) implements JobDefinition {
         @Override
         public void define(JobBuilder job) {}

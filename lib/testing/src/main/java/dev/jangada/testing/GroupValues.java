@@ -5,7 +5,10 @@ import dev.jangada.api.type.Type;
 import java.util.Iterator;
 import java.util.List;
 
-/** Gives the values of a key to a function, once and while it is called. Each value may be kept. */
+/**
+ * The values of one key, as a function receives them. They can be iterated once, during the call. Each value may be
+ * retained.
+ */
 final class GroupValues implements Values<Object>, AutoCloseable {
     private final List<LocalShuffle.EncodedPair> pairs;
     private final Type<Object> type;

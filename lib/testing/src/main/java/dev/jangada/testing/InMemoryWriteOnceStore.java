@@ -5,11 +5,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Keeps notes in memory: for a local run, and for tests of code that takes {@link WriteOnceStore}. Thread-safe. */
+/**
+ * A {@link WriteOnceStore} in memory. {@link LocalRun} uses it, and tests can pass it to code that needs a store.
+ * Thread-safe.
+ */
 public final class InMemoryWriteOnceStore implements WriteOnceStore {
     private final Map<String, byte[]> notes = new ConcurrentHashMap<>();
 
-    /** Without any note. */
+    /** Creates an empty store. */
     public InMemoryWriteOnceStore() {}
 
     @Override

@@ -1,15 +1,15 @@
 package dev.jangada.testing;
 
 /**
- * Tells where a record comes from.
+ * The location of a record in the input.
  *
- * @param file the name of its file; empty if its source is generated
- * @param offset the offset of its first byte, or its number in a generated source
- * @param line the number of its line, or 0 when the program has not asked for numbers
+ * @param file the file name, or an empty string for a generated source
+ * @param offset the byte offset, or the record's number in a generated source
+ * @param line the line number, or 0 if the job does not read line numbers
  */
 record InputLocation(String file, long offset, long line) {
 
-    /** As messages show it. */
+    /** Formats the location for messages. */
     @Override
     public String toString() {
         if (file.isEmpty()) {

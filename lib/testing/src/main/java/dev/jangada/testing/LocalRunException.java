@@ -4,8 +4,8 @@ import dev.jangada.planner.transform.Throwables;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A program failed, or does not give the same result however it is run. The message says in one sentence what a failed job would
- * say; the cause is what the program's code threw, if it did.
+ * Thrown when a job fails in a {@link LocalRun}, or when its result depends on how it is executed. A failure has the
+ * same message as on a cluster. If user code threw an exception, that exception is the cause.
  */
 public final class LocalRunException extends RuntimeException {
 

@@ -16,22 +16,25 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToIntFunction;
 
-/** Collects the pairs of a grouping, encoded as they would travel, and brings together those of each key. */
+/**
+ * An in-memory shuffle for {@link LocalRun}. It encodes, combines, partitions and groups pairs without using the
+ * engine.
+ */
 final class LocalShuffle {
-    /** More than one, so that a partitioner shows what it does. */
+    /** More than one, so that a user partitioner is exercised. */
     private static final int PARTITIONS = 3;
 
     private final ShuffleSpec spec;
     private final boolean counts;
     private List<EncodedPair> pairs = new ArrayList<>();
 
-    /** With whether only the number of pairs matters, not their values. */
+    /** Creates a shuffle. If {@code counts} is true, every value is replaced by 1. */
     LocalShuffle(ShuffleSpec spec, boolean counts) {
         this.spec = spec;
         this.counts = counts;
     }
 
-    /** A pair that travels. */
+    /** An encoded key and value. */
     record EncodedPair(Utf8 key, Utf8 value) {}
 
     static Utf8 encode(Type<Object> type, Object value) {
@@ -40,17 +43,17 @@ final class LocalShuffle {
         return Utf8.wrap(sink.bytes(), 0, sink.length());
     }
 
-    /** The value that bytes stand for, which look at a copy of their own. */
+    /** Decodes a value from a private copy of its bytes. */
     static Object decode(Type<Object> type, Utf8 encoded) {
         return type.decoder().decode(encoded.toByteArray(), 0, encoded.length());
     }
 
-    /** Takes what the functions of a task emit. */
+    /** Returns the emitter for one task. */
     Emitter<Object, Object> emitter(LocalTask attempt) {
         return new ShuffleEmitter(attempt);
     }
 
-    /** Key as messages show it. */
+    /** Formats a key for messages. */
     String quoted(Utf8 key) {
         ByteSink sink = new ByteSink(64);
         spec.keyType().render(key.bytes(), key.offset(), key.length(), sink);
@@ -58,8 +61,8 @@ final class LocalShuffle {
     }
 
     /**
-     * Combines values of each key before they are grouped, in their order: the first one stays as it is, the others are combined in
-     * halves, and what comes of these again.
+     * Applies a combiner in an irregular pattern that preserves the order of values. The first value of a key is left
+     * alone, the others are combined in two halves, and those results are combined again.
      */
     void combine(CombineFunction<Object, Object> function, LocalTask attempt) {
         List<EncodedPair> combined = new ArrayList<>();
@@ -96,14 +99,14 @@ final class LocalShuffle {
         return results;
     }
 
-    /** The pairs of each key, in key order. */
+    /** Returns the groups in key order. */
     private List<List<EncodedPair>> groups() {
         return runs(key -> spec.secondarySort()
                 .map(grouping -> grouping.groupLength(key.bytes(), key.offset(), key.length()))
                 .orElse(key.length()));
     }
 
-    /** Sorts all pairs by their keys, those with equal ones as they came, and cuts them where the part of a key is another one. */
+    /** Sorts the pairs stably by key and splits them wherever the key prefix changes. */
     private List<List<EncodedPair>> runs(ToIntFunction<Utf8> prefix) {
         pairs.sort(Comparator.comparing(EncodedPair::key));
         List<List<EncodedPair>> runs = new ArrayList<>();
@@ -119,7 +122,9 @@ final class LocalShuffle {
         return runs;
     }
 
-    /** The groups of each partition. Within one they are in key order, and nothing is promised about others but by ranges. */
+    /**
+     * Returns the groups of each partition, in key order. Only range partitioning defines the order of the partitions.
+     */
     List<List<List<EncodedPair>>> partitions(Variation variation, Partitioning partitioning) {
         List<List<EncodedPair>> groups = groups();
         if (!variation.tasks() && !variation.order()) {

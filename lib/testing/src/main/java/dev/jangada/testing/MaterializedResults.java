@@ -14,14 +14,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps what a run has computed so far, encoded, and knows in which round of a loop it is. */
+/**
+ * Holds the encoded results of a run's materialized nodes and the state of its current loop. Broadcast values read from
+ * it.
+ */
 final class MaterializedResults implements BroadcastValue.Context {
     private final JobGraph graph;
     private final SortedMap<String, Long> counters;
     private final IdentityHashMap<Node, List<Element>> results = new IdentityHashMap<>();
     private SortedMap<String, Long> countersAtIterationStart = new TreeMap<>();
     private int completedIterations;
-    /** The loop whose rounds are running, as {@link BroadcastValue#loop} names it. */
+    /** The id of the running loop, or {@link BroadcastValue#NO_LOOP}. */
     private int runningLoop = BroadcastValue.NO_LOOP;
     /** The number of the node whose function is being called. */
     private int caller = Integer.MAX_VALUE;
@@ -29,14 +32,14 @@ final class MaterializedResults implements BroadcastValue.Context {
     private final WriteOnceStore writeOnceStore = new InMemoryWriteOnceStore();
 
     /**
-     * An element of a data set that is kept.
+     * An element of a materialized data set.
      *
-     * @param place its location in an input; null once it has been grouped or joined
+     * @param place its input location, or null after a grouping or a join
      */
     record Element(
             LocalShuffle.EncodedPair encoded, @Nullable InputLocation place) {}
 
-    /** With what all tasks count together. */
+    /** Creates an empty instance. All tasks of the run add to {@code counters}. */
     MaterializedResults(JobGraph graph, SortedMap<String, Long> counters) {
         this.graph = graph;
         this.counters = counters;
@@ -51,7 +54,7 @@ final class MaterializedResults implements BroadcastValue.Context {
         results.put(node, all);
     }
 
-    /** Begins a round, after so many, in which what the loop makes is made anew. */
+    /** Begins an iteration after {@code done} completed ones, and drops the results of the loop body. */
     void begin(int done, Node.Loop loop, ProgramGraph program) {
         completedIterations = done;
         runningLoop = graph.number(loop.input());
@@ -59,20 +62,22 @@ final class MaterializedResults implements BroadcastValue.Context {
         results.keySet().removeIf(node -> program.isIn(loop, node));
     }
 
-    /** Ends the rounds of a loop. */
+    /** Leaves a loop. */
     void end(Node.Loop loop, ProgramGraph program) {
         begin(0, loop, program);
         runningLoop = BroadcastValue.NO_LOOP;
     }
 
-    /** Notes the number of the node whose function is called from now on, and returns the previous one. */
+    /** Sets the number of the node whose function runs next, and returns the previous number. */
     int setCaller(int node) {
         int previous = caller;
         caller = node;
         return previous;
     }
 
-    /** A cluster may have a value for a function that was defined before it, but that depends on the plan. */
+    /**
+     * Hides a value from functions that were defined before it. On a cluster, their access would depend on the plan.
+     */
     @Override
     public boolean isVisible(BroadcastValue<?> value) {
         return value.isVisibleIn(runningLoop) && value.definedBefore() <= caller;
@@ -103,7 +108,7 @@ final class MaterializedResults implements BroadcastValue.Context {
         return writeOnceStore;
     }
 
-    /** A record or a pair as it is between steps. */
+    /** Encodes a record or a pair as it would be stored between steps. */
     static LocalShuffle.EncodedPair encode(ElementTypes types, Object element) {
         if (types.keyType().isEmpty()) {
             return new LocalShuffle.EncodedPair(new Utf8(), LocalShuffle.encode(types.valueType(), element));

@@ -14,20 +14,20 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Compares the records and counters of two runs. The order of records says nothing: it follows from the number of parts. */
+/** Compares the output and counters of two runs. Record order is ignored, because it depends on the number of parts. */
 final class RunComparison {
     private static final Pattern FRACTION =
             Pattern.compile("(?<![\\w.])-?\\d+(?:\\.\\d+(?:E-?\\d+)?|E-?\\d+)(?![\\w.])");
 
-    /** The relative difference that is taken for rounding, whatever the size of the numbers. */
+    /** The maximum relative difference that counts as rounding. */
     private static final double ROUNDING = 1e-9;
 
     private RunComparison() {}
 
     /**
-     * Describes a difference between two runs; empty if there is none.
+     * Describes a difference between two runs, or returns empty if there is none.
      *
-     * @param allowsRounding whether numbers with a fraction may differ by {@link #ROUNDING}
+     * @param allowsRounding whether floating-point numbers may differ by {@link #ROUNDING}
      */
     static Optional<String> difference(Interpreter.Outcome first, Interpreter.Outcome second, boolean allowsRounding) {
         Optional<String> beyondRounding = ofRecords(first.records(), second.records(), true)
@@ -80,7 +80,7 @@ final class RunComparison {
         return Optional.of(shown(onlyFirst.get(0)) + " in one run is " + shown(onlySecond.get(0)) + " in another");
     }
 
-    /** One character for each byte, so that different bytes stay different; after the name of the output, if it has one. */
+    /** Returns a record as Latin-1 text, which keeps distinct bytes distinct. The name of its output is prepended. */
     private static String text(OutputRecord record) {
         String text = new String(record.bytes().toByteArray(), StandardCharsets.ISO_8859_1);
         byte[] output = record.output().getBytes(StandardCharsets.UTF_8);
@@ -93,7 +93,7 @@ final class RunComparison {
         return PrintableText.quoted(bytes, 0, end);
     }
 
-    /** Leaves out pairs of records that differ by rounding only. */
+    /** Removes the pairs of records that differ only by rounding. */
     private static void removeAlike(List<String> first, List<String> second) {
         Map<String, List<String>> byRest = new HashMap<>();
         for (String text : second) {
@@ -113,12 +113,12 @@ final class RunComparison {
         byRest.values().forEach(second::addAll);
     }
 
-    /** The text with a character that is no byte for each fraction. */
+    /** Replaces each floating-point number with a placeholder outside Latin-1. */
     private static String rest(String text) {
         return FRACTION.matcher(text).replaceAll("\uffff");
     }
 
-    /** Whether texts with the same rest have fractions that differ by rounding only. */
+    /** Returns whether the numbers in two otherwise equal texts differ only by rounding. */
     private static boolean isAlike(String first, String second) {
         Matcher ours = FRACTION.matcher(first);
         Matcher theirs = FRACTION.matcher(second);

@@ -13,9 +13,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Holds the named data sets that a test gives to a program. */
+/** The named data sets that a test provides to a job. */
 record StoredObjects(Map<String, Map<?, ?>> dataSets) {
-    /** The objects that a source loads, sorted by their keys. */
+    /** Returns the objects that a source loads, sorted by key. */
     List<LocalShuffle.EncodedPair> of(SourceKind.Stored source) {
         Map<?, ?> given = dataSets.get(source.name());
         if (given == null) {

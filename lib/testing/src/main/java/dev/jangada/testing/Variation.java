@@ -3,18 +3,18 @@ package dev.jangada.testing;
 import java.util.List;
 
 /**
- * Says in what a run differs from the simplest one. All of it may differ from run to run on a cluster, too.
+ * The ways in which a run differs from the simplest execution. A cluster may vary each of them between runs.
  *
- * @param tasks whether records and keys are spread over many tasks, each with functions of its own
- * @param combining whether some of the values of a key are combined, some twice
- * @param order whether what has no promised order comes in another one
- * @param buffers whether the bytes of a view that has ended become others than in the simplest run
+ * @param tasks whether records and keys are spread over many tasks, each with its own function instances
+ * @param combining whether the combiner runs on subsets of the values, sometimes twice
+ * @param order whether every order that is not guaranteed is changed
+ * @param buffers whether expired views are overwritten with a different byte than in the first run
  */
 record Variation(boolean tasks, boolean combining, boolean order, boolean buffers) {
     static final Variation NONE = new Variation(false, false, false, false);
     static final Variation ALL = new Variation(true, true, true, true);
 
-    /** Each difference alone, and before them a run that has none. */
+    /** A run without differences, followed by each difference alone. These runs identify the cause of a mismatch. */
     static final List<Variation> SINGLE = List.of(
             NONE,
             new Variation(false, false, false, true),
@@ -22,10 +22,10 @@ record Variation(boolean tasks, boolean combining, boolean order, boolean buffer
             new Variation(false, false, true, false),
             new Variation(true, false, false, false));
 
-    /** Into so many tasks a stage is cut at most: each calls the definition, which may make something expensive. */
+    /** Maximum number of tasks for one stage. Each task calls {@code define}, which may be expensive. */
     static final int MAX_TASKS = 16;
 
-    /** Whether a new task begins at one of so many records or keys. */
+    /** Returns whether a new task begins at the given index among {@code of} records or keys. */
     boolean beginsTask(int index, int of) {
         return index == 0 || (tasks && task(index, of) != task(index - 1, of));
     }
@@ -34,12 +34,12 @@ record Variation(boolean tasks, boolean combining, boolean order, boolean buffer
         return of <= MAX_TASKS ? index : (long) index * MAX_TASKS / of;
     }
 
-    /** What the bytes of a view become when it ends. */
+    /** Returns the byte that overwrites an expired view. */
     byte poisonByte() {
         return (byte) (buffers ? '?' : '#');
     }
 
-    /** What is wrong with a program whose output differs by this alone. */
+    /** Explains the bug in a job whose result changes with this variation alone. */
     String cause() {
         if (buffers) {
             return "it reads the array of a view whose record has ended, and the engine uses that again: keep copy(),"

@@ -1,9 +1,9 @@
 /**
- * Runs programs in the unit tests of their authors: {@link dev.jangada.testing.LocalRun}.
+ * Unit testing for jobs. See {@link dev.jangada.testing.LocalRun}.
  *
- * <p>It gives the graph of a definition ({@link dev.jangada.planner.graph.Node}) its meaning on plain collections, and is what the engine
- * is tested against. So it knows nothing but {@code dev.jangada.api}: no code that sorts, merges or groups is shared. It is made for
- * inputs that fit a test; nothing here spills, streams or starts a thread.
+ * <p>This package interprets a job graph on in-memory collections. It is also the reference against which the engine is
+ * tested, so it shares no code for sorting, merging or grouping with the engine. It is meant for small inputs: it does
+ * not spill, stream or start threads.
  */
 @NullMarked
 package dev.jangada.testing;

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** What programs give in a local run. */
+/** Checks the results of jobs in a local run. */
 class LocalRunTest {
 
     record Visit(String user, String url, long time) {}
@@ -29,7 +29,7 @@ class LocalRunTest {
 
     record Place(String country, String url) {}
 
-    /** Groups twice: joins, and counts what comes of it. */
+    /** A job with two groupings: a join followed by a count. */
     static final class VisitsByCountry implements JobDefinition {
         @Override
         public void define(JobBuilder job) {
@@ -201,7 +201,7 @@ class LocalRunTest {
                 .containsExactly("a", "b", "\ufeffc", "\ufeffd");
     }
 
-    /** Keeps whole numbers only. */
+    /** A lossy type that encodes only the integer part. */
     private static final class Whole implements Type<Double> {
         @Override
         public String name() {

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 
-/** Programs that work on a desk and not on a cluster fail on the desk. */
+/** Checks that {@link LocalRun} detects jobs that work in a single task but would be wrong on a cluster. */
 class MistakesTest {
 
     private static void assertFails(JobDefinition program, String input, String... words) {

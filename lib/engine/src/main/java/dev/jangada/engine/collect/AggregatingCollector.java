@@ -10,7 +10,9 @@ import dev.jangada.planner.shuffle.Aggregator;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Aggregates pairs as they come, and spills the table when the budget is used up. */
+/**
+ * Collects the pairs of a built-in aggregate in a hash table, and spills the table when it exceeds its memory budget.
+ */
 public final class AggregatingCollector implements PairCollector {
 
     private final BufferPool pool = BufferPool.ofThread();
@@ -20,7 +22,7 @@ public final class AggregatingCollector implements PairCollector {
     private final CounterTally tally;
     private long added;
 
-    /** With a table of about the given size. */
+    /** Creates a collector whose table uses about {@code budget} bytes. */
     public AggregatingCollector(
             Aggregator aggregator, KeyPartitioner partitioner, long budget, Spills spills, CounterTally tally) {
         this.table = pool.takeTable(aggregator, partitioner.partitions(), budget);

@@ -8,37 +8,42 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * One long per key, in primitives: a hash table with open addressing, whose entries hold keys of at most 15 bytes themselves, so
- * that a pair costs one cache miss; the bytes of longer keys are in an arena. New pairs wait in a batch, so that the cache misses
- * of many overlap. Owned by one thread.
+ * An open-addressing hash table that aggregates one {@code long} for each key, without allocating objects. Keys of up
+ * to 15 bytes are stored in the entry, so a lookup costs one cache miss. Longer keys are stored in an arena. Pairs are
+ * inserted in batches, so that their cache misses overlap. Owned by one thread.
  *
- * <p>An entry is three longs: the first 8 bytes of the key; the next 7 and below them the length plus one, or for a longer key some bits
- * of its hash, its place in the arena and {@link #LONG_KEY}; the value. An entry whose second long is zero is free.
+ * <p>An entry consists of three longs:
+ * <ol>
+ * <li>The first 8 bytes of the key.
+ * <li>For a short key, the next 7 bytes and then the length plus one. For a long key, some hash bits, the arena offset
+ *   and {@link #LONG_KEY}. Zero marks a free entry.
+ * <li>The value.
+ * </ol>
  */
 final class AggregationTable implements SortKeys {
 
     private static final int ENTRY = 3;
     private static final int INLINE = 2 * Long.BYTES - 1;
-    /** The lowest byte of the second long of a longer key. */
+    /** Marks a long key in the lowest byte of the second long. */
     private static final int LONG_KEY = 0xff;
-    /** Where the hash of a longer key is in the second long, above its place. */
+    /** The position of a long key's hash bits in the second long, above the arena offset. */
     private static final int HASH_SHIFT = Byte.SIZE + Integer.SIZE - 1;
 
     private static final int CACHE_LINE = 64;
 
     private static final int BATCH = 1 << 8;
-    /** How many entries are brought into the cache together when they are written in key order. */
+    /** The number of entries that are prefetched together while the table is written in key order. */
     static final int AHEAD = 1 << 5;
 
     private static final int SMALLEST = 4 * BATCH;
-    /** So many times {@link #BATCH}, and added to {@link #MAX_REACH}, is still a long. */
+    /** Chosen so that {@code LARGE * BATCH + MAX_REACH} does not overflow. */
     private static final long LARGE = 1L << 52;
 
     private static final long MAX_REACH = 1L << 61;
     private static final int SMALLEST_ARENA = 1 << 10;
-    /** Entries that are free at the least, as a shift: a quarter. */
+    /** At least {@code capacity >> FREE_SHIFT} entries, a quarter, stay free. */
     private static final int FREE_SHIFT = 2;
-    /** Beside the entry: partition, and what sorting needs. */
+    /** Memory for each key in addition to its entry: the partition number and the sort's scratch space. */
     private static final int BYTES_PER_KEY = Integer.BYTES + PartitionOrder.BYTES_PER_ID;
 
     private static final long MIX_1 = 0x9E3779B97F4A7C15L; // 2^64 / golden ratio
@@ -46,7 +51,7 @@ final class AggregationTable implements SortKeys {
 
     private final PartitionOrder order = new PartitionOrder();
     private Aggregator aggregator = Aggregator.SUM;
-    /** Whether values are added up, as they mostly are. */
+    /** Whether the aggregator adds its values, which has a faster path. */
     private boolean additive = true;
 
     private long budget;
@@ -54,7 +59,7 @@ final class AggregationTable implements SortKeys {
     private long[] entries = new long[SMALLEST * ENTRY];
     private int mask = SMALLEST - 1;
     private int size;
-    /** How many keys there were when the table was last cleared. */
+    /** The number of keys when the table was last cleared. */
     private int cleared;
 
     private byte[] arena = new byte[SMALLEST_ARENA];
@@ -68,17 +73,17 @@ final class AggregationTable implements SortKeys {
     private final int[] displaced = new int[BATCH];
     private int waiting;
     private final LongKeyBatch longKeys = new LongKeyBatch(BATCH);
-    /** Has every bit that a waiting value has, or a negative one lacks. */
+    /** The bitwise OR of the magnitudes of the batched values. It bounds each of them. */
     private long bits;
-    /** What no sum is beyond, as far as they were added without a look at each; the greatest long once one may be. */
+    /** An upper bound on the magnitude of every sum, or {@code Long.MAX_VALUE} once additions need overflow checks. */
     private long reach;
-    /** Written so that the loads before it are not optimised away. */
+    /** Assigned so that the JIT compiler does not remove the prefetching loads. */
     @SuppressWarnings("UnusedVariable")
     private long touched;
 
     /**
-     * Empties the table for another use. Keeps memory that its budget covers and that the use before had need of, since a
-     * large table takes time to go through.
+     * Empties the table for another attempt. The arrays are kept only if they fit the new budget and were reasonably
+     * full, because scanning a large, sparse table is slow.
      */
     void reset(Aggregator newAggregator, int partitions, long newBudget) {
         aggregator = newAggregator;
@@ -99,12 +104,12 @@ final class AggregationTable implements SortKeys {
         return mask + 1;
     }
 
-    /** What a table of some capacity takes when it is full and written. */
+    /** Returns the peak memory of a table with this capacity, which it reaches while it is sorted. */
     private long bytes(long capacity) {
         return arena.length + capacity * ENTRY * Long.BYTES + (capacity - (capacity >> FREE_SHIFT)) * BYTES_PER_KEY;
     }
 
-    /** How many different keys there are; only after {@link #flush()}. */
+    /** Returns the number of distinct keys. Valid only after {@link #flush()}. */
     int size() {
         return size;
     }
@@ -122,7 +127,7 @@ final class AggregationTable implements SortKeys {
         reach = 0;
     }
 
-    /** Adds a pair. Returns false when the table must be written out and cleared before the next one is added. */
+    /** Adds a pair. Returns false if the table must be spilled and cleared before the next pair is added. */
     boolean add(byte[] bytes, int offset, int length, long value) {
         if (length > INLINE) {
             return !longKeys.add(bytes, offset, length, value) || flush();
@@ -144,9 +149,9 @@ final class AggregationTable implements SortKeys {
     }
 
     /**
-     * Puts waiting pairs into the table. Returns false when it must be written out and cleared.
+     * Inserts the batched pairs. Returns false if the table must be spilled and cleared.
      *
-     * @throws ArithmeticException when a sum leaves the range of a long
+     * @throws ArithmeticException if a sum overflows
      */
     boolean flush() {
         if (longKeys.count() > 0) {
@@ -166,8 +171,8 @@ final class AggregationTable implements SortKeys {
     }
 
     /**
-     * Hashes the waiting keys, and brings their entries into the cache, each of which may lie in two of its lines. That is a loop of its
-     * own: no load in it depends on another, and the shorter it is, the more misses overlap.
+     * Hashes the batched keys and prefetches their entries, each of which may span two cache lines. The loads have
+     * their own short loop and are independent, so that as many cache misses as possible overlap.
      */
     private void findPlaces() {
         int count = waiting;
@@ -183,8 +188,8 @@ final class AggregationTable implements SortKeys {
     }
 
     /**
-     * Whether no sum can leave the range of a long by the values that wait, since all values together are too small for that.
-     * Asked of each sum, it made counting a tenth slower, and going through the values that wait a fiftieth.
+     * Returns whether the batch is certain not to overflow any sum. Checking each addition made counting 10% slower,
+     * and scanning the batched values made it 2% slower.
      */
     private boolean staysInRange() {
         reach = bits < LARGE && reach < MAX_REACH ? reach + (bits + 1) * BATCH : Long.MAX_VALUE;
@@ -192,8 +197,9 @@ final class AggregationTable implements SortKeys {
     }
 
     /**
-     * Most pairs belong to the entry in their place. Which ones do is a matter of chance, so they are added without a branch, which the
-     * processor could only guess: the others add nothing, and are noted for a second pass.
+     * Adds the batch in two passes. Most pairs match the entry in their home slot, but a branch on that is
+     * unpredictable. The first pass is therefore branch-free: a pair that does not match adds zero and is queued for
+     * the second pass.
      */
     private void addWaiting() {
         long[] table = entries;
@@ -230,7 +236,7 @@ final class AggregationTable implements SortKeys {
         entries[entry + 2] = aggregator.merge(entries[entry + 2], value);
     }
 
-    /** The same for longer keys, in two passes as well. */
+    /** Inserts the batched long keys, after a first pass that prefetches their entries. */
     private void addLongKeys() {
         long sum = 0;
         for (int i = 0; i < longKeys.count(); i++) {
@@ -284,7 +290,7 @@ final class AggregationTable implements SortKeys {
         return (second & 0xff) == LONG_KEY;
     }
 
-    /** Where the bytes of a longer key begin; its length is before them. */
+    /** Returns the arena offset of a long key. The key's length is stored just before it. */
     private static int arenaOffset(long second) {
         return (int) (second >>> Byte.SIZE) & Integer.MAX_VALUE;
     }
@@ -315,7 +321,7 @@ final class AggregationTable implements SortKeys {
         size++;
     }
 
-    /** Whether a whole batch of each kind of keys fits, after growing if the budget allows. */
+    /** Returns whether a full batch of short keys and one of long keys fit. Grows the table if the budget allows. */
     private boolean hasRoom() {
         int capacity = capacity();
         if (size + 2 * BATCH < capacity - (capacity >> FREE_SHIFT)) {
@@ -345,7 +351,7 @@ final class AggregationTable implements SortKeys {
         }
     }
 
-    /** Sorts the table and writes it to a run file, all partitions of it; then it must be cleared. */
+    /** Sorts the table and writes all partitions to a run file. The table must be cleared afterwards. */
     void writeTo(RunWriter out, KeyPartitioner partitioner) throws IOException, TaskException {
         moveTogether();
         if (partitionOf.length < size) {
@@ -374,7 +380,7 @@ final class AggregationTable implements SortKeys {
         }
     }
 
-    /** Brings the longer ones of the next keys into the cache, as {@link PartitionOrder#touch} does with entries. */
+    /** Prefetches the long keys among the next ids, as {@link PartitionOrder#touch} does for entries. */
     private long touchLongKeys(int from, int to) {
         long sum = 0;
         for (int id = from; id < to; id++) {
@@ -399,7 +405,7 @@ final class AggregationTable implements SortKeys {
         return (long) arena[at - Long.BYTES] + arena[Math.min(at + CACHE_LINE - Long.BYTES, arenaLength - 1)];
     }
 
-    /** Moves the entries that are taken to the front, where their places are the ids to sort; then pairs can't be added. */
+    /** Compacts the used entries, so that their indexes can serve as sort ids. No pairs can be added afterwards. */
     void moveTogether() {
         int to = 0;
         for (int from = 0; from < entries.length; from += ENTRY) {
@@ -412,7 +418,10 @@ final class AggregationTable implements SortKeys {
         }
     }
 
-    /** The array that holds a key: the arena, or the given one after the key was written to its start. */
+    /**
+     * Returns the array that holds a key: the arena for a long key, or {@code inline} after copying a short key into
+     * it.
+     */
     private byte[] keyArray(int id, byte[] inline) {
         int entry = id * ENTRY;
         if (isLong(entries[entry + 1])) {
@@ -428,13 +437,13 @@ final class AggregationTable implements SortKeys {
         return isLong(second) ? arenaOffset(second) : 0;
     }
 
-    /** How long a key is. */
+    /** Returns the length of a key in bytes. */
     int length(int id) {
         long second = entries[id * ENTRY + 1];
         return isLong(second) ? arenaKeyLength(second) : (int) (second & 0xff) - 1;
     }
 
-    /** The value of a key. */
+    /** Returns the aggregated value of a key. */
     long value(int id) {
         return entries[id * ENTRY + 2];
     }
@@ -446,7 +455,7 @@ final class AggregationTable implements SortKeys {
         }
     }
 
-    /** The {@link KeyBytes#sortWord} of a key from a depth on. */
+    /** Returns the {@link KeyBytes#sortWord} of a key at byte offset {@code depth}. */
     long word(int id, int depth) {
         long second = entries[id * ENTRY + 1];
         if (!isLong(second)) {
@@ -457,7 +466,7 @@ final class AggregationTable implements SortKeys {
         return KeyBytes.sortWord(arena, arenaOffset(second) + depth, arenaKeyLength(second) - depth);
     }
 
-    /** The {@link KeyBytes#sortWord} of a key that is held in two longs. */
+    /** Returns the {@link KeyBytes#sortWord} of a short key that is stored in two longs. */
     static long sortWord(long first, long second, int depth) {
         int length = (int) (second & 0xff) - 1;
         if (length <= depth) {
@@ -467,7 +476,7 @@ final class AggregationTable implements SortKeys {
         return (eight & ~0xffL) | Math.min(length - depth, Long.BYTES);
     }
 
-    /** Eight of the 16 bytes of two words, from 7 or from 14 on. */
+    /** Returns 8 bytes of the two words, starting at byte offset 7 or 14. */
     private static long later(long first, long second, int depth) {
         int bits = depth * Byte.SIZE;
         return depth < Long.BYTES ? (first << bits) | (second >>> (Long.SIZE - bits)) : second << (bits - Long.SIZE);

@@ -6,9 +6,9 @@ import java.lang.ref.SoftReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The large buffers of a slot, which its attempts use one after the other: allocated and zeroed anew for each of them they
- * would cost more than what is done in them. One a thread, as an attempt has one thread. They are let go when the heap is
- * needed otherwise, and never exceed the budget of the attempt that takes them.
+ * Reuses the large buffers of a task thread across attempts, because allocating and zeroing them can cost more than a
+ * short task. There is one pool for each thread. Buffers are held by soft references and are shrunk to the budget of
+ * the attempt that takes them.
  */
 final class BufferPool {
     private static final ThreadLocal<BufferPool> OF_THREAD = ThreadLocal.withInitial(BufferPool::new);
@@ -24,7 +24,7 @@ final class BufferPool {
         return OF_THREAD.get();
     }
 
-    /** An empty buffer, the caller's until it is given back. */
+    /** Returns an empty sort buffer. The caller owns it until it is released. */
     SortBuffer takeSortBuffer(int partitions, long budget) {
         SortBuffer kept = sortBuffer == null ? null : sortBuffer.get();
         sortBuffer = null;
@@ -37,7 +37,7 @@ final class BufferPool {
         sortBuffer = new SoftReference<>(buffer);
     }
 
-    /** An empty table, the caller's until it is given back. */
+    /** Returns an empty aggregation table. The caller owns it until it is released. */
     AggregationTable takeTable(Aggregator aggregator, int partitions, long budget) {
         AggregationTable kept = table == null ? null : table.get();
         table = null;
@@ -46,7 +46,7 @@ final class BufferPool {
         return taken;
     }
 
-    /** An empty table of sums, the caller's until it is given back. */
+    /** Returns an empty sum table. The caller owns it until it is released. */
     SumTable takeSums(CompactSums type, int partitions, long budget) {
         SumTable kept = sums == null ? null : sums.get();
         sums = null;

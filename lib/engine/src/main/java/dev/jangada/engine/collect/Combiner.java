@@ -5,9 +5,9 @@ import dev.jangada.engine.run.RunWriter;
 import dev.jangada.engine.task.TaskException;
 import java.io.IOException;
 
-/** Combines sorted records on their way into a run file: nothing, or fewer of them. */
+/** Copies sorted records into a run file, and may combine the records of each key on the way. */
 public interface Combiner {
 
-    /** Takes all records of a cursor that has not been advanced yet, and appends what they come to. */
+    /** Reads a cursor that has not been advanced yet to its end, and appends the combined records. */
     void copy(RecordCursor sorted, RunWriter out) throws IOException, TaskException;
 }

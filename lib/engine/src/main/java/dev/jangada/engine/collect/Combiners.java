@@ -24,19 +24,21 @@ import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.planner.shuffle.ShuffleSpec;
 import java.io.IOException;
 
-/** The kinds of {@link Combiner}. */
+/** Creates the {@link Combiner} of a shuffle. */
 public final class Combiners {
 
     private static final int CHECK_MASK = (1 << 12) - 1;
 
     private Combiners() {}
 
-    /** Every record stays as it is. */
+    /** Returns a combiner that copies every record unchanged. */
     public static Combiner none(CancellationCheck cancellation) {
         return new Unchanged(cancellation);
     }
 
-    /** What a grouping asks for. */
+    /**
+     * Returns the combiner for a built-in aggregate or a combine function, or a plain copy if the shuffle has neither.
+     */
     public static Combiner of(Shuffle shuffle, CounterTally tally, CancellationCheck cancellation) {
         ShuffleSpec stage = shuffle.spec();
         if (shuffle.reduction() instanceof Reduction.Aggregate aggregate) {
@@ -136,7 +138,9 @@ public final class Combiners {
         }
     }
 
-    /** Appends values with the key of the current group, so a combiner cannot disturb the order. */
+    /**
+     * Appends each value under the key of the current group, so that a combine function cannot break the sort order.
+     */
     private static final class CombineOutput implements Collector<Object> {
         private final GroupCursor groups;
         private final Type<Object> type;

@@ -19,15 +19,15 @@ public abstract class KeyPartitioner {
         this.partitions = partitions;
     }
 
-    /** How many partitions there are. */
+    /** Returns the number of partitions. */
     public final int partitions() {
         return partitions;
     }
 
-    /** A number from 0 up to {@link #partitions()}. */
+    /** Returns the partition of a key, from 0 to {@code partitions() - 1}. */
     public abstract int partition(byte[] bytes, int offset, int length) throws TaskException;
 
-    /** What a stage asks for. */
+    /** Returns the partitioner for a shuffle. {@code ranges} is used only for range partitioning. */
     public static KeyPartitioner of(ShuffleSpec stage, int partitions, KeyRanges ranges) {
         if (partitions < 1) {
             throw new IllegalArgumentException("a job with reduce tasks has at least one partition, not " + partitions);
@@ -53,7 +53,7 @@ public abstract class KeyPartitioner {
                 .orElse(partitioner);
     }
 
-    /** Keeps a group in one partition. */
+    /** Partitions by the grouping key of a secondary sort, so that a group stays in one partition. */
     private static final class ByPrefix extends KeyPartitioner {
         private final KeyPartitioner partitioner;
         private final OrderedKeyType grouping;

@@ -8,18 +8,18 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Ranges of encoded keys, one per partition: partition i holds the keys that are at least bound i - 1 and less than bound
- * i. Immutable.
+ * The boundaries of a range partitioning. Partition i holds the encoded keys from bound i - 1 (inclusive) to bound i
+ * (exclusive). Immutable.
  */
 public final class KeyRanges {
 
-    /** No bounds: everything is in partition 0. */
+    /** No bounds. Every key is in partition 0. */
     public static final KeyRanges NONE = new KeyRanges(List.of());
 
     private static final byte VERSION = 1;
 
     private final List<byte[]> bounds;
-    /** The first word of each bound, which decides nearly every comparison. */
+    /** The first 8 bytes of each bound, which decide nearly every comparison. */
     private final long[] words;
 
     private KeyRanges(List<byte[]> bounds) {
@@ -30,9 +30,9 @@ public final class KeyRanges {
     }
 
     /**
-     * Ranges between bounds.
+     * Creates ranges from their bounds.
      *
-     * @param ascending the bounds, each at least as great as the one before
+     * @param ascending the bounds in non-descending order
      */
     public static KeyRanges between(List<byte[]> ascending) {
         for (int i = 1; i < ascending.size(); i++) {
@@ -43,12 +43,12 @@ public final class KeyRanges {
         return new KeyRanges(List.copyOf(ascending));
     }
 
-    /** How many partitions the bounds make. */
+    /** Returns the number of partitions, which is one more than the number of bounds. */
     public int partitions() {
         return bounds.size() + 1;
     }
 
-    /** The partition of an encoded key. */
+    /** Returns the partition of an encoded key. */
     public int partition(byte[] bytes, int offset, int length) {
         long word = KeyBytes.word(bytes, offset, length);
         int less = boundsBelow(word);
@@ -56,8 +56,8 @@ public final class KeyRanges {
     }
 
     /**
-     * How many bounds have a lesser first word. No branch depends on the key: the processor would guess every second one wrong
-     * (Khuong and Morin, Array layouts for comparison-based searching, 2017).
+     * Returns the number of bounds with a smaller first word. The binary search is branch-free, because half of its
+     * branches would be mispredicted (Khuong and Morin, Array layouts for comparison-based searching, 2017).
      */
     private int boundsBelow(long word) {
         int low = 0;
@@ -69,7 +69,7 @@ public final class KeyRanges {
         return low;
     }
 
-    /** The partition of a key whose first word is that of the bound at {@code first}, and of none before. */
+    /** Returns the partition of a key whose first word equals that of bound {@code first} and of no earlier bound. */
     private int amongEqualWords(int first, byte[] bytes, int offset, int length) {
         int low = first;
         int high = words.length;
@@ -88,7 +88,7 @@ public final class KeyRanges {
         return Arrays.compareUnsigned(bound, 0, bound.length, bytes, offset, offset + length) <= 0;
     }
 
-    /** The ranges as bytes; empty for {@link #NONE}. */
+    /** Encodes the ranges. {@link #NONE} is encoded as an empty array. */
     public byte[] encode() {
         if (bounds.isEmpty()) {
             return new byte[0];
@@ -103,9 +103,9 @@ public final class KeyRanges {
     }
 
     /**
-     * The ranges that bytes hold.
+     * Decodes ranges.
      *
-     * @throws IllegalArgumentException when they are no ranges of a known version
+     * @throws IllegalArgumentException if the bytes are malformed or have an unknown version
      */
     public static KeyRanges decode(byte[] bytes) {
         if (bytes.length == 0) {

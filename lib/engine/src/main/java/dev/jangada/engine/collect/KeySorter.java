@@ -4,43 +4,45 @@ import dev.jangada.api.internal.KeyBytes;
 import java.util.Arrays;
 
 /**
- * Sorts ids by their keys, stably.
+ * A stable sort of record ids by their binary keys. Owned by one thread.
  *
- * <p>The next word of each key, of 7 bytes, is fetched once, and then moves together with its id: by a least-significant-digit radix
- * sort of those leading bits in which the keys differ, as many as random keys hardly tie in, and then by insertion where keys tie
- * in these. Keys whose words are equal are sorted in turn on their next ones, so a long common beginning costs one look per 7 bytes
- * of it and nothing is quadratic. A word says whether a key ends in it, so equal short keys are known to be equal without another
- * look. Work that is left is kept on a stack of its own: adversarial keys cannot overflow the thread's. Scratch arrays are reused
- * between sorts. Owned by one thread.
+ * <p>The sorter fetches a 7-byte word of each key once and moves it together with the id. It runs a
+ * least-significant-digit radix sort on the leading bits in which the words differ, using enough bits that random keys
+ * rarely tie. Insertion sort resolves the remaining ties.
+ *
+ * <p>Keys with equal words are then sorted by their next word. A long common prefix therefore costs one fetch for every
+ * 7 bytes, and no input takes quadratic time. A word records whether its key ends in it, so equal short keys need no
+ * further fetch. Pending ranges are kept on an explicit stack, so adversarial keys cannot overflow the thread's stack.
+ * Scratch arrays are reused between sorts.
  */
 final class KeySorter {
 
-    /** Bytes of scratch per id in the largest sort. */
+    /** Scratch memory for each id, in bytes. */
     static final int SCRATCH_PER_ID = 2 * (Long.BYTES + Integer.BYTES);
 
-    /** So many are sorted by insertion. */
+    /** Ranges of up to this many ids are sorted by insertion. */
     private static final int SMALL = 24;
-    /** So many ids of small groups are sorted together. */
+    /** Maximum number of ids from small ranges that are processed together. */
     private static final int BATCH_SIZE = 256;
-    /** From so many on, large digits pay. */
+    /** Ranges of at least this many ids use the large radix digit. */
     private static final int LARGE = 1500;
 
     private static final int SMALL_DIGIT = 8;
     private static final int LARGE_DIGIT = 11;
-    /** Bits in which random keys differ, beyond those that count them. */
+    /** The radix sort uses log2(count) bits plus this many, so that random keys rarely tie. */
     private static final int SPARE_BITS = 14;
 
-    /** The next word of each key, and its id. */
+    /** The current word of each key. {@code sorted} holds the matching ids. */
     private long[] words = new long[0];
 
     private int[] sorted = new int[0];
-    /** Where a pass of the radix sort moves them. */
+    /** The target arrays of a radix pass. */
     private long[] otherWords = new long[0];
 
     private int[] otherSorted = new int[0];
     private final int[] starts = new int[1 << LARGE_DIGIT];
 
-    /** Small groups that are sorted together: where each is among the ids, and where it ends in the words. */
+    /** For each small range in a batch: its start in the ids, and its end in {@code words}. */
     private final int[] groupFrom = new int[BATCH_SIZE / 2];
 
     private final int[] groupEnd = new int[BATCH_SIZE / 2];
@@ -48,12 +50,12 @@ final class KeySorter {
     private int[] stack = new int[96];
     private int stacked;
 
-    /** Room for as many and some more: the next one is often a little larger, and new arrays leave the old ones to the collector. */
+    /** Adds headroom to an array size. The next sort is often slightly larger, and reallocation creates garbage. */
     static int withSpare(int count) {
         return count + count / 16;
     }
 
-    /** Lets go of the scratch arrays. */
+    /** Releases the scratch arrays. */
     void shrink() {
         words = new long[0];
         sorted = new int[0];
@@ -61,7 +63,7 @@ final class KeySorter {
         otherSorted = new int[0];
     }
 
-    /** Sorts {@code ids[from..to)} by their keys; ids with equal keys keep their order. */
+    /** Sorts {@code ids[from..to)} by key. Ids with equal keys keep their order. */
     void sort(int[] ids, int from, int to, SortKeys keys) {
         push(from, to, 0);
         while (stacked > 0) {
@@ -78,7 +80,9 @@ final class KeySorter {
         return stack[stacked - 2] - stack[stacked - 3];
     }
 
-    /** Sorts groups from the top of the stack, several at once: a small one has too few keys for their cache misses to overlap. */
+    /**
+     * Sorts several small ranges from the top of the stack together, so that the cache misses of their keys overlap.
+     */
     private void sortSmall(int[] ids, SortKeys keys) {
         reserve(BATCH_SIZE);
         int depth = stack[stacked - 1];
@@ -139,7 +143,10 @@ final class KeySorter {
         }
     }
 
-    /** Sorts by bits that follow those that all words share; returns the lowest of them. */
+    /**
+     * Sorts by the bits that follow the common prefix of all words. Returns the position of the lowest bit that was
+     * used.
+     */
     private int sortLeadingBits(int count, int shared) {
         int digitBits = count < LARGE ? SMALL_DIGIT : LARGE_DIGIT;
         int wanted = Integer.SIZE - Integer.numberOfLeadingZeros(count) + SPARE_BITS;
@@ -151,7 +158,7 @@ final class KeySorter {
         return lowest;
     }
 
-    /** One stable pass. */
+    /** Runs one stable counting pass. */
     private void radixPass(int count, int shift, int mask) {
         long[] source = words;
         Arrays.fill(starts, 0, mask + 1, 0);
@@ -181,7 +188,7 @@ final class KeySorter {
         sorted = moved;
     }
 
-    /** Sorts what is equal from a bit upwards by the bits below it, and leaves to others what is equal in these, too. */
+    /** Sorts each run of words that tie on the radix bits. Long runs and fully equal words are pushed on the stack. */
     private void sortTies(int from, int count, int depth, int lowest) {
         int start = 0;
         for (int end = 1; end <= count; end++) {
@@ -196,7 +203,7 @@ final class KeySorter {
         }
     }
 
-    /** The bits in which some words are not all the same. */
+    /** Returns a mask of the bits in which the words of a range differ. */
     private long difference(int start, int end) {
         long first = words[start];
         long difference = 0;
@@ -232,7 +239,7 @@ final class KeySorter {
         }
     }
 
-    /** Leaves keys with the same word to be sorted by what follows it, if anything does. */
+    /** Schedules keys with equal words for sorting by their next word, unless the keys end here. */
     private void pushEqual(int from, int to, int depth, long word) {
         if (KeyBytes.hasMoreBytes(word)) {
             push(from, to, depth + KeyBytes.SORT_BYTES);

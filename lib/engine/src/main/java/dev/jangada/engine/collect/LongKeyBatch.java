@@ -3,12 +3,15 @@ package dev.jangada.engine.collect;
 import dev.jangada.api.internal.KeyBytes;
 import dev.jangada.api.text.ByteSink;
 
-/** A batch of longer keys with a number each, which wait to be added to an {@link AggregationTable}. Owned by one thread. */
+/**
+ * A batch of keys longer than 15 bytes and their values, waiting for insertion into an {@link AggregationTable}. Owned
+ * by one thread.
+ */
 final class LongKeyBatch {
-    /** How many bits of the hash of a key are kept: more entries than these tell apart no table has. */
+    /** The number of hash bits that are kept. This is enough to address the largest table. */
     private static final int HASH_BITS = 25;
 
-    /** So many bytes of keys do not wait for more. */
+    /** The batch is full once its keys exceed this size. */
     private static final int MAX_BYTES = 1 << 20;
 
     private static final int MIN_BYTES = 1 << 10;
@@ -19,14 +22,14 @@ final class LongKeyBatch {
     private final long[] values;
     private int count;
 
-    /** With room for so many. */
+    /** Creates a batch for at most {@code room} keys. */
     LongKeyBatch(int room) {
         this.ends = new int[room];
         this.hashes = new int[room];
         this.values = new long[room];
     }
 
-    /** Copies a key; returns whether there is no room for more. */
+    /** Copies a key into the batch. Returns whether the batch is now full. */
     boolean add(byte[] key, int offset, int length, long value) {
         bytes.write(key, offset, length);
         ends[count] = bytes.length();
@@ -38,7 +41,7 @@ final class LongKeyBatch {
     void clear() {
         count = 0;
         if (bytes.length() > 2 * MAX_BYTES) {
-            bytes = new ByteSink(MIN_BYTES); // a key of hundreds of megabytes has no place here for long
+            bytes = new ByteSink(MIN_BYTES); // Do not retain the memory of a huge key.
         }
         bytes.clear();
     }
@@ -47,7 +50,7 @@ final class LongKeyBatch {
         return count;
     }
 
-    /** Holds all keys. */
+    /** Returns the array that holds all keys. */
     byte[] bytes() {
         return bytes.bytes();
     }

@@ -10,12 +10,12 @@ import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.user.KeyText;
 import dev.jangada.planner.shuffle.Aggregator;
 
-/** Values of {@link dev.jangada.api.type.Type#LONG} in records. */
+/** Reads and aggregates record values that are encoded as {@link dev.jangada.api.type.Type#LONG}. */
 public final class LongValues {
 
     private LongValues() {}
 
-    /** The value of the record that a cursor is at. */
+    /** Decodes the value of the cursor's current record. */
     public static long decode(RecordCursor record) throws CorruptSegmentException {
         if (record.valueLength() != Long.BYTES) {
             throw new CorruptSegmentException(-1, "(merged)", "a number is 8 bytes long, not " + record.valueLength());
@@ -23,7 +23,10 @@ public final class LongValues {
         return KeyBytes.word(record.bytes(), record.valueOffset(), Long.BYTES) ^ Long.MIN_VALUE;
     }
 
-    /** Merges the value that groups are at into that of the values before it. */
+    /**
+     * Merges the group's current value into {@code before}. An overflow fails the task with a message that names the
+     * key.
+     */
     public static long merge(Aggregator aggregator, long before, GroupCursor groups, Type<Object> keyType)
             throws TaskException {
         try {

@@ -7,13 +7,13 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Takes the encoded pairs of a map task and makes one run file of them. Owned by one thread. */
+/** Collects the encoded pairs of a task into one partitioned and sorted run file. Owned by one thread. */
 public interface PairCollector extends PairEmitter.PairConsumer, Closeable {
 
-    /** Ends collecting. */
+    /** Writes the remaining pairs, merges any spills, and returns the run file at {@code target}. */
     RunFile finish(Path target) throws IOException, TaskException;
 
-    /** Removes files that are left when the task failed. */
+    /** Releases the buffers and deletes any spills that a failed task left behind. */
     @Override
     void close() throws IOException;
 }

@@ -8,11 +8,13 @@ import dev.jangada.planner.shuffle.Reduction;
 import dev.jangada.planner.shuffle.Shuffle;
 import dev.jangada.planner.shuffle.SumType;
 
-/** Chooses how the pairs of a grouping are collected. */
+/**
+ * Chooses the {@link PairCollector} for a shuffle: a hash table for aggregates and sums, and a sort buffer otherwise.
+ */
 public final class PairCollectors {
     private PairCollectors() {}
 
-    /** How pairs are encoded. */
+    /** Returns the encoding in which the shuffle's collector expects pairs. */
     public static PairEmitter.PairEncoding encoding(Shuffle shuffle) {
         PairEmitter.ValueMode mode = PairEmitter.ValueMode.ENCODED;
         if (shuffle.reduction() instanceof Reduction.Aggregate aggregate) {
@@ -24,7 +26,7 @@ public final class PairCollectors {
                 shuffle.spec().keyType(), shuffle.spec().valueType(), mode);
     }
 
-    /** Takes pairs, and leaves a run file with partitions. */
+    /** Creates a collector within the memory budget of the environment. */
     public static PairCollector of(
             Shuffle shuffle, int partitions, KeyRanges ranges, TaskEnvironment environment, CounterTally tally) {
         long budget = Math.max(environment.memoryBytes(), TaskEnvironment.MIN_MEMORY);

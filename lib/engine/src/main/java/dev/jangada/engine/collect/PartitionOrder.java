@@ -2,30 +2,30 @@ package dev.jangada.engine.collect;
 
 import java.util.Arrays;
 
-/** Ids grouped by partition and sorted by key within each; buffers are reused. Owned by one thread. */
+/** Orders record ids by partition, and by key within each partition. Its arrays are reused. Owned by one thread. */
 final class PartitionOrder {
 
-    /** Bytes per id while sorting, with the sorter's scratch. */
+    /** Memory for each id during a sort, including the sorter's scratch space. */
     static final int BYTES_PER_ID = Integer.BYTES + KeySorter.SCRATCH_PER_ID;
 
     private final KeySorter sorter = new KeySorter();
     private int[] starts = new int[1];
     private int[] ids = new int[0];
 
-    /** Prepares for so many partitions. */
+    /** Sets the number of partitions. */
     void reset(int partitions) {
         if (starts.length != partitions + 1) {
             starts = new int[partitions + 1];
         }
     }
 
-    /** Lets go of what sorting has needed so far. */
+    /** Releases the arrays. */
     void shrink() {
         ids = new int[0];
         sorter.shrink();
     }
 
-    /** Sorts the ids from 0 up to a count, given the partition of each. */
+    /** Sorts the ids from 0 to {@code count - 1}, given the partition of each. */
     void sort(int count, int[] partitionOf, SortKeys keys) {
         if (ids.length < count) {
             ids = new int[Math.max(KeySorter.withSpare(count), Math.min(ids.length * 2, 1 << 20))];
@@ -53,17 +53,20 @@ final class PartitionOrder {
         for (int id = 0; id < count; id++) {
             ids[starts[partitionOf[id]]++] = id;
         }
-        // Each start has moved to the next one's place.
+        // Each start has advanced to the start of the next partition. Shift them back.
         System.arraycopy(starts, 0, starts, 1, partitions);
         starts[0] = 0;
     }
 
-    /** The index of the first id of a partition; that of partition n is the end of partition n - 1. */
+    /** Returns the index of a partition's first id. The partition ends at {@code start(partition + 1)}. */
     int start(int partition) {
         return starts[partition];
     }
 
-    /** Brings the entries of some ids into the cache: no load depends on another, so the misses overlap. Returns their sum. */
+    /**
+     * Prefetches the table entries of a range of ids with independent loads. Returns their sum, which keeps the loads
+     * alive.
+     */
     long touch(long[] entries, int entryLength, int from, int to) {
         long sum = 0;
         for (int i = from; i < to; i++) {
@@ -72,12 +75,12 @@ final class PartitionOrder {
         return sum;
     }
 
-    /** All ids in their order; the array is used again by the next sort. */
+    /** Returns the sorted ids. The next sort reuses the array. */
     int[] ids() {
         return ids;
     }
 
-    /** The id at an index. */
+    /** Returns the id at an index of the sorted order. */
     int id(int index) {
         return ids[index];
     }

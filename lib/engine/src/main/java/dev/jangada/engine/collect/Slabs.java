@@ -3,28 +3,32 @@ package dev.jangada.engine.collect;
 import java.util.Arrays;
 
 /**
- * Memory for records that grows without copying: arrays of one size, which stay for the next use. A record lies in one of
- * them; one that is too large for that has an array to itself. An address tells array and offset. Owned by one thread.
+ * A slab allocator for records. It grows by adding arrays of 4 MiB, which are reused after {@link #clear}. A record
+ * never spans slabs, and a larger record gets its own array. An address encodes the slab and the offset. Owned by one
+ * thread.
  */
 final class Slabs {
 
     private static final int SLAB_BITS = 22;
-    /** The size of an array; with 2^31 addresses there can be 512. */
+    /** The size of a slab. 31-bit addresses allow 512 slabs. */
     static final int SLAB_BYTES = 1 << SLAB_BITS;
 
-    /** What small jobs begin with. */
+    /** The initial size of the first slab, which keeps small tasks cheap. */
     private static final int FIRST_BYTES = 64 << 10;
 
     private static final byte[] EMPTY = new byte[0];
 
     private byte[][] slabs = {EMPTY};
-    /** The index of the array being filled, how far it is, and the bytes of those before it. */
+    /**
+     * The index of the slab being filled. {@code end} is its fill level, and {@code before} is the size of the earlier
+     * slabs.
+     */
     private int current;
 
     private int end;
     private long before;
 
-    /** Forgets all records. */
+    /** Discards all records and keeps the standard slabs. */
     void clear() {
         for (int i = 0; i <= current; i++) {
             if (slabs[i].length > SLAB_BYTES) {
@@ -36,23 +40,23 @@ final class Slabs {
         before = 0;
     }
 
-    /** Forgets all records and lets go of the memory. */
+    /** Discards all records and releases the memory. */
     void shrink() {
         clear();
         slabs = new byte[][] {EMPTY};
     }
 
-    /** Lets go of memory that no record is in. */
+    /** Releases the slabs that hold no records. */
     void trim() {
         Arrays.fill(slabs, current + 1, slabs.length, EMPTY);
     }
 
-    /** How much memory is in use, with what is lost at the ends of arrays. */
+    /** Returns the bytes in use, including the unused ends of full slabs. */
     long used() {
         return before + end;
     }
 
-    /** How much memory is kept. */
+    /** Returns the total size of all slabs. */
     long retainedBytes() {
         long sum = 0;
         for (byte[] slab : slabs) {
@@ -61,12 +65,12 @@ final class Slabs {
         return sum;
     }
 
-    /** Whether a record needs an array other than the one being filled. */
+    /** Returns whether a record of this size does not fit into the current slab. */
     boolean isFullFor(int bytes) {
         return bytes > slabs[current].length - end;
     }
 
-    /** Makes room for a record, and returns its address. */
+    /** Allocates space for a record and returns its address. */
     int allocate(int bytes) {
         if (isFullFor(bytes)) {
             if (current == 0 && end + (long) bytes <= SLAB_BYTES) {
@@ -97,12 +101,12 @@ final class Slabs {
         }
     }
 
-    /** The array that an address lies in. */
+    /** Returns the slab of an address. */
     byte[] array(int address) {
         return slabs[address >>> SLAB_BITS];
     }
 
-    /** Where in its array an address lies. */
+    /** Returns the offset of an address in its slab. */
     static int offset(int address) {
         return address & (SLAB_BYTES - 1);
     }

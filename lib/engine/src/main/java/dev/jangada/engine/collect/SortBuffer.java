@@ -6,24 +6,24 @@ import dev.jangada.engine.run.Varint;
 import java.util.Arrays;
 
 /**
- * Records in memory, one after the other in the form that run files have, with the partition and the first key word of
- * each beside it. Reused after clearing. Owned by one thread.
+ * The in-memory sort buffer of a task. It stores records in run file format, with parallel arrays for the address,
+ * partition and first key word of each. Reusable after clearing. Owned by one thread.
  */
 final class SortBuffer implements SortKeys {
 
-    /** Bytes per record beside its own: word, address, partition, and what sorting needs. */
+    /** Memory overhead of a record: its word, address, partition and sort scratch space. */
     static final int BYTES_PER_RECORD = Long.BYTES + 2 * Integer.BYTES + PartitionOrder.BYTES_PER_ID;
 
     private static final int MAX_ARRAY_LENGTH = Integer.MAX_VALUE - 8;
 
-    /** How many records are looked at ahead of the one that is shown. */
+    /** The number of records that are prefetched together. */
     private static final int AHEAD = 32;
 
     private static final int CACHE_LINE = 64;
-    /** How much of a record is looked at ahead: beyond that the processor sees by itself what comes next. */
+    /** The number of bytes of a record that are prefetched. The hardware prefetcher covers the rest. */
     private static final int AHEAD_BYTES = 4 * CACHE_LINE;
 
-    /** What is read of a record beside the part of its key that is passed over. */
+    /** Bytes to prefetch in addition to the skipped key prefix: the two lengths and one key word. */
     private static final int HEADER_AND_WORD = 2 * Long.BYTES;
 
     private static final int MIN_CAPACITY = 256;
@@ -36,14 +36,11 @@ final class SortBuffer implements SortKeys {
     private int[] partitionOf = new int[MIN_CAPACITY];
     private final int[] ahead = new int[AHEAD];
     private int count;
-    /** Written so that the loads before it are not optimised away. */
+    /** Assigned so that the JIT compiler does not remove the prefetching loads. */
     @SuppressWarnings("UnusedVariable")
     private int touched;
 
-    /**
-     * Empties the buffer for another use, keeping memory that its budget covers. A record larger than the budget is still
-     * accepted, alone.
-     */
+    /** Empties the buffer for another attempt, and keeps its memory if that fits the new budget. */
     void reset(int partitions, long newBudget) {
         budget = Math.min(newBudget, 1 << 30);
         order.reset(partitions);
@@ -55,12 +52,12 @@ final class SortBuffer implements SortKeys {
         }
     }
 
-    /** How much memory is kept, in use or not. */
+    /** Returns the allocated memory, whether or not it is in use. */
     long retainedBytes() {
         return records.retainedBytes() + (long) words.length * BYTES_PER_RECORD;
     }
 
-    /** Whether it goes beyond the budget by more than what is spare at the ends of arrays. */
+    /** Returns whether the allocated memory exceeds the budget by more than the normal slack. */
     private boolean isTooLarge() {
         return retainedBytes() > budget + budget / 8 + Slabs.SLAB_BYTES;
     }
@@ -80,13 +77,13 @@ final class SortBuffer implements SortKeys {
         count = 0;
     }
 
-    /** Whether a record can be added; always true when the buffer is empty. */
+    /** Returns whether a record fits. An empty buffer accepts any record, even one larger than the budget. */
     boolean hasRoom(int keyLength, int valueLength) {
         long record = 10L + keyLength + valueLength;
         return count == 0 || records.used() + record + (count + 1L) * BYTES_PER_RECORD <= budget;
     }
 
-    /** Copies a record to the end. */
+    /** Appends a copy of a record. */
     void add(int partition, byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength) {
         long size = Varint.size(keyLength) + Varint.size(valueLength) + (long) keyLength + valueLength;
         if (size > MAX_ARRAY_LENGTH) {
@@ -111,7 +108,7 @@ final class SortBuffer implements SortKeys {
         if (count == words.length) {
             resize(nextCapacity());
         }
-        if (isTooLarge()) { // for what an earlier use has left, whose records were larger or smaller
+        if (isTooLarge()) { // An earlier attempt with other record sizes left too much memory.
             resize(nextCapacity());
             records.trim();
             order.shrink();
@@ -119,8 +116,8 @@ final class SortBuffer implements SortKeys {
     }
 
     /**
-     * How many records to have room for next. Arrays that grow by and by leave twice their size to the collector, so once it can be told
-     * from an eighth of them how many records the budget is enough for, there is room for those.
+     * Returns the next capacity of the index arrays. Gradual growth creates garbage of twice the final size. Once an
+     * eighth of the budget is used, the arrays therefore jump to the estimated final size.
      */
     private int nextCapacity() {
         long used = Math.max(1, records.used() + (long) count * BYTES_PER_RECORD);
@@ -130,12 +127,12 @@ final class SortBuffer implements SortKeys {
                 : Math.max(count + MIN_CAPACITY, KeySorter.withSpare(Math.max(count, whole)));
     }
 
-    /** Sorts what was added; then {@link #cursor} shows it, until something is added or cleared. */
+    /** Sorts the records. {@link #cursor} is then valid until the buffer is modified. */
     void sort() {
         order.sort(count, partitionOf, this);
     }
 
-    /** The records of a partition in key order, equal keys in the order in which they were added. */
+    /** Returns the records of a partition in key order. Equal keys are in insertion order. */
     RecordCursor cursor(int partition) {
         return new SortedRecords(order.start(partition), order.start(partition + 1));
     }
@@ -157,7 +154,9 @@ final class SortBuffer implements SortKeys {
         }
     }
 
-    /** What a reduce gives out is often sorted for the next grouping, too; what is not shows it after a few records. */
+    /**
+     * Reduce output is often already sorted for the next grouping. Unsorted input fails this check after a few records.
+     */
     @Override
     public boolean areSorted(int[] ids, int from, int to) {
         for (int i = from + 1; i < to; i++) {
@@ -187,15 +186,15 @@ final class SortBuffer implements SortKeys {
                 keyOfB + Varint.read(bytesOfB, lengthsOfB));
     }
 
-    /** Where the key of a record is, behind the lengths of key and value. */
+    /** Returns the offset of a record's key, which follows the two lengths. */
     private static int keyOffset(byte[] bytes, int at) {
         int value = at + Varint.size(Varint.read(bytes, at));
         return value + Varint.size(Varint.read(bytes, value));
     }
 
     /**
-     * Finds out where some records lie and loads their beginnings. They may lie anywhere; in neither loop does a step wait for the one
-     * before it, so the cache misses overlap.
+     * Looks up the addresses of some records and loads their first bytes. The loads in each loop are independent, so
+     * their cache misses overlap.
      */
     private void prefetch(int[] ids, int from, int some, int reach, int[] target) {
         for (int i = 0; i < some; i++) {
@@ -226,7 +225,7 @@ final class SortBuffer implements SortKeys {
 
     private final class SortedRecords extends RecordCursor {
         private final int end;
-        /** How long records are, on average. */
+        /** The average record size. */
         private final int usualBytes;
 
         private final int[] addressesAhead = new int[AHEAD];

@@ -2,16 +2,17 @@ package dev.jangada.engine.collect;
 
 import dev.jangada.api.internal.KeyBytes;
 
-/** Keys that {@link KeySorter} can ask for by id. */
+/** Gives {@link KeySorter} access to keys by id. */
 interface SortKeys {
 
     /**
-     * Writes the {@link KeyBytes#sortWord} of keys, from a depth on that is a multiple of {@link KeyBytes#SORT_BYTES}, to the start
-     * of an array. Many at a time, since keys may lie anywhere in memory and only misses that overlap are cheap.
+     * Writes the {@link KeyBytes#sortWord} of {@code count} keys to the start of {@code target}. {@code depth} is a
+     * byte offset and a multiple of {@link KeyBytes#SORT_BYTES}. Keys are fetched in bulk, so that their cache misses
+     * overlap.
      */
     void words(int[] ids, int from, int count, int depth, long[] target);
 
-    /** Whether some ids are known to be in the order of their keys already. */
+    /** Returns true if a range of ids is known to be sorted already. */
     default boolean areSorted(int[] ids, int from, int to) {
         return false;
     }

@@ -7,7 +7,7 @@ import dev.jangada.engine.task.TaskException;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Keeps pairs in a buffer, and sorts, combines and spills it when the budget is used up. */
+/** Collects pairs in a sort buffer. When the buffer is full, it is sorted, combined and spilled. */
 public final class SortingCollector implements PairCollector {
 
     private final BufferPool pool = BufferPool.ofThread();
@@ -17,7 +17,7 @@ public final class SortingCollector implements PairCollector {
     private final Spills spills;
     private final byte[] number = new byte[Long.BYTES];
 
-    /** With a buffer of about the given size. */
+    /** Creates a collector whose buffer uses about {@code budget} bytes. */
     public SortingCollector(KeyPartitioner partitioner, long budget, Combiner combiner, Spills spills) {
         this.buffer = pool.takeSortBuffer(partitioner.partitions(), budget);
         this.partitioner = partitioner;

@@ -14,12 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The run files that an attempt spilled, in the order in which it did, and their merge into one. Equal keys keep the order
- * of the spills. Owned by one thread.
+ * Writes the spill files of an attempt and merges them into one run file. Equal keys keep the order of their spills.
+ * Owned by one thread.
  */
 public final class Spills {
 
-    /** The most runs that are merged at once; more are merged in several passes. */
+    /** Maximum number of runs in one merge. More runs need several passes. */
     public static final int MERGE_WIDTH = 64;
 
     private final Path directory;
@@ -29,7 +29,7 @@ public final class Spills {
     private final List<RunFile> runs = new ArrayList<>();
     private int written;
 
-    /** No spills yet; they will be in a directory of the attempt. */
+    /** Creates an empty set of spills in the attempt's work directory. */
     public Spills(Path directory, int partitions, Combiner combiner, CounterTally tally) {
         this.directory = directory;
         this.partitions = partitions;
@@ -37,14 +37,14 @@ public final class Spills {
         this.tally = tally;
     }
 
-    /** Fills a run file, whether a spill or a final one. */
+    /** Writes the content of a spill or of a final run file. */
     @FunctionalInterface
     public interface RunContent {
-        /** Appends all partitions and ends each. */
+        /** Appends the records of every partition and ends each partition. */
         void fill(RunWriter out) throws IOException, TaskException;
     }
 
-    /** Whether nothing was spilled. */
+    /** Returns whether no spill exists. */
     public boolean isEmpty() {
         return runs.isEmpty();
     }
@@ -54,7 +54,7 @@ public final class Spills {
         runs.add(write(nextSpill(), filling));
     }
 
-    /** Writes a run file that is no spill. */
+    /** Writes a run file at {@code target} without registering it as a spill. */
     public RunFile write(Path target, RunContent filling) throws IOException, TaskException {
         try (RunWriter out = RunWriter.ofSorted(target)) {
             filling.fill(out);
@@ -70,18 +70,18 @@ public final class Spills {
     }
 
     /**
-     * How many runs a pass merges next: as few as it takes until the last merge can have the rest, since what is merged
-     * before is written once more.
+     * Returns how many runs to merge next. Intermediate merges rewrite their data, so they take only as many runs as
+     * necessary for the final merge to fit.
      *
-     * @param passed how many runs the pass has left behind
-     * @param left how many are before it
+     * @param passed the number of runs that this pass has already produced or skipped
+     * @param left the number of runs that this pass has not reached
      */
     public static int nextMerge(int passed, int left) {
         int tooMany = Math.max(0, passed + left - MERGE_WIDTH);
         return Math.min(Math.min(MERGE_WIDTH, left), tooMany + 1);
     }
 
-    /** Merges all spills, of which there is at least one, into one run file, and removes them. */
+    /** Merges all spills into one run file and deletes them. There must be at least one spill. */
     public RunFile mergeInto(Path target) throws IOException, TaskException {
         while (runs.size() > MERGE_WIDTH) {
             for (int at = 0; at < runs.size(); at++) {
@@ -128,7 +128,7 @@ public final class Spills {
         }
     }
 
-    /** Removes what is left of the spills. */
+    /** Deletes the remaining spills. */
     public void discard() throws IOException {
         for (RunFile run : runs) {
             Files.deleteIfExists(run.path());

@@ -9,12 +9,13 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * One sum of numbers per key: a hash table with open addressing, whose entries hold keys of at most 15 bytes themselves. New pairs wait
- * in a batch, so that the cache misses of many overlap. Owned by one thread.
+ * An open-addressing hash table that holds one {@linkplain CompactSums compact sum} for each key. Keys of up to 15
+ * bytes are stored in the entry. Pairs are inserted in batches, so that their cache misses overlap. Owned by one
+ * thread.
  *
- * <p>An entry is two longs for the key and then its sum. They are the first 8 bytes of the key, and the next 7 with the length plus one
- * below them; or for a longer key its hash, and its place among {@link #longKeys} with {@link #LONG_KEY} below. An entry whose
- * second long is zero is free.
+ * <p>An entry has two longs for the key, followed by the sum. For a short key, they hold the first 8 bytes, and the
+ * next 7 bytes with the length plus one. For a long key, they hold the hash, and the offset in {@link #longKeys} with
+ * {@link #LONG_KEY}. A second long of zero marks a free entry.
  */
 final class SumTable implements SortKeys {
     private static final int KEY = 2;
@@ -22,9 +23,9 @@ final class SumTable implements SortKeys {
     private static final int LONG_KEY = 0xff;
     private static final int BATCH = 1 << 8;
     private static final int SMALLEST = 4 * BATCH;
-    /** Entries that are free at the least, as a shift: a quarter. */
+    /** At least {@code capacity >> FREE_SHIFT} entries, a quarter, stay free. */
     private static final int FREE_SHIFT = 2;
-    /** Beside the entry: partition, and what sorting needs. */
+    /** Memory for each key in addition to its entry: the partition number and the sort's scratch space. */
     private static final int BYTES_PER_KEY = Integer.BYTES + PartitionOrder.BYTES_PER_ID;
 
     private static final int MAX_BYTES = 1 << 30;
@@ -32,7 +33,7 @@ final class SumTable implements SortKeys {
     private static final long MIX_1 = 0x9E3779B97F4A7C15L; // 2^64 / golden ratio
     private static final long MIX_2 = 0xC2B2AE3D27D4EB4FL; // the second prime of xxHash64
 
-    /** Takes pairs for which the table is not made. */
+    /** Receives partial sums that no longer fit the compact form. */
     @FunctionalInterface
     interface Overflow {
         void add(byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength)
@@ -47,9 +48,9 @@ final class SumTable implements SortKeys {
     private long[] entries = new long[0];
     private int mask = -1;
     private int size;
-    /** How many keys there were when the table was last cleared. */
+    /** The number of keys when the table was last cleared. */
     private int cleared;
-    /** Longer keys, each behind its length. */
+    /** The long keys, each preceded by its length. */
     private final ByteSink longKeys = new ByteSink(64);
 
     private int[] partitionOf = new int[0];
@@ -60,7 +61,7 @@ final class SumTable implements SortKeys {
     private final int[] places = new int[BATCH];
     private final ByteSink waitingKeys = new ByteSink(64);
     private int waiting;
-    /** Written so that the loads before it are not optimised away. */
+    /** Assigned so that the JIT compiler does not remove the prefetching loads. */
     @SuppressWarnings("UnusedVariable")
     private long touched;
 
@@ -71,7 +72,10 @@ final class SumTable implements SortKeys {
         this.sums = sums;
     }
 
-    /** Empties the table for another use, and keeps its memory if the use before had need of it. */
+    /**
+     * Empties the table for another attempt. The arrays are kept only if they fit the new budget and were reasonably
+     * full.
+     */
     void reset(CompactSums type, int partitions, long newBudget) {
         clear();
         order.reset(partitions);
@@ -93,7 +97,7 @@ final class SumTable implements SortKeys {
         return mask + 1;
     }
 
-    /** What a table of some capacity takes when it is full and written. */
+    /** Returns the peak memory of a table with this capacity, which it reaches while it is sorted. */
     private long bytes(long capacity) {
         return longKeys.length()
                 + capacity * entryLength * Long.BYTES
@@ -111,15 +115,15 @@ final class SumTable implements SortKeys {
         waitingKeys.clear();
     }
 
-    /** How many different keys there are; only after {@link #flush}. */
+    /** Returns the number of distinct keys. Valid only after {@link #flush}. */
     int size() {
         return size;
     }
 
     /**
-     * Adds a pair. Returns false when the table must be written out and cleared before the next one is added.
+     * Adds a pair. Returns false if the table must be spilled and cleared before the next pair is added.
      *
-     * @param others takes sums that have no short form with the next number
+     * @param others receives a key's partial sum when the next value cannot be added to it exactly
      */
     boolean add(byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, Overflow others)
             throws IOException, TaskException {
@@ -151,7 +155,7 @@ final class SumTable implements SortKeys {
         return (second & 0xff) == LONG_KEY;
     }
 
-    /** Where the bytes of a longer key begin. */
+    /** Returns the offset of a long key's bytes. */
     private static int offset(long second) {
         return (int) (second >>> Byte.SIZE);
     }
@@ -160,12 +164,12 @@ final class SumTable implements SortKeys {
         return (int) KeyBytes.fullWord(keys.bytes(), offset(second) - Long.BYTES);
     }
 
-    /** Puts waiting pairs into the table. Returns false when it must be written out and cleared. */
+    /** Inserts the batched pairs. Returns false if the table must be spilled and cleared. */
     boolean flush(Overflow others) throws IOException, TaskException {
         long sum = 0;
         for (int i = 0; i < waiting; i++) {
             places[i] = entryOf(firsts[i], seconds[i]);
-            sum += entries[places[i]] + entries[places[i] + entryLength - 1]; // which may lie in two lines of the cache
+            sum += entries[places[i]] + entries[places[i] + entryLength - 1]; // An entry may span two cache lines.
         }
         touched = sum;
         for (int i = 0; i < waiting; i++) {
@@ -229,7 +233,7 @@ final class SumTable implements SortKeys {
         return next == entries.length ? 0 : next;
     }
 
-    /** Whether a whole batch fits, after growing if the budget allows. */
+    /** Returns whether a full batch fits. Grows the table if the budget allows. */
     private boolean hasRoom() {
         int capacity = capacity();
         if (size + BATCH < capacity - (capacity >> FREE_SHIFT)) {
@@ -256,7 +260,7 @@ final class SumTable implements SortKeys {
         }
     }
 
-    /** Sorts the table and writes it to a run file, all partitions of it; then it must be cleared. */
+    /** Sorts the table and writes all partitions to a run file. The table must be cleared afterwards. */
     void writeTo(RunWriter out, KeyPartitioner partitioner) throws IOException, TaskException {
         moveTogether();
         if (partitionOf.length < size) {
@@ -281,7 +285,7 @@ final class SumTable implements SortKeys {
         }
     }
 
-    /** Moves the entries that are taken to the front, where their places are the ids to sort; then pairs can't be added. */
+    /** Compacts the used entries, so that their indexes can serve as sort ids. No pairs can be added afterwards. */
     private void moveTogether() {
         int to = 0;
         for (int from = 0; from < entries.length; from += entryLength) {
@@ -297,7 +301,7 @@ final class SumTable implements SortKeys {
         sums.encode(entries, entry + KEY, encoded);
     }
 
-    /** The array that holds a key: that of longer ones, or another one after the key was written to its start. */
+    /** Returns the array that holds a key. A short key is first copied to the start of a scratch array. */
     private byte[] keyArray(int entry) {
         if (isLong(entries[entry + 1])) {
             return longKeys.bytes();

@@ -10,11 +10,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Adds numbers to the sum of their key as they come, and spills the table of sums when its budget is used up. When keys seldom come
- * again, another collector takes all that follows: it is sorted first and added then.
+ * Collects the pairs of {@code sum()} in a {@link SumTable}, and spills the table when it exceeds its memory budget. If
+ * keys rarely repeat, all later pairs go to a sorting collector instead.
  */
 public final class SummingCollector implements PairCollector {
-    /** So many keys in a table, as a shift, have to come again for this to be faster than sorting: an eighth. */
+    /**
+     * The table is faster than sorting only if it has at least {@code size >> MIN_USE_SHIFT} hits, an eighth of its
+     * keys.
+     */
     private static final int MIN_USE_SHIFT = 3;
 
     private final BufferPool pool = BufferPool.ofThread();
@@ -29,9 +32,9 @@ public final class SummingCollector implements PairCollector {
     private boolean hasFallbackRecords;
 
     /**
-     * With a table of about the given size.
+     * Creates a collector whose table uses about {@code budget} bytes.
      *
-     * @param fallback takes what the table does not, and leaves it in the same spills
+     * @param fallback receives the pairs that bypass the table; it must use the same {@code spills}
      */
     public SummingCollector(
             SumType type,

@@ -1,5 +1,6 @@
 /**
- * The map side between the user's emit and the run file: partitioning, aggregating, sorting, combining, spilling.
+ * The map side of the shuffle: partitions, aggregates, sorts, combines and spills emitted pairs, and produces one run
+ * file.
  */
 @NullMarked
 package dev.jangada.engine.collect;

@@ -8,12 +8,12 @@ import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 
 /**
- * A partition of one version of a named data set.
+ * A partition of one version of a named data set, as part of a split.
  *
- * @param bytes about how many it has
+ * @param bytes the estimated size of the partition
  */
 public record DataRange(DataSetAddress address, long version, HashPartition partition, long bytes) {
-    /** That version. */
+    /** Opens the version of the data set. */
     public Snapshot open(Storage storage, PartCache cache) throws StorageException {
         return address.open(storage).snapshot(version, cache);
     }

@@ -8,17 +8,19 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Merges the same partition of two named data sets, and gives a {@link KeyGroup} for each key that either has. */
+/** Reads a merge join of two named data sets. It produces a {@link KeyGroup} for each key that occurs in either one. */
 public final class JoinedObjects extends RecordReader {
     private final ObjectReader passing;
     private final ObjectReader held;
     private boolean hasPassing;
     private boolean hasHeld;
 
-    /** Less than 0 if only the passing one has the present key, more if only the held one does. */
+    /**
+     * Negative if only the probe side has the current key, positive if only the build side has it, and 0 if both do.
+     */
     private int order;
 
-    /** Of readers of {@link ObjectReader#pairs pairs}. */
+    /** Merges two readers of {@link ObjectReader#pairs pairs} from the same partition. */
     public JoinedObjects(ObjectReader passing, ObjectReader held) {
         this.passing = passing;
         this.held = held;

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a partition of a named data set, a record for each object. To user code the key is the name of the record's file. */
+/** Reads the objects in one partition of a named data set. User code sees an object's key as the record's file name. */
 public abstract class ObjectReader extends RecordReader {
     private final Snapshot snapshot;
     private final ObjectCursor objects;
@@ -29,7 +29,7 @@ public abstract class ObjectReader extends RecordReader {
         this.objects = objects;
     }
 
-    /** Gives a {@link Document} for each object. */
+    /** Returns a reader that produces a {@link Document} for each object. */
     public static ObjectReader documents(Snapshot snapshot, HashPartition partition) {
         return new ObjectReader(snapshot, snapshot.scan(partition)) {
             @Override
@@ -41,7 +41,7 @@ public abstract class ObjectReader extends RecordReader {
         };
     }
 
-    /** Gives a {@link Pair} for each object that a source asks for. */
+    /** Returns a reader that produces a {@link Pair} for each object that the source selects. */
     public static ObjectReader pairs(Snapshot snapshot, HashPartition partition, SourceKind.Stored source) {
         Function<Utf8, Object> keys = Encoding.decoder(source.types().keyType().orElseThrow());
         Function<Utf8, Object> values = Encoding.decoder(source.types().valueType());

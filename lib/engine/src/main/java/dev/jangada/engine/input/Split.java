@@ -3,33 +3,34 @@ package dev.jangada.engine.input;
 import java.util.List;
 
 /**
- * The input of one map task: ranges of files in input order, or a number of a generated source. Travels as bytes that only
- * this class understands.
+ * The input of one map task: file ranges, partitions of named data sets, or just a number. Masters store a split as
+ * opaque bytes.
  *
- * @param number the number of the split among those of its source, from 0; the record of a generated source
- * @param source which of the job's branches reads it
- * @param ranges the ranges, empty for a generated source
- * @param data instead of ranges: the same partition of each named data set that is read
+ * @param number the index of the split within its source; it is also the record of a generated source, or the part of
+ *     an earlier result
+ * @param source the index of the branch that reads the split
+ * @param ranges the file ranges in input order, or an empty list if the source has no files
+ * @param data the same partition of each named data set that is read, or an empty list
  */
 public record Split(int number, int source, List<FileRange> ranges, List<DataRange> data) {
 
-    /** Copies the list. */
+    /** Copies the lists. */
     public Split {
         ranges = List.copyOf(ranges);
         data = List.copyOf(data);
     }
 
-    /** A split that reads no named data set. */
+    /** Creates a split that reads no named data set. */
     public Split(int number, int source, List<FileRange> ranges) {
         this(number, source, ranges, List.of());
     }
 
-    /** A split of the first source, which most jobs have alone. */
+    /** Creates a split for the first branch. */
     public Split(int number, List<FileRange> ranges) {
         this(number, 0, ranges);
     }
 
-    /** The bytes of all ranges. */
+    /** Returns the total size of the ranges. */
     public long bytes() {
         long sum = 0;
         for (DataRange range : data) {
@@ -41,15 +42,15 @@ public record Split(int number, int source, List<FileRange> ranges, List<DataRan
         return sum;
     }
 
-    /** The split as bytes; paths that begin alike are stored once. */
+    /** Encodes this split. Common prefixes of consecutive paths are stored once. */
     public byte[] encode() {
         return SplitCodec.encode(this);
     }
 
     /**
-     * The split that bytes hold.
+     * Decodes a split.
      *
-     * @throws IllegalArgumentException when they are no split of a known version
+     * @throws IllegalArgumentException if the bytes are malformed or have an unknown version
      */
     public static Split decode(byte[] bytes) {
         return SplitCodec.decode(bytes);

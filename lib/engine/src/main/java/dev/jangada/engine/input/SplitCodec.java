@@ -13,17 +13,21 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Splits as bytes: version 3, then number, source, count, and per range path, display name (each as the length shared with the
- * one before, and the rest), offset, length, first line, and the file's version in 8 bytes. Numbers are varints of 7 bits, low
- * ones first. A split of named data sets has its {@link SplitAffinity} instead of the version, and per range address, version, partition,
- * number of partitions and bytes.
+ * The binary encoding of a {@link Split}. Numbers are varints unless stated otherwise.
+ *
+ * <p>A file split has the version byte 3, the split number, the branch and the range count. Each range has a path, a
+ * display name, an offset, a length, a first line number and an 8-byte file version. Paths and names are front-coded:
+ * the length of the prefix shared with the previous one, then the remaining bytes with their length.
+ *
+ * <p>A split of named data sets has a {@link SplitAffinity} in place of the version byte. Each of its ranges has an
+ * address, a version, a partition, a partition count and a size.
  */
 final class SplitCodec {
 
     private static final byte VERSION = 3;
-    /** Of jobs that a worker of before has planned: without a source, and with file versions that say something else. */
+    /** Version 2 has no branch index, and its file versions are incompatible and ignored. */
     private static final byte BEFORE = 2;
-    /** Of those that one before that has planned: without file versions, too. */
+    /** Version 1 has neither a branch index nor file versions. */
     private static final byte FIRST = 1;
 
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);

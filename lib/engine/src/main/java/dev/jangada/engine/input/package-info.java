@@ -1,6 +1,4 @@
-/**
- * Splits of the input, and the readers that turn them into records.
- */
+/** Input splits, and the readers that turn a split into records. */
 @NullMarked
 package dev.jangada.engine.input;
 

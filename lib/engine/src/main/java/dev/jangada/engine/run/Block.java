@@ -1,11 +1,12 @@
 package dev.jangada.engine.run;
 
 /**
- * The layout of a block in a run file; see {@code docs/internals/formats/run-file.md}.
+ * The layout of a block in a run file. See {@code docs/internals/formats/run-file.md}.
  *
- * <p>Header of 24 bytes: magic, codec (0: stored as is, 1: {@linkplain BlockCompressor packed}), flags (bit 0: last block of its segment), two zero bytes, stored
- * length, raw length, records, and the CRC32C of the first 20 bytes with the body. Then the body: records of key length,
- * value length (varints), key, value.
+ * <p>The 24-byte header holds the magic number, the codec (0: none, 1: {@linkplain BlockCompressor prefix
+ * compression}), the flags (bit 0: last block of its segment), two zero bytes, the stored length, the raw length, the
+ * record count, and the CRC32C of the first 20 bytes and the body. Each record in the body has a key length and a value
+ * length as varints, then the key and the value.
  */
 final class Block {
 
@@ -15,11 +16,11 @@ final class Block {
     static final byte CODEC_NONE = 0;
     static final byte CODEC_PREFIX = 1;
     static final byte FLAG_LAST = 1;
-    /** A block is closed when it would grow beyond this; a larger record gets a block to itself. */
+    /** A block is closed before it exceeds this size. A larger record gets its own block. */
     static final int TARGET_BYTES = 256 << 10;
-    /** The most that is read or written at once: a channel keeps a buffer of that size for each thread. */
+    /** Maximum size of one read or write. The JDK caches a direct buffer of that size for each thread. */
     static final int CHUNK_BYTES = 1 << 20;
-    /** The most bytes of a record with its lengths: what fits an array with room for a header. */
+    /** Maximum size of a record including its lengths. A block with its header must fit into an array. */
     static final int MAX_BODY_BYTES = Integer.MAX_VALUE - 1024;
 
     private Block() {}

@@ -3,14 +3,16 @@ package dev.jangada.engine.run;
 import dev.jangada.api.internal.KeyBytes;
 
 /**
- * Packs the body of a block: a key begins as the one before it does, and a value as its own key or as the value before, and what is the
- * same there is left out. Keys that are sorted share much, records often have their key in them, and each byte that is written and
- * read again costs more than this does. Owned by one thread.
+ * Prefix compression for the body of a block. A key omits the prefix that it shares with the previous key. A value
+ * omits the prefix that it shares with its own key or with the previous value. Owned by one thread.
+ *
+ * <p>Sorted keys have long common prefixes, and values often start with their key. Omitting these bytes is cheaper than
+ * writing and reading them.
  */
 final class BlockCompressor {
-    /** So many records tell whether a block is worth packing. */
+    /** The number of records that decide whether a block is worth compressing. */
     private static final int SAMPLE_RECORDS = 32;
-    /** How many bytes a record has to save: about what packing and unpacking it costs. */
+    /** Minimum average saving for each record, in bytes. This is about the cost of compressing and decompressing it. */
     private static final int MIN_SAVED = 24;
 
     private byte[] compressed = new byte[0];
@@ -18,17 +20,17 @@ final class BlockCompressor {
     private int end;
     private int out;
 
-    /** Where a body is packed, with room for the header of its block before it. */
+    /** Returns the array with the compressed body. It starts with space for the block header. */
     byte[] compressed() {
         return compressed;
     }
 
     /**
-     * Packs the body of a block, which begins behind its header.
+     * Compresses the body of a block.
      *
-     * @param bytes the block
-     * @param length how long the block is with its header
-     * @return how long the packed block is, with room for a header; 0 if packing does not pay
+     * @param bytes the block, including its header
+     * @param length the length of the block, including its header
+     * @return the length of the compressed block including header space, or 0 if compression saves too little
      */
     int compress(byte[] bytes, int length, int records) {
         if (records < 2 || length > Block.HEADER_BYTES + Block.TARGET_BYTES) {
@@ -45,7 +47,7 @@ final class BlockCompressor {
         return pays ? out : 0;
     }
 
-    /** Packs the next records; returns false if they have become longer. */
+    /** Compresses the next records. Returns false if the output would be longer than the input. */
     private boolean add(byte[] bytes, int records) {
         byte[] target = compressed;
         int at = from;
@@ -87,7 +89,7 @@ final class BlockCompressor {
         return true;
     }
 
-    /** How many bytes two ranges begin with in common. */
+    /** Returns the length of the common prefix of two byte ranges. */
     private static int commonPrefix(byte[] bytes, int a, int aLength, int b, int bLength) {
         int least = Math.min(aLength, bLength);
         int at = 0;
@@ -105,12 +107,12 @@ final class BlockCompressor {
     }
 
     /**
-     * Unpacks a body.
+     * Decompresses a body.
      *
-     * @param target takes it from its beginning
-     * @param raw how long it is
-     * @return whether the records have filled it, and nothing is left over
-     * @throws IndexOutOfBoundsException when they are none that were packed
+     * @param target receives the records, starting at index 0
+     * @param raw the expected decompressed length
+     * @return whether the records consumed all input and produced exactly {@code raw} bytes
+     * @throws IndexOutOfBoundsException if the body is malformed
      */
     static boolean decompress(byte[] bytes, int start, int length, int records, byte[] target, int raw) {
         int at = start;

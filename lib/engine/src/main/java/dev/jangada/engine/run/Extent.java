@@ -1,11 +1,11 @@
 package dev.jangada.engine.run;
 
 /**
- * Locates one partition in a run file.
+ * The location of one partition in a run file.
  *
- * @param offset where its blocks start
- * @param length how many bytes they take; 0 when the partition is empty
- * @param records how many records they hold
- * @param crc32c the CRC32C of these bytes
+ * @param offset the offset of the partition's first block
+ * @param length the total size of its blocks, or 0 if the partition is empty
+ * @param records the number of records
+ * @param crc32c the CRC32C of the blocks
  */
 public record Extent(long offset, long length, long records, int crc32c) {}

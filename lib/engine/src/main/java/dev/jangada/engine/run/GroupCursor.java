@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks over sorted records by groups of equal keys, or of keys with equal beginnings. The key of the group, which is the
- * first one in it, is a copy, so it stays while its values pass. Counts the records.
+ * Iterates over sorted records in groups of equal keys, and counts the records. The key of a group is a copy of its
+ * first key and stays valid while the values are read. Not thread-safe.
  */
 public final class GroupCursor {
 
@@ -19,7 +19,7 @@ public final class GroupCursor {
     private int keyLength;
     private int prefixLength;
     private long keyWord;
-    /** The cursor is at a record that nobody has taken yet. */
+    /** True if the underlying cursor is at a record that has not been returned yet. */
     private boolean pending;
 
     private boolean atEnd;
@@ -30,18 +30,18 @@ public final class GroupCursor {
     private long alarmAt = Long.MAX_VALUE;
     private Runnable alarm = () -> {};
 
-    /** Groups the records of a cursor that has not been advanced yet, by whole keys. */
+    /** Groups the records of a cursor by their whole keys. The cursor must not have been advanced. */
     public GroupCursor(RecordCursor records) {
         this(records, Optional.empty());
     }
 
-    /** Groups them by the beginnings of keys behind which there is more, if it is so. */
+    /** Groups the records by their grouping key if there is a secondary sort, and by their whole keys otherwise. */
     public GroupCursor(RecordCursor records, Optional<OrderedKeyType> secondarySort) {
         this.records = records;
         this.secondarySort = secondarySort.orElse(null);
     }
 
-    /** Goes to the next group, past values of this one that were not taken; returns false at the end. */
+    /** Skips the unread values of the current group and moves to the next group. Returns false at the end. */
     public boolean nextGroup() throws IOException, TaskException {
         while (inGroup && hasNextValue()) {
             pending = false;
@@ -63,7 +63,7 @@ public final class GroupCursor {
         return true;
     }
 
-    /** Whether the group has another value. */
+    /** Returns whether the current group has another value. */
     public boolean hasNextValue() throws IOException, TaskException {
         if (!inGroup) {
             return false;
@@ -76,7 +76,7 @@ public final class GroupCursor {
         return inGroup;
     }
 
-    /** Goes to the next value of the group, which {@link #record()} then shows; returns false when there is none. */
+    /** Moves to the next value of the group, which {@link #record()} then returns. Returns false if there is none. */
     public boolean nextValue() throws IOException, TaskException {
         boolean there = hasNextValue();
         pending &= !there;
@@ -108,32 +108,32 @@ public final class GroupCursor {
                 && Arrays.equals(records.bytes, records.keyOffset, records.keyOffset + keyLength, key, 0, keyLength);
     }
 
-    /** The record that holds the current value; valid until the next question for a value or a group. */
+    /** Returns the record with the current value. It is valid until the next call that looks for a value or a group. */
     public RecordCursor record() {
         return records;
     }
 
-    /** Holds the key of the group from index 0. */
+    /** Returns the array that holds the group's key, starting at index 0. */
     public byte[] key() {
         return key;
     }
 
-    /** How long the key is. */
+    /** Returns the length of the group's key. */
     public int keyLength() {
         return keyLength;
     }
 
-    /** How many records the groups have had so far; one that was read ahead, of the next group, is not among them. */
+    /** Returns the number of records read so far, excluding a record of the next group that was read ahead. */
     public long records() {
         return pending && !inGroup ? fetched - 1 : fetched;
     }
 
-    /** About how many bytes of a segment they took. */
+    /** Returns the approximate number of bytes read so far. */
     public long bytesRead() {
         return fetchedBytes;
     }
 
-    /** Calls back, once, when so many more records have been read; forgets the call that was wanted before. */
+    /** Runs a callback once after {@code more} further records have been read. Replaces any pending callback. */
     public void alarmAfter(long more, Runnable call) {
         alarmAt = fetched + more;
         alarm = call;

@@ -6,23 +6,23 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Merges sorted cursors by a loser tree. Records with equal keys come in the order of the list of cursors, and within one
- * cursor in its order, so the result depends on the inputs only.
+ * Merges sorted cursors with a loser tree. The merge is stable: equal keys are returned in the order of the cursors,
+ * and in their original order within a cursor.
  *
- * <p>The tree (Knuth, vol. 3, 5.4.1) keeps in each inner node the loser of the match played there: an advance replays one
- * path, with one comparison per level. Nearly all are decided by the first words of the keys, which lie in the nodes; which
- * one wins is a matter of chance, so that nothing there depends on a branch, which the processor could only guess.
+ * <p>Each inner node of the tree holds the loser of its match (Knuth, vol. 3, 5.4.1). Advancing replays one path with
+ * one comparison on each level. The first 8 bytes of the keys are cached in the nodes and decide nearly all
+ * comparisons. These comparisons are branch-free because their outcome is unpredictable.
  */
 public final class MergeCursor extends RecordCursor {
 
-    /** The word of an input without records; a key may have it too. */
+    /** The word of an exhausted input. A real key can have the same word. */
     private static final long EXHAUSTED = -1;
 
     private final RecordCursor[] inputs;
     private final boolean[] exhausted;
-    /** Node 0 holds the winner; node i from 1 holds the loser of a match, and its children are 2i and 2i + 1. */
+    /** Node 0 holds the winner. Node i (from 1) holds the loser of a match and has the children 2i and 2i + 1. */
     private final int[] tree;
-    /** The word of the input at each node from 1. */
+    /** The first key word of the input at each inner node. */
     private final long[] words;
 
     private boolean started;
@@ -34,7 +34,7 @@ public final class MergeCursor extends RecordCursor {
         this.words = new long[this.inputs.length];
     }
 
-    /** The merge of cursors that have not been advanced yet; one alone is returned as it is. */
+    /** Merges cursors that have not been advanced yet. A single cursor is returned unchanged. */
     public static RecordCursor of(List<? extends RecordCursor> inputs) {
         return inputs.size() == 1 ? inputs.get(0) : new MergeCursor(inputs);
     }
@@ -48,7 +48,7 @@ public final class MergeCursor extends RecordCursor {
             int winner = tree[0];
             exhausted[winner] = !inputs[winner].advance();
             if (inputs[winner].isRepeated && !exhausted[winner]) {
-                copyPositionFrom(inputs[winner]); // it won with this key, and wins again
+                copyPositionFrom(inputs[winner]); // The input won with this key before, so it wins again.
                 return true;
             }
             replay(winner);

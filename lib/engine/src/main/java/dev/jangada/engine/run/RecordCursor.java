@@ -5,57 +5,57 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * A moving view of records that are sorted by key. What it shows is valid until it advances. The fields are read by the
- * merge, which is why they are not private. Not thread-safe.
+ * A cursor over encoded records, usually sorted by key. The current record is valid until the cursor advances. The
+ * merge reads the fields directly for speed. Not thread-safe.
  */
 public abstract class RecordCursor {
 
-    /** Holds key and value of the current record. */
+    /** The array that holds the current record. */
     protected byte[] bytes = new byte[0];
-    /** Where the record starts: as run files have it, with the lengths, the key and the value in a row. */
+    /** The offset of the record in run file format: the two lengths, the key and the value. */
     protected int start;
-    /** Where the key starts. */
+    /** The offset of the key. */
     protected int keyOffset;
-    /** How long the key is. */
+    /** The length of the key. */
     protected int keyLength;
-    /** Where the value starts. */
+    /** The offset of the value. */
     protected int valueOffset;
-    /** How long the value is. */
+    /** The length of the value. */
     protected int valueLength;
-    /** The first word of the key; see {@link dev.jangada.api.internal.KeyBytes}. */
+    /** The first 8 bytes of the key, as defined by {@link dev.jangada.api.internal.KeyBytes}. */
     protected long word;
-    /** Whether the key is known to be that of the record before. If not, it may be so all the same. */
+    /** True if the key is known to equal the previous key. False means unknown. */
     protected boolean isRepeated;
 
-    /** Moves to the next record; returns false at the end, after which nothing may be asked. */
+    /** Moves to the next record. Returns false at the end, after which the cursor must not be used. */
     public abstract boolean advance() throws IOException, TaskException;
 
-    /** Holds key and value of the current record. */
+    /** Returns the array that holds the current record. */
     public final byte[] bytes() {
         return bytes;
     }
 
-    /** Where the key starts. */
+    /** Returns the offset of the key. */
     public final int keyOffset() {
         return keyOffset;
     }
 
-    /** How long the key is. */
+    /** Returns the length of the key. */
     public final int keyLength() {
         return keyLength;
     }
 
-    /** Where the value starts. */
+    /** Returns the offset of the value. */
     public final int valueOffset() {
         return valueOffset;
     }
 
-    /** How long the value is. */
+    /** Returns the length of the value. */
     public final int valueLength() {
         return valueLength;
     }
 
-    /** Shows the record that another cursor shows. */
+    /** Points this cursor at the current record of another cursor. */
     protected final void copyPositionFrom(RecordCursor other) {
         bytes = other.bytes;
         start = other.start;
@@ -70,8 +70,8 @@ public abstract class RecordCursor {
     /**
      * Compares two keys whose first words are equal.
      *
-     * <p>When one of them has at most 8 bytes, it is a beginning of the other (what pads it are zeros there), so the
-     * lengths decide.
+     * <p>Words are padded with zeros. If either key has at most 8 bytes, it is a prefix of the other, so the lengths
+     * decide.
      */
     static int compareBeyondWord(RecordCursor a, RecordCursor b) {
         if (a.keyLength <= Long.BYTES || b.keyLength <= Long.BYTES) {

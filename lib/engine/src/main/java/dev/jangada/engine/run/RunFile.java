@@ -13,18 +13,18 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * A complete run file and where each partition lies in it. A shuffle server sends the bytes of an {@link Extent} as they
- * are; their reader verifies them.
+ * A complete run file and the location of each partition in it. The shuffle server sends the bytes of an {@link Extent}
+ * unchanged, and the reader verifies them.
  *
  * @param path the file
- * @param bytes its length
- * @param extents one per partition
+ * @param bytes the length of the file
+ * @param extents the extent of each partition
  */
 public record RunFile(Path path, long bytes, List<Extent> extents) {
 
-    /** First bytes of a run file. */
+    /** The first bytes of a run file. */
     static final long HEADER_MAGIC = 0x4a47_4452_554e_310aL; // "JGDRUN1\n"
-    /** Last bytes of a run file. */
+    /** The last bytes of a run file. */
     static final long TRAILER_MAGIC = 0x4a47_4452_554e_450aL; // "JGDRUNE\n"
 
     static final int HEADER_BYTES = 8;
@@ -36,12 +36,12 @@ public record RunFile(Path path, long bytes, List<Extent> extents) {
         extents = List.copyOf(extents);
     }
 
-    /** How many partitions the file has. */
+    /** Returns the number of partitions. */
     public int partitions() {
         return extents.size();
     }
 
-    /** The records of all partitions. */
+    /** Returns the number of records in all partitions. */
     public long records() {
         long sum = 0;
         for (Extent extent : extents) {
@@ -50,21 +50,21 @@ public record RunFile(Path path, long bytes, List<Extent> extents) {
         return sum;
     }
 
-    /** Where a partition lies. */
+    /** Returns the location of a partition. */
     public Extent extent(int partition) {
         return extents.get(partition);
     }
 
-    /** Gives a run file another name. */
+    /** Renames a run file atomically, replacing any file at the target. */
     public static RunFile move(RunFile run, Path target) throws IOException {
         Files.move(run.path, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         return new RunFile(target, run.bytes, run.extents);
     }
 
     /**
-     * Opens a run file by its footer.
+     * Reads and verifies the footer of a run file.
      *
-     * @throws CorruptSegmentException when the file is no complete run file
+     * @throws CorruptSegmentException if the file is not a complete run file
      */
     public static RunFile open(Path path) throws IOException, CorruptSegmentException {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {

@@ -15,9 +15,10 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a run file: all records of partition 0 in key order, then those of partition 1, and so on. The file has a
- * temporary name until it is finished, so a complete name means a complete file. Nothing is synced: a run file that a power
- * cut damages is noticed by its checksums, and its task runs again. Owned by one thread.
+ * Writes a run file, one partition after another. Owned by one thread.
+ *
+ * <p>The file has a temporary name until it is finished, so a file with its final name is complete. It is not synced.
+ * Checksums detect damage from a power failure, and the task then runs again.
  */
 public final class RunWriter implements Closeable {
 
@@ -29,7 +30,7 @@ public final class RunWriter implements Closeable {
     private final List<Extent> extents = new ArrayList<>();
     private final CRC32C blockCrc = new CRC32C();
     private final CRC32C extentCrc = new CRC32C();
-    /** The block being filled, with room for its header at the start. */
+    /** The block being filled. It starts with space for its header. */
     private final ByteSink block = new ByteSink(Block.HEADER_BYTES + Block.TARGET_BYTES);
 
     private final @Nullable BlockCompressor compressor;
@@ -45,7 +46,7 @@ public final class RunWriter implements Closeable {
         this(target, null);
     }
 
-    /** One that leaves out what sorted records have in common, where that pays. */
+    /** Creates a writer for sorted records, which compresses common prefixes if that saves enough. */
     public static RunWriter ofSorted(Path target) throws IOException {
         return new RunWriter(target, new BlockCompressor());
     }
@@ -63,7 +64,7 @@ public final class RunWriter implements Closeable {
         startBlock();
     }
 
-    /** Appends a record to the current partition; keys must not descend. */
+    /** Appends a record to the current partition. In a file that will be merged, keys must be in ascending order. */
     public void append(byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength)
             throws IOException {
         makeRoom(Varint.size(keyLength) + Varint.size(valueLength) + (long) keyLength + valueLength);
@@ -74,7 +75,7 @@ public final class RunWriter implements Closeable {
         blockRecords++;
     }
 
-    /** Appends the record that a cursor is at, as it is. */
+    /** Appends the current record of a cursor. */
     public void append(RecordCursor record) throws IOException {
         int length = record.valueOffset + record.valueLength - record.start;
         makeRoom(length);
@@ -91,7 +92,7 @@ public final class RunWriter implements Closeable {
         }
     }
 
-    /** Ends the current partition and goes to the next one. */
+    /** Ends the current partition and starts the next one. */
     public void endPartition() throws IOException {
         if (blockRecords > 0) {
             writeBlock(Block.FLAG_LAST);
@@ -102,7 +103,7 @@ public final class RunWriter implements Closeable {
         extentCrc.reset();
     }
 
-    /** Writes the footer and gives the file its name. */
+    /** Writes the footer and renames the file to its final name. */
     public RunFile finish() throws IOException {
         long footerOffset = position;
         ByteBuffer footer = ByteBuffer.allocate(extents.size() * RunFile.EXTENT_BYTES);
@@ -125,7 +126,7 @@ public final class RunWriter implements Closeable {
         return new RunFile(target, position, extents);
     }
 
-    /** Removes the temporary file unless it was finished. */
+    /** Deletes the temporary file unless {@link #finish} has succeeded. */
     @Override
     public void close() throws IOException {
         channel.close();
@@ -136,7 +137,7 @@ public final class RunWriter implements Closeable {
 
     private void startBlock() {
         block.clear();
-        block.write(NO_HEADER, 0, Block.HEADER_BYTES); // room for what writeBlock puts there
+        block.write(NO_HEADER, 0, Block.HEADER_BYTES); // writeBlock fills in the header.
         blockRecords = 0;
     }
 
@@ -150,7 +151,7 @@ public final class RunWriter implements Closeable {
         startBlock();
     }
 
-    /** Writes a block that has room for its header. */
+    /** Fills in the header at the start of {@code bytes} and writes the block. */
     private void writeBlock(byte[] bytes, int length, byte codec, byte flags) throws IOException {
         ByteBuffer view = ByteBuffer.wrap(bytes, 0, length);
         view.putInt(Block.MAGIC).put(codec).put(flags).putShort((short) 0);

@@ -8,16 +8,16 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** The bytes of a segment in order, from memory or from a file. Owned by one thread. */
+/** Reads the bytes of a segment sequentially, from memory or from a file. Owned by one thread. */
 abstract class SegmentBytes implements Closeable {
 
-    /** How many bytes have not been taken. */
+    /** Returns the number of unread bytes. */
     abstract long remaining();
 
-    /** Takes the next bytes; they lie in {@link #array()} at the offset returned, until the next call. */
+    /** Reads {@code count} bytes and returns their offset in {@link #array()}. They are valid until the next call. */
     abstract int take(int count) throws IOException;
 
-    /** Where the bytes taken last lie. */
+    /** Returns the array that holds the bytes of the last read. */
     abstract byte[] array();
 
     static SegmentBytes inMemory(byte[] bytes) {

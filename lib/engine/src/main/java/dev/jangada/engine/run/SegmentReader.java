@@ -13,7 +13,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/** Reads the records of one segment, and verifies every block before it shows a record of it. */
+/**
+ * Reads the records of one segment. It verifies the checksum of each block before it returns any of the block's
+ * records.
+ */
 public final class SegmentReader extends RecordCursor implements Closeable {
 
     private final SegmentBytes source;
@@ -26,7 +29,7 @@ public final class SegmentReader extends RecordCursor implements Closeable {
     private int at;
     private int end;
     private int recordsLeft;
-    /** Whether no record of the block was shown yet: what the one before had is gone. */
+    /** True before the first record of a block, when the previous key is no longer in memory. */
     private boolean isFirst;
 
     private boolean sawLast;
@@ -39,21 +42,21 @@ public final class SegmentReader extends RecordCursor implements Closeable {
     }
 
     /**
-     * Reads a segment in a file.
+     * Opens a segment in a file.
      *
-     * @param mapIndex the map task that wrote it, or -1 for a spill of the reader's own
+     * @param mapIndex the map task that wrote the segment, or -1 for a spill of the current attempt
      */
     public static SegmentReader inFile(Path file, long offset, long length, int mapIndex) throws IOException {
         return new SegmentReader(SegmentBytes.inFile(file, offset, length), mapIndex, "in " + file + " at " + offset);
     }
 
-    /** Reads one partition of a run file that the reader's own attempt wrote. */
+    /** Opens one partition of a run file that the current attempt wrote. */
     public static SegmentReader ofPartition(RunFile run, int partition) throws IOException {
         Extent extent = run.extent(partition);
         return inFile(run.path(), extent.offset(), extent.length(), -1);
     }
 
-    /** Reads a segment in memory. */
+    /** Opens a segment in memory. */
     public static SegmentReader inMemory(byte[] bytes, int mapIndex) {
         return new SegmentReader(SegmentBytes.inMemory(bytes), mapIndex, "of map task " + mapIndex);
     }
@@ -101,7 +104,7 @@ public final class SegmentReader extends RecordCursor implements Closeable {
         word = newWord;
     }
 
-    /** Whether a key as long as the one before it has the same bytes, too, if the first 8 are the same. */
+    /** Returns whether a key equals the previous key, given that their lengths and first 8 bytes are equal. */
     private boolean isSameBeyondWord(int newKeyOffset) {
         return keyLength <= Long.BYTES
                 || Arrays.equals(
@@ -194,7 +197,7 @@ public final class SegmentReader extends RecordCursor implements Closeable {
         source.close();
     }
 
-    /** Closes readers, all of them even if some fail. */
+    /** Closes all readers, even if some fail, and throws the last failure. */
     public static void closeAll(List<SegmentReader> readers) throws IOException {
         IOException failure = null;
         for (SegmentReader reader : readers) {

@@ -7,8 +7,9 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The input location of a record of an intermediate result. It is stored as a record of its own before that record; see {@code
- * docs/internals/formats/run-file.md}. One instance writes or reads one run file, from its start. Owned by one thread.
+ * Reads and writes the input locations in an intermediate result. Each location is an extra record before the record
+ * that it describes; see {@code docs/internals/formats/run-file.md}. An instance processes one run file from its start.
+ * Owned by one thread.
  */
 public final class StoredLocation implements RecordLocation {
     private static final byte NONE = 0;
@@ -20,18 +21,18 @@ public final class StoredLocation implements RecordLocation {
 
     private final ByteSink encoded = new ByteSink(32);
     private byte kind = NONE;
-    /** The last file that was named. */
+    /** The most recent file name. */
     private String file = "";
 
     private long offset;
-    /** The last line number that was known. */
+    /** The most recent known line number. */
     private long lineNumber;
 
     private boolean hasLineNumber;
-    /** Where in the cursor's array the next number is read. */
+    /** The read position in the cursor's array. */
     private int position;
 
-    /** Appends the location that a place is at. Numbers are stored as differences, which mostly take one or two bytes. */
+    /** Appends a location. Numbers are stored as deltas, which usually take one or two bytes. */
     public void write(RecordLocation location, RunWriter out) throws IOException {
         byte[] name = NO_NAME;
         encoded.clear();
@@ -40,7 +41,7 @@ public final class StoredLocation implements RecordLocation {
             kind = now == null ? GENERATED : now.equals(file) ? SAME_FILE : NEW_FILE;
             if (now != null && kind == NEW_FILE) {
                 file = now;
-                // Chars, because UTF-8 cannot hold every name.
+                // Stored as UTF-16, because a name may contain unpaired surrogates.
                 name = new byte[now.length() * Character.BYTES];
                 ByteBuffer.wrap(name).asCharBuffer().put(now);
             }
@@ -65,7 +66,7 @@ public final class StoredLocation implements RecordLocation {
         encoded.write((byte) rest);
     }
 
-    /** Becomes the location that the current record of a cursor holds. */
+    /** Loads the location from the current record of a cursor. */
     public void read(RecordCursor cursor) {
         position = cursor.valueOffset();
         long first = readNumber(cursor.bytes());

@@ -3,7 +3,9 @@ package dev.jangada.engine.run;
 import dev.jangada.engine.task.TaskException;
 import java.io.IOException;
 
-/** Merges two sorted cursors and knows of which one a record is. Of records with equal keys, those of the first one come first. */
+/**
+ * Merges two sorted cursors and reports which one each record is from. For equal keys, the first cursor comes first.
+ */
 public final class TwoWayMergeCursor extends RecordCursor {
     private final RecordCursor first;
     private final RecordCursor second;
@@ -41,7 +43,7 @@ public final class TwoWayMergeCursor extends RecordCursor {
                 : Long.compareUnsigned(first.word, second.word) < 0;
     }
 
-    /** Whether the record is of the first cursor. */
+    /** Returns whether the current record is from the first cursor. */
     public boolean isFromFirst() {
         return isFromFirst;
     }

@@ -2,15 +2,18 @@ package dev.jangada.engine.run;
 
 import dev.jangada.api.text.ByteSink;
 
-/** Numbers from 0 to 2^31 - 1 in groups of 7 bits, low ones first; the high bit says that more follow. */
+/**
+ * Variable-length encoding of non-negative ints: 7 bits in each byte, lowest first. The high bit marks a following
+ * byte.
+ */
 public final class Varint {
 
-    /** The most bytes of a number. */
+    /** Maximum length of an encoded number. */
     static final int MAX_BYTES = 5;
 
     private Varint() {}
 
-    /** How many bytes a number takes. */
+    /** Returns the encoded length of a number. */
     public static int size(int number) {
         return number < 1 << 7 ? 1 : (38 - Integer.numberOfLeadingZeros(number)) / 7;
     }
@@ -25,7 +28,7 @@ public final class Varint {
         out.write((byte) rest);
     }
 
-    /** Writes a number into an array, and returns where it ends. */
+    /** Writes a number into an array and returns the offset after it. */
     public static int write(byte[] bytes, int offset, int number) {
         int at = offset;
         int rest = number;
@@ -37,7 +40,7 @@ public final class Varint {
         return at;
     }
 
-    /** Reads the number at an offset; with its size, one knows where it ends. Negative when it is malformed. */
+    /** Reads a number. The result is negative if the encoding is malformed. Use {@link #size} to find its end. */
     public static int read(byte[] bytes, int offset) {
         byte first = bytes[offset];
         if (first >= 0) {

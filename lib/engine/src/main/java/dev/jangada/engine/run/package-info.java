@@ -1,8 +1,8 @@
 /**
- * Sorted runs of records: their file format, reading with verification, and merging.
+ * Run files: their format, verified reading, merging and grouping.
  *
- * <p>The format is described in {@code docs/internals/formats/run-file.md}. Records here are pairs of byte ranges; types and user
- * code are unknown in this package.
+ * <p>The format is described in {@code docs/internals/formats/run-file.md}. Records in this package are pairs of byte
+ * ranges, and no user code runs here.
  */
 @NullMarked
 package dev.jangada.engine.run;

@@ -12,7 +12,9 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 
-/** A part of each of some results of earlier steps, taken in if it comes over the network. Owned by one thread. */
+/**
+ * Opens the same part of one or more earlier results, and fetches it if it is on another worker. Owned by one thread.
+ */
 public final class ResultSegments implements Closeable {
     private final StepResultParts.Opened source;
     private final ShuffledSegments segments;
@@ -46,7 +48,7 @@ public final class ResultSegments implements Closeable {
         }
     }
 
-    /** The records of each step, as it has left them. */
+    /** Returns a cursor for each step, over its records in their stored order. */
     public List<RecordCursor> cursors() throws IOException, TaskException {
         return segments.cursors();
     }

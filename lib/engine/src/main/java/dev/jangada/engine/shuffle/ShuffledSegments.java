@@ -28,8 +28,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The segments of a reduce attempt: takes them in any order, keeps small ones in memory and others in files, and merges
- * them in the order of the maps, in several passes when there are many. Owned by one thread.
+ * Fetches and merges the segments of a reduce attempt. Owned by one thread.
+ *
+ * <p>Segments may arrive in any order. Remote segments are held in memory up to half of the memory budget, and in files
+ * beyond that. They are merged in map task order, in several passes if necessary.
  */
 public final class ShuffledSegments implements Closeable {
 
@@ -37,7 +39,7 @@ public final class ShuffledSegments implements Closeable {
     private final TaskEnvironment environment;
     private final Combiner combiner;
     private final CounterTally tally;
-    /** By map index; null until it has come. */
+    /** Indexed by map task. An element is null until its segment has arrived. */
     private final @Nullable FetchedSegment[] segments;
 
     private final List<Path> files = new ArrayList<>();
@@ -45,7 +47,7 @@ public final class ShuffledSegments implements Closeable {
     private long memory;
     private long bytes;
 
-    /** Something that can be read as a segment. */
+    /** A segment that is available locally. */
     private interface FetchedSegment {
         boolean isEmpty();
 
@@ -72,7 +74,7 @@ public final class ShuffledSegments implements Closeable {
         }
     }
 
-    /** A map index of -1 means a file of this attempt. */
+    /** A segment in a file. A map index of -1 marks an intermediate merge of this attempt. */
     private record OnDisk(int mapIndex, Path file, long offset, long length) implements FetchedSegment {
         @Override
         public boolean isEmpty() {
@@ -100,7 +102,7 @@ public final class ShuffledSegments implements Closeable {
         this.segments = new FetchedSegment[task.maps()];
     }
 
-    /** Takes one segment of every map. */
+    /** Fetches one segment from every map task. */
     public void fetchAll(SegmentSource source) throws IOException, TaskException, InterruptedException {
         for (int taken = 0; taken < task.maps(); taken++) {
             environment.cancellation().check();
@@ -116,7 +118,7 @@ public final class ShuffledSegments implements Closeable {
         tally.add(Counter.SHUFFLE_BYTES, bytes);
     }
 
-    /** The bytes of all segments. */
+    /** Returns the total size of the fetched segments. */
     public long bytes() {
         return bytes;
     }
@@ -188,7 +190,7 @@ public final class ShuffledSegments implements Closeable {
         return file;
     }
 
-    /** The merge of all segments; they have been taken. */
+    /** Returns a cursor over all segments in key order. Call this after {@link #fetchAll}. */
     public RecordCursor merged() throws IOException, TaskException {
         List<FetchedSegment> runs = new ArrayList<>();
         for (FetchedSegment segment : segments) {
@@ -202,7 +204,7 @@ public final class ShuffledSegments implements Closeable {
         return cursor(runs);
     }
 
-    /** The records of each segment; all have been taken. */
+    /** Returns a separate cursor for each segment. Call this after {@link #fetchAll}. */
     List<RecordCursor> cursors() throws IOException, TaskException {
         for (FetchedSegment segment : segments) {
             open.add(Objects.requireNonNull(segment).open());
@@ -247,7 +249,7 @@ public final class ShuffledSegments implements Closeable {
         open.clear();
     }
 
-    /** Closes the readers and removes the files of the attempt. */
+    /** Closes the readers and deletes the attempt's temporary files. */
     @Override
     public void close() throws IOException {
         closeReaders();

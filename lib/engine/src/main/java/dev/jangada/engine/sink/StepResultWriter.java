@@ -27,11 +27,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Leaves what a task of a step makes to later steps, in a run file. Owned by one thread. */
+/** Writes a task's records to a run file that later steps read. Owned by one thread. */
 public abstract class StepResultWriter implements Closeable {
     private static final String FILE = "step-output.run";
 
-    /** An output for a task of a step that does not write the output of its job. */
+    /** Creates the writer for a step that does not write the job's output. */
     public static StepResultWriter start(PhysicalStep plan, TaskEnvironment environment, CounterTally tally)
             throws IOException {
         Path file = environment.workDirectory().resolve(FILE);
@@ -46,18 +46,18 @@ public abstract class StepResultWriter implements Closeable {
                 ((StepSink.Materialized) plan.sink()).types(), new RunWriter(file), environment, tally);
     }
 
-    /** Takes records or pairs. */
+    /** Returns the end of the operator chain, which receives the records or pairs. */
     public abstract Operator<Object, Object> stage(TaskContext context, FailureLatch latch);
 
-    /** Takes records or pairs that are made from the current record of a reader. */
+    /** Returns the end of the operator chain for records whose input location is known. */
     public Operator<Object, Object> stage(RecordLocation place, TaskContext context, FailureLatch latch) {
         return stage(context, latch);
     }
 
-    /** Completes the file. */
+    /** Completes the run file. */
     public abstract RunFile finish() throws IOException, TaskException;
 
-    /** Partitions and sorts pairs for the grouping of a later step. */
+    /** Partitions and sorts pairs for the shuffle of a later step. */
     private static final class ShuffleWriter extends StepResultWriter {
         private final StepSink.ShuffleOutput sink;
         private final PairCollector collector;
@@ -90,7 +90,7 @@ public abstract class StepResultWriter implements Closeable {
         }
     }
 
-    /** Keeps records or pairs in the order in which they come. */
+    /** Writes records or pairs to a single partition, in the order in which they arrive. */
     private static final class MaterializingWriter extends StepResultWriter {
         private static final int CHECK_MASK = (1 << 8) - 1;
 
@@ -101,7 +101,7 @@ public abstract class StepResultWriter implements Closeable {
         private final ByteSink key = new ByteSink(64);
         private final ByteSink value = new ByteSink(256);
         private final StoredLocation location = new StoredLocation();
-        /** Tells the location of each record, if locations are stored. Only map tasks write such results. */
+        /** The location of the current record, or null if locations are not stored. Only map tasks store them. */
         private @Nullable RecordLocation located;
 
         private long count;

@@ -14,10 +14,11 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Holds pairs in memory as bytes, in a hash table with chains, and makes objects only of those that are asked for. Owned by one
- * thread.
+ * The build side of a broadcast join: a chained hash table of encoded pairs. Values are decoded only on lookup. Owned
+ * by one thread.
  *
- * <p>Before each pair are the place of the next one in its chain, its length and that of its key. Places begin at 1; 0 is none.
+ * <p>All pairs are stored in one array. Each has a header with the position of the next pair in its chain, its length
+ * and its key length. A position is an offset plus one, and 0 ends a chain.
  */
 final class BroadcastHashTable implements StepResults.BuildTable {
     private static final int HEADER = Long.BYTES;
@@ -28,17 +29,17 @@ final class BroadcastHashTable implements StepResults.BuildTable {
     private final ByteSink pairs;
     private final ByteSink probeKey = new ByteSink(64);
     private int count;
-    /** Where chains begin, by the last bits of the hashes of their keys; empty until all pairs are there. */
+    /** The head of each chain, indexed by the low bits of the key hash. Empty until the first lookup. */
     private int[] buckets = new int[0];
 
-    /** With room for about as many bytes of pairs. */
+    /** Creates a table for about {@code bytes} bytes of pairs. */
     BroadcastHashTable(ElementTypes types, long bytes) {
         this.keyType = types.keyType().orElseThrow();
         this.values = TypedValues.copyingDecoder(types.valueType());
         this.pairs = new ByteSink(Math.toIntExact(bytes + bytes / 2));
     }
 
-    /** Adds the pair that a cursor is at. */
+    /** Adds the current pair of a cursor. All pairs must be added before the first lookup. */
     void add(RecordCursor pair) {
         int keyLength = pair.keyLength();
         pairs.writeLong((long) Varint.size(keyLength) + keyLength + pair.valueLength());
@@ -48,7 +49,7 @@ final class BroadcastHashTable implements StepResults.BuildTable {
         count++;
     }
 
-    /** Puts each pair before those of its chain. */
+    /** Builds the chains by inserting each pair at the head of its chain. */
     private void link() {
         buckets = new int[Integer.highestOneBit(Math.max(MIN_BUCKETS, count)) * 4];
         byte[] bytes = pairs.bytes();
@@ -87,7 +88,7 @@ final class BroadcastHashTable implements StepResults.BuildTable {
             }
             place = (int) (header >>> Integer.SIZE);
         }
-        Collections.reverse(found); // The last pair is the first of its chain.
+        Collections.reverse(found); // A chain is in reverse insertion order.
         return found;
     }
 }

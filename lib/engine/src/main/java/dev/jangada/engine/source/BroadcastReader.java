@@ -24,27 +24,30 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what earlier steps have left for functions that ask for all of it. What goes wrong then passes through user code, so the
- * owner of the attempt has to ask for it. Used by the attempt's thread.
+ * Loads complete results of earlier steps for broadcast values and broadcast joins, and gives access to the write-once
+ * store. Owned by the attempt's thread.
+ *
+ * <p>Reads happen inside user functions, which may catch the resulting exceptions. The caller must therefore check
+ * {@link #failure} afterwards.
  */
 public final class BroadcastReader implements StepResults {
-    /** The most bytes that one of them has, which each task holds that asks for it. */
+    /** Maximum encoded size of a broadcast value. Every task that reads the value holds it in memory. */
     static final long MAX_BYTES = 64L << 20;
 
     private final TaskEnvironment environment;
     private @Nullable TaskException failure;
 
-    /** With the parts that an environment knows. */
+    /** Creates a reader for the earlier steps of the environment. */
     public BroadcastReader(TaskEnvironment environment) {
         this.environment = environment;
     }
 
-    /** Why something could not be read, if that has happened. */
+    /** Returns the most recent read failure, if there was one. */
     public Optional<TaskException> failure() {
         return Optional.ofNullable(failure);
     }
 
-    /** Reads something that an earlier step has left. */
+    /** A read that can fail with a checked exception. */
     private interface Reading<T> {
         T read() throws IOException, TaskException;
     }
@@ -75,7 +78,10 @@ public final class BroadcastReader implements StepResults {
         };
     }
 
-    /** A name that every storage can have: the digest of the chars, since UTF-8 makes all lone surrogates alike. */
+    /**
+     * Returns a file name that is valid in every storage. It hashes UTF-16, because UTF-8 cannot distinguish unpaired
+     * surrogates.
+     */
     private static String fileName(String name) {
         ByteBuffer chars = ByteBuffer.allocate(name.length() * Character.BYTES);
         chars.asCharBuffer().put(name);

@@ -15,14 +15,14 @@ import java.util.SortedSet;
 import java.util.stream.Stream;
 
 /**
- * Cuts named data sets that are read together into their partitions.
+ * The input of a branch that reads named data sets. Each partition becomes one split.
  *
- * @param source the number of the branch
- * @param dataSets one, or the two of a join
- * @param keys the only ones that are read; absent for all
+ * @param source the index of the branch
+ * @param dataSets one data set, or the two sides of a merge join
+ * @param keys the keys to read, or empty to read all objects
  */
 record DataSetInput(int source, List<Found> dataSets, Optional<SortedSet<Utf8>> keys) implements SourceInput {
-    /** Holds the version of a data set that a job reads. */
+    /** A data set and the version of it that the job reads. */
     record Found(DataSetAddress address, Snapshot snapshot) {
         static Found of(InputPattern input, TaskEnvironment environment) throws StorageException {
             return new Found(input.dataSet().orElseThrow(), input.snapshot(environment.storage()));
@@ -84,7 +84,9 @@ record DataSetInput(int source, List<Found> dataSets, Optional<SortedSet<Utf8>> 
         return keys.isEmpty();
     }
 
-    /** A narrow range of hashes is an even sample, while the beginning of a part has the least keys only. */
+    /**
+     * Samples a narrow range of hashes. The start of a part would be biased, because it holds only the smallest keys.
+     */
     @Override
     public List<Split> probes() {
         if (keys.isPresent()) {

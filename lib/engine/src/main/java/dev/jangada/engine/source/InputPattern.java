@@ -11,29 +11,29 @@ import java.util.Optional;
 /**
  * One input of a job.
  *
- * @param name the name by which the job's definition reads it; empty if it has none
- * @param pattern a file, directory or glob, as {@link dev.jangada.storage.Storage#list(String, String)} takes it
- * @param displayName the same as the user wrote it
- * @param version the id of the one that is read, if the pattern is the {@link DataSetAddress} of a named data set; 0 for the latest
+ * @param name the name under which the definition reads the input, or an empty string
+ * @param pattern a file, directory or glob, as accepted by {@link dev.jangada.storage.Storage#list(String, String)}
+ * @param displayName the pattern as the user wrote it
+ * @param version the version to read if the pattern is a {@link DataSetAddress}, or 0 for the latest
  */
 public record InputPattern(String name, String pattern, String displayName, long version) {
 
-    /** One that is read as it is now. */
+    /** Creates an input that reads the latest version. */
     public InputPattern(String name, String pattern, String displayName) {
         this(name, pattern, displayName, 0);
     }
 
-    /** One without a name. */
+    /** Creates an unnamed input. */
     public InputPattern(String pattern, String displayName) {
         this("", pattern, displayName);
     }
 
-    /** The named data set that it is; empty if it is files. */
+    /** Returns the address of the named data set, or empty if the input consists of files. */
     public Optional<DataSetAddress> dataSet() {
         return DataSetAddress.parse(pattern);
     }
 
-    /** Opens the named data set that it is. */
+    /** Opens the named data set. The input must refer to one. */
     public Snapshot snapshot(Storage storage) throws StorageException {
         VersionLog log = dataSet().orElseThrow().open(storage);
         return version == 0 ? log.snapshot() : log.snapshot(version, PartCache.NONE);

@@ -22,7 +22,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Merges a partition of two results by their keys, and gives the values of each key together. Owned by one thread. */
+/**
+ * Reads one partition of a merge join. It produces a group with the values of both sides for each key. Owned by one
+ * thread.
+ */
 final class MergeJoinReader extends RecordReader {
     private final ResultSegments segments;
     private final Type<Object> keyType;
@@ -33,7 +36,7 @@ final class MergeJoinReader extends RecordReader {
     private final int parts;
     private byte[] previousKey = new byte[0];
     private int previousKeyLength = -1;
-    /** Equals no key before there is one. */
+    /** The previous decoded key. The initial value is a sentinel that equals no key. */
     private Object lastKey = this;
 
     private long count;
@@ -95,7 +98,10 @@ final class MergeJoinReader extends RecordReader {
         return true;
     }
 
-    /** Equal keys meet only if both results have them in the same partition and in order, as a type must encode a key always alike. */
+    /**
+     * Checks the partition and order of the current key. A type with an unstable encoding would otherwise lose matches
+     * silently.
+     */
     private void checkPartitionAndOrder() throws TaskException {
         byte[] key = groups.key();
         int length = groups.keyLength();

@@ -10,7 +10,7 @@ import dev.jangada.planner.physical.MapBranch;
 import java.io.IOException;
 import java.util.List;
 
-/** Merges two results whose parts are partitions of the same keys. */
+/** The source of a merge join of two co-partitioned results. Each partition becomes one split. */
 final class MergeJoinSource implements RecordSource {
     private final SourceKind.MergeJoin kind;
 

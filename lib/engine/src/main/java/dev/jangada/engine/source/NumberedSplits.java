@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.function.IntSupplier;
 
 /**
- * Makes splits that are mere numbers, where no input is read.
+ * The input of a branch whose splits are just numbers: generated tasks, or the parts of an earlier result.
  *
- * @param source the number of the branch
- * @param count how many there are
+ * @param source the index of the branch
+ * @param count supplies the number of splits
  */
 record NumberedSplits(int source, IntSupplier count) implements SourceInput {
 
-    /** One for each part that steps have left. */
+    /** Returns an input with one split for each part. All the steps must have the same number of parts. */
     static NumberedSplits ofParts(int source, List<String> steps, TaskEnvironment environment) {
         return new NumberedSplits(source, () -> {
             List<Integer> counts =
@@ -51,7 +51,7 @@ record NumberedSplits(int source, IntSupplier count) implements SourceInput {
         return some(InputFiles.PROBES);
     }
 
-    /** At most so many of the numbers, spread evenly. */
+    /** Returns a limited number of evenly spaced splits. */
     private List<Split> some(int most) {
         int all = count.getAsInt();
         int wanted = Math.min(most, all);

@@ -5,7 +5,7 @@ import dev.jangada.engine.task.TaskException;
 import java.io.IOException;
 import java.util.List;
 
-/** Cuts what one source of a job reads. Owned by one thread. */
+/** The listed input of one branch, which can be divided into splits and sampled. Owned by one thread. */
 public interface SourceInput {
 
     /** Maximum number of pairs that are sampled from one probe. */
@@ -14,23 +14,23 @@ public interface SourceInput {
     /** Maximum number of bytes that are read from one probe. This bounds a probe of a file that cannot be split. */
     long BYTES_PER_PROBE = 1 << 20;
 
-    /** How much is read of the job's inputs. */
+    /** Returns the size of the job's input that is read. Results of earlier steps count as 0. */
     long bytes();
 
-    /** How many files are read of them. */
+    /** Returns the number of input files. */
     int files();
 
-    /** Splits of about a size. */
+    /** Returns splits of about {@code splitBytes} each. */
     default List<Split> splits(long splitBytes) throws IOException, TaskException {
         return cut(splitBytes);
     }
 
-    /** The same, without what the input has to be read for, such as the numbers of lines. */
+    /** Returns the same splits as {@link #splits}, but without details that require a scan, such as line numbers. */
     List<Split> cut(long splitBytes) throws IOException, TaskException;
 
-    /** Whether a few records from some places tell about all: documents may be large, and what is packed shows its start only. */
+    /** Returns whether the probes give a representative sample. They do not for whole documents or compressed files. */
     boolean isSampleRepresentative() throws IOException, TaskException;
 
-    /** Small splits from which keys are sampled. */
+    /** Returns small splits from which keys are sampled. */
     List<Split> probes() throws IOException, TaskException;
 }

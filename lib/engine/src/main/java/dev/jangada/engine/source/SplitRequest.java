@@ -3,12 +3,12 @@ package dev.jangada.engine.source;
 import java.util.List;
 
 /**
- * Specifies a job to the planner.
+ * The parameters of split planning.
  *
- * @param inputs the inputs in the order given; empty for a generated source
- * @param reducers how many partitions, at least 1 unless the job is map-only
- * @param splitBytes how large splits are to be, or 0 to let the planner choose
- * @param slots about how many tasks can run at once; a hint
+ * @param inputs the job's inputs in the order given, or an empty list if it reads none
+ * @param reducers the number of partitions, at least 1 unless the step is map-only
+ * @param splitBytes the target size of a split, or 0 to choose it automatically
+ * @param slots the approximate number of tasks that can run at once
  */
 public record SplitRequest(List<InputPattern> inputs, int reducers, long splitBytes, int slots) {
 

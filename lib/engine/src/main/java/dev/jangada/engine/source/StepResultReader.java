@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the records or pairs in one part of what an earlier step has left. Owned by one thread. */
+/** Reads the records or pairs of one part of a materialized result. Owned by one thread. */
 final class StepResultReader extends RecordReader {
     private final Type.@Nullable Decoder<Object> keys;
     private final Type.Decoder<Object> values;
@@ -34,7 +34,7 @@ final class StepResultReader extends RecordReader {
         this.cursor = segments.cursors().get(0);
     }
 
-    /** Opens a part, and takes it in if it comes over the network. */
+    /** Opens a part, and fetches it if it is on another worker. */
     static StepResultReader open(SourceKind.StepResult result, int part, TaskEnvironment environment)
             throws IOException, TaskException {
         ResultSegments segments = ResultSegments.open(result.steps(), part, environment);
@@ -72,7 +72,7 @@ final class StepResultReader extends RecordReader {
                 : new Pair(keys.decode(cursor.bytes(), cursor.keyOffset(), cursor.keyLength()), value);
     }
 
-    /** The record as it is encoded. */
+    /** Returns the current record in encoded form. */
     RecordCursor encoded() {
         return cursor;
     }

@@ -10,7 +10,7 @@ import dev.jangada.planner.physical.MapBranch;
 import java.io.IOException;
 import java.util.List;
 
-/** Reads what an earlier step has left. */
+/** The source that reads the materialized result of an earlier step. Each part becomes one split. */
 final class StepResultSource implements RecordSource {
     private final SourceKind.StepResult kind;
 

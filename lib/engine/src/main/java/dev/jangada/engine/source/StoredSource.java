@@ -16,9 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads the named data sets that a definition loads.
+ * The source that reads the named data sets that a definition loads.
  *
- * @param kinds one, or the passing and the held one of a join
+ * @param kinds one data set, or the probe side and the build side of a merge join
  */
 record StoredSource(List<SourceKind.Stored> kinds) implements RecordSource {
     @Override

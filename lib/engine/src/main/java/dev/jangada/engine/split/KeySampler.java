@@ -11,17 +11,17 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Cuts the keys that a sample of the input gives into ranges of about equal size. */
+/** Chooses the bounds of a range partitioning from a sample of the map output keys. */
 final class KeySampler implements PairEmitter.PairConsumer {
 
-    /** Bounds need not be whole keys, and they travel with the job's state. */
+    /** Bounds are truncated to this length, because they are stored in the job's replicated state. */
     static final int MAX_BOUND_BYTES = 256;
 
     private final List<byte[]> keys = new ArrayList<>();
 
     private KeySampler() {}
 
-    /** The ranges of keys for a number of partitions. */
+    /** Returns ranges that divide the sampled keys about evenly among the partitions. */
     static KeyRanges sample(PhysicalStep plan, List<Split> probes, int partitions, TaskEnvironment environment)
             throws IOException, TaskException {
         KeySampler sampler = new KeySampler();

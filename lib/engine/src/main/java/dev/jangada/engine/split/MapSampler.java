@@ -27,9 +27,9 @@ public final class MapSampler {
     private MapSampler() {}
 
     /**
-     * Gives the pairs of a small split to {@code pairs}.
+     * Runs the map functions on one probe and passes their first pairs to {@code pairs}.
      *
-     * @return how many bytes of the input were read for them
+     * @return the number of input bytes that were read
      */
     static long run(PhysicalStep plan, Split probe, PairConsumer pairs, TaskEnvironment environment)
             throws IOException, TaskException {
@@ -75,7 +75,7 @@ public final class MapSampler {
         try {
             first.accept(reader.record());
         } catch (Exception | StackOverflowError | LinkageError e) {
-            // A sample does without it; the map task that meets it fails as it should, or skips it.
+            // Leave the record out of the sample. The map task that reads it will fail or skip it.
             latch.check();
             pipeline.checkOperators(LocatedTaskContext.describe(reader));
         } catch (Throwable e) {
@@ -85,7 +85,7 @@ public final class MapSampler {
         latch.check();
     }
 
-    /** Passes the first pairs of a probe on. */
+    /** Forwards the first pairs of a probe and drops the rest. */
     private static final class LimitingConsumer implements PairConsumer {
         private final PairConsumer pairs;
         private int taken;

@@ -1,10 +1,10 @@
 package dev.jangada.engine.split;
 
 /**
- * Estimates what the maps of a step send to its reduces, by a sample of the input.
+ * An estimate of a step's shuffle, based on a sample of its input.
  *
- * @param bytes of all pairs together, about
- * @param commonKey the key that most pairs of the sample have, as messages show keys
- * @param commonShare how many of them have it, from 0 to 1
+ * @param bytes the estimated total size of the shuffled pairs
+ * @param commonKey the most frequent key of the sample, quoted for display
+ * @param commonShare the fraction of pairs with that key, from 0 to 1
  */
 public record ShuffleEstimate(long bytes, String commonKey, double commonShare) {}

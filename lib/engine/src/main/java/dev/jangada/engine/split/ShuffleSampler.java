@@ -18,15 +18,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Counts sampled pairs by their keys. */
+/** Estimates the size and skew of a shuffle by counting the pairs of a sample. */
 final class ShuffleSampler implements PairEmitter.PairConsumer {
-    /** Longer ones are not remembered: they are rarely those that many pairs have. */
+    /** Longer keys are not counted individually. They are rarely frequent. */
     private static final int MAX_KEY_BYTES = 1024;
-    /** Functions that are slow are better called on a cluster. */
+    /** Sampling gives up after this time, because user functions can be slow. */
     private static final long TIMEOUT_NANOS = 5_000_000_000L;
 
     private final ShuffleSpec spec;
-    /** By what of an encoded key makes its group; the array of a buffer has all of the first one. */
+    /** The counts by grouping key. The array behind each buffer holds the complete first key of the group. */
     private final Map<ByteBuffer, Count> groups = new HashMap<>();
 
     private final Count all = new Count();
@@ -36,7 +36,10 @@ final class ShuffleSampler implements PairEmitter.PairConsumer {
         this.spec = spec;
     }
 
-    /** Samples what maps send as it is. */
+    /**
+     * Returns an estimate, or empty if the shuffle is combined, cannot be sampled reliably, or takes too long to
+     * sample.
+     */
     static Optional<ShuffleEstimate> sample(PhysicalStep plan, List<SourceInput> inputs, TaskEnvironment environment)
             throws IOException, TaskException {
         boolean isSentAsItIs =
@@ -65,7 +68,7 @@ final class ShuffleSampler implements PairEmitter.PairConsumer {
         return pairs.estimate();
     }
 
-    /** What was sampled of the present input, and how much all inputs before have, about. */
+    /** A count for the sample of the current input, and the extrapolated total for the earlier inputs. */
     private static final class Count {
         private long sampled;
         private double estimated;
@@ -76,14 +79,14 @@ final class ShuffleSampler implements PairEmitter.PairConsumer {
         }
     }
 
-    /** Ends an input that is so many times as long as what was read of it. */
+    /** Finishes an input that is {@code times} as large as its sample. */
     private void extrapolate(double times) {
         all.extrapolate(times);
         bytes.extrapolate(times);
         groups.values().forEach(group -> group.extrapolate(times));
     }
 
-    /** What follows for all inputs; empty if there were no pairs. */
+    /** Returns the estimate for all inputs, or empty if the sample had no pairs. */
     private Optional<ShuffleEstimate> estimate() {
         return groups.entrySet().stream()
                 .max(Comparator.comparingDouble(group -> group.getValue().estimated))

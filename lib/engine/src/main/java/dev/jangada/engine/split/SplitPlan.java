@@ -5,12 +5,12 @@ import dev.jangada.engine.input.Split;
 import java.util.List;
 
 /**
- * A planned job.
+ * The result of split planning for one step.
  *
- * @param splits one per map task, in input order
- * @param ranges the ranges of keys per partition; {@link KeyRanges#NONE} unless the job asks for a total order
- * @param inputBytes the bytes of all input files
- * @param files how many input files there are
+ * @param splits one split for each map task, in input order
+ * @param ranges the key ranges of the partitions, or {@link KeyRanges#NONE} without a total order
+ * @param inputBytes the total size of the input files
+ * @param files the number of input files
  */
 public record SplitPlan(List<Split> splits, KeyRanges ranges, long inputBytes, int files) {
 

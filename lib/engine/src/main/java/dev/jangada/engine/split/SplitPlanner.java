@@ -21,16 +21,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Cuts the input of a job into splits, and its keys into ranges when a total order is wanted. */
+/** Divides the input of a step into splits. For a total order, it also samples the key ranges of the partitions. */
 public final class SplitPlanner {
 
     private SplitPlanner() {}
 
     /**
-     * Plans a step of a job in the calling thread. The result depends on the plan, the request and the input only.
+     * Plans the splits of a step in the calling thread. The result depends only on the step, the request and the input.
      *
-     * @throws TaskException when the input is missing or cannot be read, user code fails on a sample of it, or the caller
-     *     cancels
+     * @throws TaskException if the input is missing or unreadable, user code fails during sampling, or planning is
+     *     cancelled
      */
     public static SplitPlan plan(PhysicalStep plan, SplitRequest request, TaskEnvironment environment)
             throws TaskException {
@@ -46,12 +46,12 @@ public final class SplitPlanner {
     }
 
     /**
-     * Finds what a job computes next, and leaves out steps that only prepare what tasks of a join could hold, if it is too large for
-     * that.
+     * Advances a cursor to the next step, like {@link JobGraph#resolve}. It also skips a step that would materialize
+     * the build side of a broadcast join if that step's input is too large.
      *
-     * @param from where the step before has left off
-     * @param counted what was counted there
-     * @param results what earlier steps have left
+     * @param from the cursor after the previous step
+     * @param counted the user counters of the previous step
+     * @param results the results of earlier steps
      */
     public static PlanCursor resolve(
             JobGraph graph,
@@ -89,10 +89,9 @@ public final class SplitPlanner {
     }
 
     /**
-     * Foretells a step that is not to run: how many tasks {@link #plan} would cut, and what they would send, by a sample on which
-     * functions of the job run.
+     * Estimates the number of map tasks and the shuffle of a step without running it. User functions run on a sample.
      *
-     * @throws TaskException when the input is missing or cannot be read, or user code fails on a sample of it
+     * @throws TaskException if the input is missing or unreadable, or user code fails during sampling
      */
     public static StepEstimate estimate(PhysicalStep plan, SplitRequest request, TaskEnvironment environment)
             throws TaskException {
@@ -122,7 +121,7 @@ public final class SplitPlanner {
             splits.addAll(input.splits(splitBytes));
         }
         if (splits.isEmpty() && plan.isMapOnly()) {
-            splits.add(new Split(0, List.of())); // Its empty part is what the next program looks for.
+            splits.add(new Split(0, List.of())); // Empty input still produces a part, which a later job can read.
         }
         KeyRanges ranges = KeyRanges.NONE;
         Optional<ShuffleSpec> stage = plan.shuffleSpec();

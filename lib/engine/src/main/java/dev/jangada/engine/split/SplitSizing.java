@@ -6,23 +6,24 @@ import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.shuffle.Reduction;
 import java.util.Optional;
 
-/** Chooses how large splits are. */
+/** Chooses the size of splits. */
 final class SplitSizing {
 
-    /** Above this a split takes long to repeat when it fails. */
+    /** A larger split takes too long to repeat after a failure. */
     static final long MAX_BYTES = 128L << 20;
-    /** Above this the pairs of a split, when all of them are sorted, have no room in the buffer of a slot. */
+    /** The pairs of a larger split do not fit into the sort buffer of one slot. */
     static final long MAX_SORTED_BYTES = 64L << 20;
-    /** Below this the cost of a task shows. */
+    /** Below this size, the overhead of a task becomes noticeable. */
     static final long PREFERRED_MIN_BYTES = 32L << 20;
-    /** Below this a task is hardly worth its start. */
+    /** Below this size, the overhead of a task dominates. */
     static final long MIN_BYTES = 1L << 20;
 
     private SplitSizing() {}
 
     /**
-     * The size of splits: as requested; or at most {@link #maxBytes}, and so that all slots have as many, but two per slot as
-     * long as they have 32 MiB; or for small inputs one split per slot, of at least 1 MiB.
+     * Returns the requested split size if there is one. Otherwise a large input gets a multiple of the slot count, with
+     * splits of at most {@link #maxBytes}. A medium input gets two splits for each slot if these have at least 32 MiB.
+     * A small input gets at most one split for each slot, and at most one for each started MiB.
      */
     static long choose(PhysicalStep plan, SplitRequest request, long bytes) {
         if (request.splitBytes() > 0) {
@@ -42,10 +43,7 @@ final class SplitSizing {
         return Math.max(1, Math.min(largest, even));
     }
 
-    /**
-     * An aggregate costs a task its table of keys, however many records it has seen, and a map-only job nothing but its start:
-     * both are better off with fewer tasks.
-     */
+    /** Aggregates and map-only steps do not buffer their records, so they use larger splits and fewer tasks. */
     private static long maxBytes(PhysicalStep plan) {
         Optional<Reduction> reduction = plan.isMapOnly() && plan.sink() instanceof StepSink.ShuffleOutput sorted
                 ? Optional.of(sorted.shuffle().reduction())

@@ -3,10 +3,10 @@ package dev.jangada.engine.split;
 import java.util.Optional;
 
 /**
- * Foretells a step.
+ * An estimate for a step that has not run.
  *
- * @param maps how many map tasks it has
- * @param inputBytes how much they read of the job's inputs
- * @param shuffle what they send to its reduces; empty if they merge it before, or if only running the job would tell
+ * @param maps the number of map tasks
+ * @param inputBytes the size of the job's input that the step reads
+ * @param shuffle the estimated shuffle, or empty if map tasks combine their output or sampling cannot predict it
  */
 public record StepEstimate(int maps, long inputBytes, Optional<ShuffleEstimate> shuffle) {}

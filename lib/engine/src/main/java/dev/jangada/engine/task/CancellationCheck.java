@@ -1,12 +1,12 @@
 package dev.jangada.engine.task;
 
-/** Asked often by running tasks; must be cheap, such as the read of a volatile field. */
+/** Tells a running task whether it has been cancelled. It is called often and must be as cheap as a volatile read. */
 @FunctionalInterface
 public interface CancellationCheck {
 
     /** Never cancels. */
     CancellationCheck NEVER = () -> {};
 
-    /** Returns when the attempt may go on. */
+    /** Throws if the attempt has been cancelled. */
     void check() throws TaskCancelledException;
 }

@@ -2,7 +2,7 @@ package dev.jangada.engine.task;
 
 import java.util.OptionalInt;
 
-/** Bytes of a run file are not what was written: a checksum, a magic number or a length is wrong. */
+/** Thrown when a run file has a wrong checksum, magic number or length. */
 public final class CorruptSegmentException extends TaskException {
 
     private static final long serialVersionUID = 1L;
@@ -10,16 +10,16 @@ public final class CorruptSegmentException extends TaskException {
     private final int mapIndex;
 
     /**
-     * With where it is and what is wrong.
+     * Creates an exception from the location and a description of the problem.
      *
-     * @param mapIndex the map task that wrote it, or -1 when it is the attempt's own spill
+     * @param mapIndex the map task that wrote the segment, or -1 for a spill of the current attempt
      */
     public CorruptSegmentException(int mapIndex, String where, String problem) {
         super("corrupt run " + where + ": " + problem, null);
         this.mapIndex = mapIndex;
     }
 
-    /** The map task whose output is corrupt; empty when it is a file of this very attempt. */
+    /** Returns the map task whose output is corrupt, or empty if the file belongs to the current attempt. */
     public OptionalInt mapIndex() {
         return mapIndex < 0 ? OptionalInt.empty() : OptionalInt.of(mapIndex);
     }

@@ -1,34 +1,34 @@
 package dev.jangada.engine.task;
 
-/** Names the counters that the engine keeps for every task. */
+/** The built-in counters that the engine maintains for every task. */
 public enum Counter {
     /** Records read by map tasks. */
     MAP_INPUT_RECORDS("map.input.records"),
-    /** Bytes of these records, with the line ends. */
+    /** Bytes read by map tasks, including line terminators. */
     MAP_INPUT_BYTES("map.input.bytes"),
-    /** Pairs (in a map-only job, records) that map functions emitted. */
+    /** Pairs emitted by map functions, or records in a map-only job. */
     MAP_OUTPUT_RECORDS("map.output.records"),
-    /** Encoded bytes of keys and values in these pairs. */
+    /** Encoded size of the map output. */
     MAP_OUTPUT_BYTES("map.output.bytes"),
-    /** Pairs that went into combiners and aggregators. */
+    /** Pairs passed to combiners and map-side aggregation. */
     COMBINE_INPUT_RECORDS("combine.input.records"),
-    /** Pairs that came out of them. */
+    /** Pairs produced by combiners and map-side aggregation. */
     COMBINE_OUTPUT_RECORDS("combine.output.records"),
-    /** Records written to run files, spills and final ones alike. */
+    /** Records written to run files, including both spills and final files. */
     SPILLED_RECORDS("spilled.records"),
-    /** Bytes of these run files. */
+    /** Bytes written to run files. */
     SPILLED_BYTES("spilled.bytes"),
-    /** Bytes of map output that reduce tasks took in. */
+    /** Bytes of map output fetched by reduce tasks. */
     SHUFFLE_BYTES("shuffle.bytes"),
-    /** Pairs that reduce tasks took in. */
+    /** Pairs read by reduce tasks. */
     REDUCE_INPUT_RECORDS("reduce.input.records"),
-    /** Different keys among them. */
+    /** Distinct keys read by reduce tasks. */
     REDUCE_INPUT_GROUPS("reduce.input.groups"),
-    /** Records, and groups of a key, that were left out because user code fails at them. */
+    /** Records and key groups that were skipped because user code failed on them. */
     RECORDS_SKIPPED("jangada.records.skipped"),
-    /** Loops that ended with their last round, though a condition would have had them go on. */
+    /** Loops that reached their iteration limit before a stop condition held. */
     LOOPS_UNCONVERGED("jangada.loops.unsettled"),
-    /** Bytes of named data sets that map tasks read from the home, because their worker had no copy. */
+    /** Bytes of named data sets that map tasks read from the warehouse because their worker had no cached copy. */
     DATA_FETCHED_BYTES("jangada.data.fetched.bytes"),
     /** Records written to the output. */
     OUTPUT_RECORDS("output.records"),
@@ -41,7 +41,7 @@ public enum Counter {
         this.label = label;
     }
 
-    /** The name for people and protocols, such as {@code map.input.records}. */
+    /** Returns the name that users and protocols see, such as {@code map.input.records}. */
     public String label() {
         return label;
     }

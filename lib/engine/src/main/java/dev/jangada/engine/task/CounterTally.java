@@ -11,21 +11,21 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The counts of a running task. Owned by the task's thread. */
+/** The mutable counters of a running task. Owned by the task's thread. */
 public final class CounterTally {
 
     private final Map<Counter, Long> counts = new EnumMap<>(Counter.class);
     private final Map<String, long[]> user = new HashMap<>();
 
-    /** Adds to one of the engine's counts; for sums over many records, not for each of them. */
+    /** Adds to a built-in counter. This is too slow to call for every record; add totals instead. */
     public void add(Counter counter, long n) {
         counts.merge(counter, n, Long::sum);
     }
 
     /**
-     * Adds to one of the user's counts.
+     * Adds to a user counter.
      *
-     * @throws IllegalArgumentException beyond the limits, also those of a {@code long}
+     * @throws IllegalArgumentException if the name is invalid, there are too many counters, or the sum overflows
      */
     public void addUser(String name, long n) {
         long[] count = user.get(name);
@@ -49,17 +49,17 @@ public final class CounterTally {
         return count;
     }
 
-    /** The part of a task that calls the program's functions. */
+    /** The part of a task that calls user functions. */
     @FunctionalInterface
     public interface Work<R> {
-        /** Runs it in the calling thread. */
+        /** Runs the work in the calling thread. */
         R run() throws IOException, TaskException;
     }
 
     /**
-     * Runs work while the counters of {@code job.counter(name)} add to this tally.
+     * Runs work while the counters from {@code job.counter(name)} add to this tally.
      *
-     * @throws JobContractException if an addition was refused, even if the program caught the exception
+     * @throws JobContractException if an addition was rejected, even if user code caught the exception
      */
     public <R> R counting(JobGraph graph, Work<R> work) throws IOException, TaskException {
         try (CountingScope scope = CountingScope.open(graph.broadcastValues(), this::addUser)) {
@@ -67,7 +67,7 @@ public final class CounterTally {
             try {
                 result = work.run();
             } catch (UserCodeException e) {
-                check(scope); // No record is at fault, so none must be skipped.
+                check(scope); // A counter failure is not caused by a record, so no record may be skipped for it.
                 throw e;
             }
             check(scope);
@@ -82,7 +82,7 @@ public final class CounterTally {
         }
     }
 
-    /** The counts so far. */
+    /** Returns a copy of the current values. */
     public Counters snapshot() {
         SortedMap<String, Long> builtIn = new TreeMap<>();
         counts.forEach((counter, count) -> {

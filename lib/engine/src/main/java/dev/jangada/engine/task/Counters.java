@@ -6,14 +6,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Counts of one or more tasks. Immutable.
+ * The counter values of one or more tasks. Immutable.
  *
- * @param builtIn by the {@linkplain Counter#label() labels} of the engine's counters; zeros are left out
- * @param user by the names that user code chose
+ * @param builtIn the built-in counters by {@linkplain Counter#label() label}, without zeros
+ * @param user the user counters by name
  */
 public record Counters(SortedMap<String, Long> builtIn, SortedMap<String, Long> user) {
 
-    /** No counts. */
+    /** No counters. */
     public static final Counters NONE = new Counters(new TreeMap<>(), new TreeMap<>());
 
     /** Copies the maps. */
@@ -22,22 +22,22 @@ public record Counters(SortedMap<String, Long> builtIn, SortedMap<String, Long> 
         user = Collections.unmodifiableSortedMap(new TreeMap<>(user));
     }
 
-    /** One of the engine's counts, and no others. */
+    /** Returns an instance with a single built-in counter. */
     public static Counters of(Counter counter, long count) {
         return count == 0 ? NONE : new Counters(new TreeMap<>(Map.of(counter.label(), count)), NONE.user);
     }
 
-    /** One of the engine's counts. */
+    /** Returns the value of a built-in counter. */
     public long get(Counter counter) {
         return builtIn.getOrDefault(counter.label(), 0L);
     }
 
-    /** One of the user's counts; 0 when it was never counted. */
+    /** Returns the value of a user counter, or 0 if it does not exist. */
     public long user(String name) {
         return user.getOrDefault(name, 0L);
     }
 
-    /** The counts of both. */
+    /** Returns the sum of both sets of counters. */
     public Counters plus(Counters other) {
         return new Counters(add(builtIn, other.builtIn), add(user, other.user));
     }

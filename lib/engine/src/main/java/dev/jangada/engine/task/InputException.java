@@ -1,11 +1,11 @@
 package dev.jangada.engine.task;
 
-/** The input is not what the job expects, such as a record beyond the limits. */
+/** Thrown when the input is not what the job expects, for example when a record exceeds a limit. Not retryable. */
 public final class InputException extends TaskException {
 
     private static final long serialVersionUID = 1L;
 
-    /** With a sentence that names the file. */
+    /** Creates an exception. The message should name the file. */
     public InputException(String message) {
         super(message, null);
     }

@@ -2,12 +2,15 @@ package dev.jangada.engine.task;
 
 import java.io.IOException;
 
-/** Classifies failures of input and output for a task. */
+/** Converts an {@link IOException} into the matching task failure. */
 public final class IoFailures {
 
     private IoFailures() {}
 
-    /** An interrupt closes files under their readers, so what follows an interrupt is a cancellation. */
+    /**
+     * Converts a failure. An interrupt closes open channels, so a failure on an interrupted thread counts as a
+     * cancellation.
+     */
     public static TaskException of(IOException failure) {
         return Thread.currentThread().isInterrupted()
                 ? new TaskCancelledException("the attempt was interrupted")

@@ -1,11 +1,11 @@
 package dev.jangada.engine.task;
 
-/** The job's output cannot be written in the form that the job asks for. */
+/** Thrown when a record cannot be written in the job's output format. Not retryable. */
 public final class OutputException extends TaskException {
 
     private static final long serialVersionUID = 1L;
 
-    /** With a sentence that shows what cannot be written. */
+    /** Creates an exception. The message should show the record. */
     public OutputException(String message) {
         super(message, null);
     }

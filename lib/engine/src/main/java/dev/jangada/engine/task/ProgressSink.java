@@ -1,12 +1,12 @@
 package dev.jangada.engine.task;
 
-/** Receives the progress of a task; called often, from the task's thread. */
+/** Receives the progress of a task. It is called often, from the task's thread. */
 @FunctionalInterface
 public interface ProgressSink {
 
-    /** Forgets it. */
+    /** Ignores progress. */
     ProgressSink NONE = fraction -> {};
 
-    /** The part of the work that is done, from 0 to 1, never decreasing. */
+    /** Reports the completed fraction of the task, from 0 to 1. It never decreases. */
     void progress(double fraction);
 }

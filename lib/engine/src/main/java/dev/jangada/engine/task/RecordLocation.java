@@ -3,7 +3,7 @@ package dev.jangada.engine.task;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Locates the current input record; implemented by readers. */
+/** The location of the current record in the job's input. Readers implement this interface. */
 public interface RecordLocation {
 
     /** The location of a record that has none. */
@@ -29,22 +29,22 @@ public interface RecordLocation {
         }
     };
 
-    /** Whether the record has a location in an input. The result of a grouping or a join has none. */
+    /** Returns whether the record has a location. The result of a grouping or a join has none. */
     default boolean hasLocation() {
         return true;
     }
 
-    /** The file as the user knows it, or null in a generated source. */
+    /** Returns the file name as the user wrote it, or null for a generated source. */
     @Nullable
     String fileOrNull();
 
-    /** The byte offset of the record; in a generated source, its number. */
+    /** Returns the byte offset of the record, or its number in a generated source. */
     long offset();
 
-    /** The number of the line, or 0 when it is not known. */
+    /** Returns the line number, or 0 if it is unknown. */
     long lineNumber();
 
-    /** How messages name a record that is not from a file or a generated source, such as an object of a named data set. */
+    /** Returns a description for messages if the record has no file position, such as an object of a named data set. */
     default Optional<String> object() {
         return Optional.empty();
     }

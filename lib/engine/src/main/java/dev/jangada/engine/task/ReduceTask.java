@@ -1,11 +1,11 @@
 package dev.jangada.engine.task;
 
 /**
- * One attempt at a reduce task.
+ * The parameters of one reduce attempt.
  *
- * @param partition the partition, which is also the task's index among the reduce tasks
- * @param attempt the attempt's number, unlike that of every other attempt of the task
- * @param maps how many map tasks the job has; each gives one segment
- * @param partitions how many partitions the job has
+ * @param partition the partition, which is also the index of the task
+ * @param attempt a number that is unique among the attempts of the task
+ * @param maps the number of segments to fetch, one from each map task
+ * @param partitions the number of partitions of the step
  */
 public record ReduceTask(int partition, int attempt, int maps, int partitions) {}

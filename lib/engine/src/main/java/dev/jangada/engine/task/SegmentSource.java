@@ -2,18 +2,17 @@ package dev.jangada.engine.task;
 
 import java.io.IOException;
 
-/**
- * Supplies a reduce attempt with the segments of its partition. The output does not depend on the order in which they come.
- */
+/** Supplies a reduce attempt with the segments of its partition, in any order. */
 @FunctionalInterface
 public interface SegmentSource {
 
     /**
-     * The next segment; waits until one is there. Called once per map task, so each call gives the segment of another map.
+     * Waits for the next segment. It is called once for each map task and must return a different map's segment each
+     * time.
      *
-     * @throws dev.jangada.engine.task.SegmentUnavailableException when a map's output is lost
-     * @throws IOException as above, when it is not known which map is concerned
-     * @throws InterruptedException to cancel the attempt
+     * @throws dev.jangada.engine.task.SegmentUnavailableException if a map output is lost
+     * @throws IOException if fetching fails and no particular map task is the cause
+     * @throws InterruptedException if the attempt is cancelled
      */
     Segment next() throws TaskException, IOException, InterruptedException;
 }

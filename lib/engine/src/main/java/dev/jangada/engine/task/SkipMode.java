@@ -3,21 +3,24 @@ package dev.jangada.engine.task;
 import java.util.Set;
 
 /**
- * Selects the records that an attempt leaves out, and reports each record just before user code is given it. Positions
- * are the same in every attempt at a task: of a map the number of the record in the split, from 0; of a reduce {@link #hash} of the key.
+ * Configures bad-record skipping for an attempt: the records to skip, and a listener that sees each other record before
+ * user code does.
  *
- * @param positions the records to leave out
- * @param listener hears of the others
+ * <p>A position is the same in every attempt of a task. In a map task it is the index of the record in the split. In a
+ * reduce task it is the {@link #hash} of the key.
+ *
+ * @param positions the positions to skip
+ * @param listener notified of each record that is not skipped
  */
 public record SkipMode(Set<Long> positions, Listener listener) {
 
-    /** Leaves out nothing and tells nobody. */
+    /** Skips no records and has no listener. */
     public static final SkipMode OFF = new SkipMode(Set.of(), Listener.NONE);
 
-    /** Receives the number of each record; called for every one, so it must be cheap. */
+    /** Observes the record that user code is about to process. It is called for every record and must be cheap. */
     public interface Listener {
 
-        /** Does not listen. */
+        /** Ignores all records. */
         Listener NONE = new Listener() {
             @Override
             public void record(long number, RecordLocation location) {}
@@ -26,10 +29,10 @@ public record SkipMode(Set<Long> positions, Listener listener) {
             public void group(long hash, byte[] key, int length) {}
         };
 
-        /** A map function is given this record of its split. */
+        /** Called before a map function receives a record. */
         void record(long number, RecordLocation location);
 
-        /** A reduce function is given the group of this encoded key, which begins at index 0. */
+        /** Called before a reduce function receives a group. The encoded key starts at index 0. */
         void group(long hash, byte[] key, int length);
     }
 
@@ -38,12 +41,12 @@ public record SkipMode(Set<Long> positions, Listener listener) {
         positions = Set.copyOf(positions);
     }
 
-    /** Whether anything is to be done for records. */
+    /** Returns whether there are positions to skip or a listener to notify. */
     public boolean isOn() {
         return !positions.isEmpty() || listener != Listener.NONE;
     }
 
-    /** Whether the record is left out; if not, the watch hears of it. */
+    /** Returns whether to skip a record. Otherwise notifies the listener. */
     public boolean skipsRecord(long number, RecordLocation location) {
         boolean skips = positions.contains(number);
         if (!skips) {
@@ -52,7 +55,7 @@ public record SkipMode(Set<Long> positions, Listener listener) {
         return skips;
     }
 
-    /** Whether the group is left out; if not, the watch hears of it. */
+    /** Returns whether to skip a group. Otherwise notifies the listener. */
     public boolean skipsGroup(byte[] key, int length) {
         long hash = hash(key, length);
         boolean skips = positions.contains(hash);
@@ -63,8 +66,8 @@ public record SkipMode(Set<Long> positions, Listener listener) {
     }
 
     /**
-     * A hash of the key in 64 bits: FNV-1a, then the finalizer of MurmurHash3. That another key of a reduce of 10^9 keys
-     * has the hash of a given one has a probability of about 5 in 10^11.
+     * Returns a 64-bit hash of a key: FNV-1a followed by the MurmurHash3 finalizer. In a task with 10^9 keys, the
+     * probability that another key collides with a given one is about 5 in 10^11.
      */
     public static long hash(byte[] key, int length) {
         long hash = 0xcbf29ce484222325L;

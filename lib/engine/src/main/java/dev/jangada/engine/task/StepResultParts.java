@@ -4,9 +4,9 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 
-/** Finds the run files that earlier steps of a job have left with workers. */
+/** Locates the run files that hold the results of a job's earlier steps. */
 public interface StepResultParts {
-    /** There are no earlier steps. */
+    /** The instance for a job without earlier steps. */
     StepResultParts NONE = new StepResultParts() {
         @Override
         public int count(String step) {
@@ -19,12 +19,12 @@ public interface StepResultParts {
         }
     };
 
-    /** How many parts the result of a step has. */
+    /** Returns the number of parts in a step's result. */
     int count(String step);
 
-    /** Opens the first partition of a part that each of some steps has. */
+    /** Opens the same part of each of the given steps. Such a part has a single partition. */
     Opened open(List<String> steps, int part) throws IOException;
 
-    /** Supplies a segment of each step, with its place among them as its number. */
+    /** Supplies one segment for each step. The map index of a segment is the position of its step in the list. */
     interface Opened extends SegmentSource, Closeable {}
 }

@@ -1,11 +1,11 @@
 package dev.jangada.engine.task;
 
-/** The attempt was told to stop. */
+/** Thrown when an attempt is cancelled or interrupted. */
 public final class TaskCancelledException extends TaskException {
 
     private static final long serialVersionUID = 1L;
 
-    /** With the reason. */
+    /** Creates an exception with the reason for the cancellation. */
     public TaskCancelledException(String message) {
         super(message, null);
     }

@@ -6,17 +6,17 @@ import dev.jangada.storage.Storage;
 import java.nio.file.Path;
 
 /**
- * Provides a task attempt with the resources of its worker.
+ * The resources that a worker provides to a task attempt.
  *
- * @param workDirectory an existing directory for this attempt alone; run files end up here
- * @param memoryBytes about how much heap the attempt's buffers may take; at least {@value #MIN_MEMORY} are used
- * @param storage where the input is read
- * @param output where parts are written
- * @param progress told how far the attempt is
- * @param cancellation asked whether to go on
- * @param skipMode which records to leave out
- * @param steps what earlier steps of the job have left
- * @param cache where parts of named data sets are kept
+ * @param workDirectory an existing directory for this attempt's run files
+ * @param memoryBytes the approximate heap budget for buffers; at least {@value #MIN_MEMORY} bytes are used
+ * @param storage the storage from which input is read
+ * @param output the area to which output parts are written
+ * @param progress receives the attempt's progress
+ * @param cancellation tells the attempt when to stop
+ * @param skipMode the records to skip
+ * @param steps the results of earlier steps
+ * @param cache the cache for parts of named data sets
  */
 public record TaskEnvironment(
         Path workDirectory,
@@ -29,10 +29,10 @@ public record TaskEnvironment(
         StepResultParts steps,
         PartCache cache) {
 
-    /** The least memory that a task works with, whatever its budget. */
+    /** The minimum buffer size of a task, regardless of its budget. */
     public static final long MIN_MEMORY = 64 << 10;
 
-    /** Leaves out no record, in the first step of a job. */
+    /** Creates an environment without skipped records, earlier steps or a cache. */
     public TaskEnvironment(
             Path workDirectory,
             long memoryBytes,
@@ -52,13 +52,13 @@ public record TaskEnvironment(
                 PartCache.NONE);
     }
 
-    /** The same with another place for parts. */
+    /** Returns a copy with another output area. */
     public TaskEnvironment with(OutputArea parts) {
         return new TaskEnvironment(
                 workDirectory, memoryBytes, storage, parts, progress, cancellation, skipMode, steps, cache);
     }
 
-    /** The same for a job that has taken steps. */
+    /** Returns a copy with the results of earlier steps. */
     public TaskEnvironment with(StepResultParts earlier) {
         return new TaskEnvironment(
                 workDirectory, memoryBytes, storage, output, progress, cancellation, skipMode, earlier, cache);

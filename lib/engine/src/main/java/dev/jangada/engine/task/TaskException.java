@@ -2,16 +2,16 @@ package dev.jangada.engine.task;
 
 import org.jspecify.annotations.Nullable;
 
-/** A task attempt cannot go on. The message is for people: it names the thing, what is wrong, and what to do. */
+/** The base class for failures of a task attempt. Users see the message, so it should name the problem and the fix. */
 public abstract class TaskException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    /** With a message, and what caused it. */
+    /** Creates an exception with a message and an optional cause. */
     protected TaskException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 
-    /** Whether another attempt, perhaps on another worker, may succeed. */
+    /** Returns whether another attempt, possibly on another worker, may succeed. */
     public abstract boolean retryable();
 }

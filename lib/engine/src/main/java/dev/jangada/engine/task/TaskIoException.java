@@ -3,14 +3,14 @@ package dev.jangada.engine.task;
 import dev.jangada.storage.StorageException;
 import java.io.IOException;
 
-/** Reading or writing failed: the storage, or the worker's own disk. */
+/** Thrown when a read or write fails, either in the storage or on the worker's local disk. */
 public final class TaskIoException extends TaskException {
 
     private static final long serialVersionUID = 1L;
 
     private final boolean retryable;
 
-    /** Takes over the message of a storage failure; of others it says that the work directory is concerned. */
+    /** Wraps a failure. A storage exception keeps its message, and any other is attributed to the worker's disk. */
     public TaskIoException(IOException cause) {
         super(describe(cause), cause);
         this.retryable = !(cause instanceof StorageException storage) || storage.retryable();

@@ -4,7 +4,10 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.planner.transform.Throwables;
 import java.util.OptionalLong;
 
-/** The user's code threw; the message names the place in the input or the key, and the cause is what it threw. */
+/**
+ * Thrown when user code fails. The message names the input location or the key, and the cause is the original
+ * exception.
+ */
 public final class UserCodeException extends TaskException {
 
     private static final long serialVersionUID = 1L;
@@ -12,7 +15,7 @@ public final class UserCodeException extends TaskException {
     private final transient OptionalLong position;
     private final String where;
 
-    /** With the place and what was thrown, at no record that could be skipped. */
+    /** Creates an exception that is not attributed to a record, so skipping cannot avoid it. */
     public UserCodeException(String message, Throwable cause) {
         super(message, cause);
         this.position = OptionalLong.empty();
@@ -25,17 +28,17 @@ public final class UserCodeException extends TaskException {
         this.where = where;
     }
 
-    /** At no record that could be skipped; {@code failed} says what threw and where. */
+    /** Creates an exception that is not attributed to a record. {@code failed} is the start of the message. */
     public static UserCodeException of(String failed, Throwable cause) {
         return new UserCodeException(failed + ": " + Throwables.describe(cause), Throwables.readable(cause));
     }
 
     /**
-     * At one record.
+     * Creates an exception for a record that a later attempt can skip.
      *
-     * @param failed what threw, such as {@code the map function failed at}
-     * @param position what tells the record from others of its task, see {@link SkipMode}
-     * @param where the same for people, such as {@code file a.txt, byte offset 17}
+     * @param failed the start of the message, such as {@code the map function failed at}
+     * @param position the position of the record, as defined by {@link SkipMode}
+     * @param where a description of the record, such as {@code file a.txt, byte offset 17}
      */
     public static UserCodeException atRecord(String failed, long position, String where, Throwable cause) {
         String hint = cause instanceof StackOverflowError
@@ -46,17 +49,17 @@ public final class UserCodeException extends TaskException {
                 failed + " " + where + ": " + what + hint, Throwables.readable(cause), position, where);
     }
 
-    /** What tells the record from others of its task; empty if the failure is at no record. */
+    /** Returns the position of the record, or empty if the failure is not attributed to one. */
     public OptionalLong position() {
         return position;
     }
 
-    /** Where the record is, for people; empty if the failure is at no record. */
+    /** Returns a description of the record, or an empty string if the failure is not attributed to one. */
     public String where() {
         return where;
     }
 
-    /** True: user code may depend on things that pass; the attempts of a task are limited anyway. */
+    /** Returns true, because user code may fail for a transient reason. The number of attempts is limited anyway. */
     @Override
     public boolean retryable() {
         return true;

@@ -1,6 +1,4 @@
-/**
- * What every task of the engine deals with: its environment, its counters and the ways in which it can fail.
- */
+/** Types that all tasks share: the task environment, shuffle segments, counters and failures. */
 @NullMarked
 package dev.jangada.engine.task;
 

@@ -4,12 +4,12 @@ import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.Type;
 
-/** Keys as messages show them. */
+/** Formats encoded keys for messages. */
 public final class KeyText {
 
     private KeyText() {}
 
-    /** An encoded key as text, in quotes, shortened when it is long. */
+    /** Returns a key as quoted text. A long key is truncated. */
     public static String of(Type<Object> type, byte[] bytes, int offset, int length) {
         ByteSink sink = new ByteSink(64);
         try {

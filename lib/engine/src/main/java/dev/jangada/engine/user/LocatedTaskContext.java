@@ -6,14 +6,14 @@ import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.JobContractException;
 import dev.jangada.engine.task.RecordLocation;
 
-/** The context of map functions: the place that a reader is at, and counters. */
+/** The {@link TaskContext} of map-side functions. It provides counters and the location of the current record. */
 public final class LocatedTaskContext implements TaskContext {
 
     private final RecordLocation location;
     private final CounterTally tally;
     private final FailureLatch latch;
 
-    /** Tells a place and counts into a tally. */
+    /** Creates a context that reports the reader's current location and adds to the tally. */
     public LocatedTaskContext(RecordLocation location, CounterTally tally, FailureLatch latch) {
         this.latch = latch;
         this.location = location;
@@ -58,7 +58,7 @@ public final class LocatedTaskContext implements TaskContext {
         }
     }
 
-    /** Counts for user code. Beyond the limits the job fails, whatever that code makes of the exception. */
+    /** Adds to a user counter. Exceeding a limit fails the job, even if user code catches the exception. */
     static void count(String name, long n, CounterTally tally, FailureLatch latch) {
         latch.checkThread();
         try {
@@ -68,7 +68,7 @@ public final class LocatedTaskContext implements TaskContext {
         }
     }
 
-    /** The place as messages show it. */
+    /** Formats a location for messages. */
     public static String describe(RecordLocation location) {
         if (location.object().isPresent()) {
             return location.object().get();

@@ -11,7 +11,7 @@ import dev.jangada.engine.task.TaskException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes the pairs that user code emits and hands them on. Owned by the task's thread. */
+/** Encodes the pairs that user code emits and passes them to a consumer. Owned by the task's thread. */
 public sealed class PairEmitter implements Emitter<Object, Object> permits TextCountEmitter {
 
     private static final int CHECK_EVERY = 1 << 4;
@@ -32,36 +32,36 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
     private long records;
     private long bytes;
 
-    /** Names the treatment of values. */
+    /** How emitted values are passed to the consumer. */
     public enum ValueMode {
-        /** They are encoded by their type. */
+        /** Values are encoded with their type. */
         ENCODED,
-        /** They are long numbers, taken as such. */
+        /** Values are passed as primitive longs. */
         NUMBER,
-        /** They do not matter: each counts one. */
+        /** Values are ignored, and each pair counts as 1. */
         COUNT
     }
 
-    /** Takes encoded pairs. */
+    /** Receives encoded pairs. The arrays are valid only during the call. */
     public interface PairConsumer {
-        /** Takes a pair. */
+        /** Receives a pair. */
         void add(byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength)
                 throws IOException, TaskException;
 
-        /** Takes a pair whose value is a {@link Type#LONG}. */
+        /** Receives a pair whose value is a {@link Type#LONG}. */
         void addLong(byte[] key, int keyOffset, int keyLength, long value) throws IOException, TaskException;
     }
 
     /**
-     * Names the form of pairs.
+     * The encoding of emitted pairs.
      *
-     * @param keyType the declared type of keys
-     * @param valueType the declared type of values
-     * @param mode what is done with values
+     * @param keyType the declared key type
+     * @param valueType the declared value type
+     * @param mode how values are passed to the consumer
      */
     public record PairEncoding(Type<Object> keyType, Type<Object> valueType, ValueMode mode) {}
 
-    /** Makes one that hands pairs of a form to a taker; failures of the taker are kept in a latch. */
+    /** Creates an emitter. Failures of the consumer are recorded in the latch. */
     public static PairEmitter of(
             PairEncoding form,
             PairConsumer consumer,
@@ -94,12 +94,12 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
         this.latch = latch;
     }
 
-    /** How many pairs were emitted. */
+    /** Returns the number of emitted pairs. */
     public long records() {
         return records;
     }
 
-    /** How many bytes their encoded keys and values had. */
+    /** Returns the encoded size of the emitted pairs. */
     public long bytes() {
         return bytes;
     }
@@ -164,7 +164,7 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
         }
     }
 
-    /** Only raw types and unchecked casts get a wrong object past the compiler. */
+    /** Encodes an object and explains a type mismatch, which raw types or unchecked casts can cause. */
     private static void encode(Type<Object> type, Object given, String what, ByteSink sink) {
         try {
             type.encode(given, sink);
@@ -212,7 +212,7 @@ public sealed class PairEmitter implements Emitter<Object, Object> permits TextC
         }
     }
 
-    /** Hands on an encoded key with a number that is taken as such. */
+    /** Passes an encoded key and a primitive value to the consumer. */
     final void take(byte[] key, int offset, int length, long value) {
         try {
             consumer.addLong(key, offset, length, value);

@@ -6,15 +6,15 @@ import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.FailureLatch;
 
 /**
- * Emits texts with numbers that are aggregated, as when words are counted.
+ * A specialized emitter for text keys with aggregated numbers, as in word count.
  *
- * <p>A class of its own for the compiler's sake: it takes {@code emit} into the loop of the job's function, where a view then is
- * no object, only if {@code emit} was compiled to less than 2,500 bytes before (5,000 in executors). What other jobs have emitted
- * in the JVM, or its warm-up, must not add to that.
+ * <p>It is a separate class for the JIT compiler. HotSpot inlines {@code emit} into the user's loop, and eliminates the
+ * allocation of the view, only if the compiled method is smaller than 2,500 bytes (5,000 in executors). Other jobs and
+ * the warm-up must not add code paths to it.
  */
 final class TextCountEmitter extends PairEmitter {
 
-    /** Whether each text counts one, whatever comes with it. */
+    /** Whether every pair counts as 1, regardless of its value. */
     private final boolean ones;
 
     private final FailureLatch latch;
@@ -35,7 +35,7 @@ final class TextCountEmitter extends PairEmitter {
         if (key instanceof Utf8 view) {
             emit(view, (long) value);
         } else {
-            super.emit(key, value); // which says what is wrong with it
+            super.emit(key, value); // Reports the type mismatch.
         }
     }
 

@@ -17,11 +17,13 @@ import java.util.NoSuchElementException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The values of the groups of a cursor as user code sees them: each stays what it is when the next one is taken. */
+/**
+ * Presents the values of each group to user code as decoded objects. A value stays valid after the next one is read.
+ */
 public final class TypedValues {
 
     private static final int CHECK_EVERY = 1 << 4;
-    /** Their decoders make copies anyway. */
+    /** Types whose decoders already copy the bytes. */
     private static final Set<Type<?>> COPIED = Set.of(
             Type.STRING,
             Type.LONG,
@@ -38,12 +40,12 @@ public final class TypedValues {
     private @Nullable Group current;
     private long taken;
 
-    /** Makes the values of all groups of a cursor, one group after the other. */
+    /** Creates the values of a group cursor, decoded with the given type. */
     public TypedValues(GroupCursor groups, Type<Object> type, FailureLatch latch, CancellationCheck cancellation) {
         this(groups, copyingDecoder(type), latch, cancellation);
     }
 
-    /** Makes them by a decoder whose values last. */
+    /** Creates the values of a group cursor. The decoder must not return views of its input. */
     public TypedValues(
             GroupCursor groups, Type.Decoder<Object> decoder, FailureLatch latch, CancellationCheck cancellation) {
         this.groups = groups;
@@ -52,7 +54,7 @@ public final class TypedValues {
         this.cancellation = cancellation;
     }
 
-    /** A decoder whose values do not change when the bytes that it was given do. */
+    /** Returns a decoder whose results stay valid when the input array is overwritten. */
     public static Type.Decoder<Object> copyingDecoder(Type<Object> type) {
         Type.Decoder<Object> decoder = type.decoder();
         return COPIED.contains(type) || (Object) type instanceof RecordType<?> || (Object) type instanceof SumType
@@ -61,13 +63,15 @@ public final class TypedValues {
                         decoder.decode(Arrays.copyOfRange(bytes, offset, offset + length), 0, length);
     }
 
-    /** The values of the group that the cursor is at; those of earlier ones can't be used any more. */
+    /** Returns the values of the current group, and invalidates those of the previous group. */
     public Values<Object> ofGroup() {
         current = new Group();
         return current;
     }
 
-    /** An object of its own for each group, so that one that user code has kept gives no values of another key. */
+    /**
+     * Each group has its own instance, so an instance that user code retains cannot return the values of another key.
+     */
     private final class Group implements Values<Object> {
         private boolean iterated;
 

@@ -5,17 +5,17 @@ import dev.jangada.engine.task.CounterTally;
 import dev.jangada.engine.task.FailureLatch;
 import java.util.function.ObjLongConsumer;
 
-/** The context of combine and reduce functions: counters, but no place in the input. */
+/** The {@link TaskContext} of functions after a grouping or a join. It provides counters but no input location. */
 public final class UnlocatedTaskContext implements TaskContext {
 
     private final ObjLongConsumer<String> counters;
 
-    /** Counts into a tally. */
+    /** Creates a context that adds to a tally. */
     public UnlocatedTaskContext(CounterTally tally, FailureLatch latch) {
         this.counters = (name, n) -> LocatedTaskContext.count(name, n, tally, latch);
     }
 
-    /** Counts into another context. */
+    /** Creates a context that adds to the counters of another context. */
     public UnlocatedTaskContext(TaskContext other) {
         this.counters = other::count;
     }

@@ -1,6 +1,5 @@
 /**
- * What stands between the engine and user code: values, contexts and emitters as user code sees them, and the way in which
- * failures pass through it.
+ * The engine's implementations of the objects that user functions receive: emitters, value iterators and task contexts.
  */
 @NullMarked
 package dev.jangada.engine.user;

@@ -12,7 +12,7 @@ import dev.jangada.storage.Storage;
 import java.util.List;
 import java.util.Optional;
 
-/** One file in memory under whatever name, and outputs that go nowhere. */
+/** A storage for the warm-up. Every path reads the same in-memory file, and all output is discarded. */
 final class MemoryStorage implements Storage, OutputArea {
     private final byte[] content;
 

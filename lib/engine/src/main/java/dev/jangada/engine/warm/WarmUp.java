@@ -39,9 +39,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Runs small jobs through the engine in a JVM that waits for its first real one, so that reading, splitting into words,
- * aggregating, sorting, merging and writing are compiled by then, and so is what programs of several steps need. It takes some
- * seconds of CPU.
+ * Runs small jobs in an idle executor JVM, so that the JIT compiler has compiled the engine's hot paths before the
+ * first real job. The jobs cover reading, tokenizing, aggregating, sorting, merging, joins, loops and writing. The
+ * warm-up takes a few seconds of CPU time.
  */
 public final class WarmUp {
     private static final int ROUNDS = 8;
@@ -68,11 +68,11 @@ public final class WarmUp {
     }
 
     /**
-     * Runs in the calling thread until all is compiled, as far as is known, or it is told to stop.
+     * Runs the warm-up in the calling thread until it is complete or stopped.
      *
-     * @param directory where its run files lie while it runs
-     * @param goOn asked often
-     * @throws TaskException when the engine fails, which nothing depends on
+     * @param directory the directory for temporary run files
+     * @param goOn polled often; the warm-up stops when it returns false
+     * @throws TaskException if the engine fails; the caller may ignore this
      */
     public static void run(Path directory, BooleanSupplier goOn) throws IOException, TaskException {
         WarmUp warmUp = new WarmUp(directory, goOn);
@@ -88,7 +88,7 @@ public final class WarmUp {
                 warmUp.steps(WarmUp::rankPages, links);
             }
         } catch (TaskCancelledException e) {
-            // it is done when it is not wanted any more
+            // Cancellation is a normal way to end the warm-up.
         }
     }
 
@@ -124,7 +124,7 @@ public final class WarmUp {
 
     record Link(String from, String to, double weight) {}
 
-    /** Joins, sums and a loop. */
+    /** Exercises joins, sums and a loop. */
     private static void rankPages(JobBuilder job) {
         DataSet<Link> links = job.readTsv(Link.class);
         KeyedDataSet<String, Link> byPage = links.keyBy(Link::from).first();
@@ -156,7 +156,7 @@ public final class WarmUp {
         return links.toString().getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Words of which few are frequent, as in natural text. */
+    /** Generates text with a skewed word distribution, like natural language. */
     private static byte[] text() {
         SplittableRandom random = new SplittableRandom(1);
         byte[][] words = new byte[WORDS][];

@@ -1,4 +1,4 @@
-/** Brings the engine's code to its full speed before there is work: see {@link dev.jangada.engine.warm.WarmUp}. */
+/** JIT warm-up for idle executors. See {@link dev.jangada.engine.warm.WarmUp}. */
 @NullMarked
 package dev.jangada.engine.warm;
 

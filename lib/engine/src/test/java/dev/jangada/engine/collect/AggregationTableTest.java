@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class AggregationTableTest {
 
-    /** Keys that differ in length only, in a zero at the end, or beyond what an entry holds. */
+    /** Returns keys that differ only in length, in a trailing zero, or beyond the inline bytes of an entry. */
     private static byte[] key(Random random) {
         byte[] key = new byte[random.nextInt(random.nextInt(8) == 0 ? 40 : 18)];
         for (int i = 0; i < key.length; i++) {
@@ -61,7 +61,7 @@ class AggregationTableTest {
         }
     }
 
-    /** Values of all sizes and both signs; the sums are looked at only where they could become too large. */
+    /** Uses values of all magnitudes and both signs, because the table checks for overflow only when it is possible. */
     @Test
     void sumsAreExactOrRefused() {
         Random random = new Random(61);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class KeyRangesTest {
     private final Random random = new Random(1);
 
-    /** Many share their first eight bytes, or differ there only in being padded. */
+    /** Returns keys that often share their first eight bytes or differ there only by padding. */
     private byte[] key() {
         byte[] key = new byte[random.nextInt(12)];
         for (int i = 0; i < key.length; i++) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The sort of the run buffer against a plain stable sort of objects. */
+/** Checks the sort buffer against a plain stable sort of objects. */
 class KeySorterTest {
 
     private static final long SEED = 99;
@@ -102,7 +102,7 @@ class KeySorterTest {
 
     @Test
     void manyLevelsOfTies() throws Exception {
-        // At each 8 bytes one more group of keys leaves the others.
+        // One more group of keys diverges every 8 bytes.
         check(4000, 1, i -> bytes("12345678".repeat(i % 200) + (i % 2 == 0 ? "z" : "A")));
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SlabsTest {
-    /** The second does not fit behind the first, and the third not into any array but its own. */
+    /** The second record does not fit after the first, and the third needs its own array. */
     private static final int[] SIZES = {3_000_000, 2_000_000, Slabs.SLAB_BYTES + 1, 5, Slabs.SLAB_BYTES, 7};
 
     private static List<Integer> fill(Slabs slabs, int[] sizes) {

@@ -15,7 +15,7 @@ class SortBufferTest {
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private final SortBuffer buffer = new SortBuffer();
 
-    /** Arrays that were too small are garbage, and count until somebody collects them. */
+    /** Outgrown arrays count too, because they occupy the heap until they are collected. */
     @Test
     void takesLittleMoreThanItsBudgetWhileItGrows() {
         assertThat(allocatedByFilling(SMALL)).isLessThan(BUDGET * 5L / 4);

@@ -21,13 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Awkward keys, through spills and merges of several passes, against a plain stable sort. */
+/** Checks spills and multi-pass merges of difficult keys against a plain stable sort. */
 class SpilledSortSimTest {
     private static final int SEEDS = Boolean.getBoolean("test.nightly") ? 60 : 30;
     private static final int MAX_PAIRS = 3000;
     private static final int GIANT = 300_000;
     private static final byte[] ALPHABET = {0, 1, 'a', (byte) 0xfe, (byte) 0xff};
-    /** Around the 7 and 8 bytes that sorting and merging look at first, and twice as many. */
+    /** Key lengths around the 7-byte and 8-byte words of the sort and the merge, and around twice those. */
     private static final int[] EDGES = {0, 6, 7, 8, 9, 13, 14, 15, 16, 17};
 
     private static final PhysicalStep PLAN = PhysicalStep.of(
@@ -48,7 +48,7 @@ class SpilledSortSimTest {
         return IntStream.range(0, SEEDS);
     }
 
-    /** Keys of one seed are of one or several kinds; those of a kind begin alike. */
+    /** Returns a key from one of several families. The keys of a family share a prefix. */
     private static byte[] key(Random random, int kinds) {
         int kind = random.nextInt(kinds);
         if (kind == 1 && random.nextInt(MAX_PAIRS) == 0) {
@@ -98,7 +98,7 @@ class SpilledSortSimTest {
             pairs.add(new Pair(key(random, kinds), pairs.size()));
         }
         KeyRanges ranges = ranges(random, pairs);
-        // From 1 pair a spill, so that thousands are merged, to one buffer for all.
+        // The budget ranges from one pair for each spill to a single buffer for all pairs.
         RunFile run = sorted(pairs, ranges, 1L << random.nextInt(24));
 
         pairs.sort(Comparator.comparing(Pair::key, Arrays::compareUnsigned));

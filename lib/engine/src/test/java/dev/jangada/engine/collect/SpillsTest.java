@@ -7,7 +7,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SpillsTest {
 
-    /** 64 are merged at once. */
+    /** The merge width is 64. */
     @ParameterizedTest
     @CsvSource({"1,0,1", "64,0,64", "65,2,64", "80,17,64", "127,64,64", "128,66,64", "4096,4096,64", "5000,5000,79"})
     void aPassMergesAsFewRunsAsItMust(int runs, int rewritten, int after) {

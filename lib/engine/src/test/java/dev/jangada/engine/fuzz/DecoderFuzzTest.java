@@ -26,11 +26,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever the bytes are: a decoder gives what encodes to the same, or the exception that it names. It never hangs. */
+/** Checks that, for any bytes, a decoder either returns a value that round-trips or throws its documented exception. */
 class DecoderFuzzTest {
     private static final String TIME = "2m";
 
-    @SuppressWarnings("ArrayRecordComponent") // what is tested
+    @SuppressWarnings("ArrayRecordComponent") // The array component is the subject of the test.
     record Visit(String user, byte[] page, Optional<Instant> time, Map<Kind, List<Integer>> counts, String rest) {}
 
     enum Kind {
@@ -101,7 +101,7 @@ class DecoderFuzzTest {
         return Stream.of(new byte[0], Arrays.copyOf(whole, whole.length / 2), whole);
     }
 
-    /** The footer, and then every partition that it names. */
+    /** Reads the footer and then every partition. */
     @MethodSource("runFiles")
     @FuzzTest(maxDuration = TIME)
     void runFile(byte[] bytes) throws Exception {

@@ -1,6 +1,6 @@
 /**
- * Decoders fed with bytes that nobody wrote. In a build each sees its seeds; with {@code JAZZER_FUZZ=1} a test looks for more
- * for as long as {@code maxDuration} says.
+ * Fuzz tests for decoders. A normal build runs only the seeds. With {@code JAZZER_FUZZ=1}, each test searches for new
+ * inputs for its {@code maxDuration}.
  */
 @NullMarked
 package dev.jangada.engine.fuzz;

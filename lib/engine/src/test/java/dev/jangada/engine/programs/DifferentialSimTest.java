@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Random programs give the same outputs and counters in the model, in {@code LocalRun}, and in the engine with few and with many tasks.
- * {@code -Dprograms.first=SEED -Dprograms.count=N} chooses other programs.
+ * Checks that random programs have the same outputs and counters in the model, in {@code LocalRun}, and in the engine
+ * with few and with many tasks. Use {@code -Dprograms.first=SEED -Dprograms.count=N} to run other programs.
  */
 class DifferentialSimTest {
     private static final long FIRST = Long.getLong("programs.first", 0);

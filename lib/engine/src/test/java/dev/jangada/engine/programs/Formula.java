@@ -5,11 +5,11 @@ import java.util.function.LongConsumer;
 import java.util.function.ToLongFunction;
 
 /**
- * The user function of a statement. Each call is counted, so the counters show a call too many or too few.
+ * The user function of a statement. Each call is counted, so the counters reveal an extra or missing call.
  *
- * @param salt makes it differ from other formulas
+ * @param salt distinguishes this formula from others
  * @param counter the counter that it adds to
- * @param value the variable of the shared value that it asks for, or {@link #NO_VALUE}
+ * @param value the variable of the broadcast value that it reads, or {@link #NO_VALUE}
  */
 record Formula(int salt, int counter, int value) {
     static final int NO_VALUE = -1;

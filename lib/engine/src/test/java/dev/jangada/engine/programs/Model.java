@@ -11,9 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 
-/** Says what a program means: it executes the statements one after the other, on lists. It knows nothing of graphs, steps or encodings. */
+/**
+ * The reference semantics of a program. It executes the statements in order on lists, without graphs, steps or
+ * encodings.
+ */
 final class Model {
-    /** What {@code generate} and {@code of} read. */
+    /** The records of {@code generate} and {@code of}. */
     static final List<Long> NUMBERS = List.of(0L, 1L, 2L);
 
     private static final int MAX_ROWS = 200;

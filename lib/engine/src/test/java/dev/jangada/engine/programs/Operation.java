@@ -8,13 +8,13 @@ import java.util.Set;
 import java.util.function.BiFunction;
 
 /**
- * A method of the API beside its meaning on lists.
+ * An API method together with its reference implementation on lists.
  *
- * @param operands the kinds that each operand may have
+ * @param operands the allowed kinds of each operand
  * @param result the kind of the result
- * @param order how it depends on and affects the order of its first operand
+ * @param order how the method depends on and affects the order of its first operand
  * @param api calls the method
- * @param model computes the same on lists
+ * @param model computes the same result on lists
  */
 record Operation(
         String name,
@@ -24,13 +24,13 @@ record Operation(
         BiFunction<Operands, Formula.Bound, Object> api,
         BiFunction<List<List<Row>>, Formula.Bound, List<Row>> model) {
 
-    /** What a data set consists of. */
+    /** The kind of a data set. */
     enum Kind {
         /** {@code DataSet<Utf8>} */
         LINES,
         /** {@code DataSet<Item>} */
         RECORDS,
-        /** {@code Keyed<String, Long>} */
+        /** {@code KeyedDataSet<String, Long>} */
         PAIRS,
         /** Pairs after {@code partitionBy} or {@code totalOrder}. */
         PARTITIONED,
@@ -38,7 +38,10 @@ record Operation(
         SORTED
     }
 
-    /** The order of a key's values is promised only after {@code sortedBy}, and from an input up to a union or a grouping. */
+    /**
+     * The order of a key's values is guaranteed only after {@code sortedBy}, and from an input until a union or a
+     * grouping.
+     */
     enum Order {
         KEEPS,
         LOSES,

@@ -33,7 +33,7 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The table of operations. Each row calls the API and then says the same with lists. */
+/** The table of operations. Each row has an API call and its equivalent on lists. */
 final class Operations {
     static final Set<Kind> ANY_PAIRS = Set.of(PAIRS, PARTITIONED, SORTED);
     static final Set<Kind> UNSORTED_PAIRS = Set.of(PAIRS, PARTITIONED);
@@ -77,7 +77,7 @@ final class Operations {
         all.add(new Operation(name, List.of(operands, operands), result, LOSES, api, model));
     }
 
-    /** Returns a number for all that a function can learn about the location of its record. */
+    /** Returns a hash of everything that a function can learn about its record's location. */
     private static long location(TaskContext context) {
         return (known(context::file) + "/" + known(context::offset) + "/" + known(context::lineNumber)).hashCode();
     }

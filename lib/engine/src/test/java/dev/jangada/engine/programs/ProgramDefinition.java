@@ -27,7 +27,7 @@ final class ProgramDefinition {
     private final Map<Integer, Object> dataSets = new HashMap<>();
     private final Map<Integer, Value<?>> values = new HashMap<>();
 
-    /** A shared value, and how it gives a number for a word. */
+    /** A broadcast value, and the function that looks up a number for a word in it. */
     private record Value<T>(Broadcast<T> shared, ToLongBiFunction<T, String> number) implements ToLongFunction<String> {
         @Override
         public long applyAsLong(String word) {

@@ -13,7 +13,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Draws a valid program: it uses every data set, and depends on no order that is not promised. An instance draws one program. */
+/**
+ * Generates a valid random program, which uses every data set and depends only on guaranteed orders. An instance is
+ * used once.
+ */
 final class ProgramGenerator {
     private static final List<Operation> OPERATIONS = Operations.all();
     private static final List<String> INPUTS = List.of("a", "b");
@@ -22,7 +25,7 @@ final class ProgramGenerator {
     private final boolean hasNamedOutputs;
     /** The operations of this program. With a few of them, rare combinations are more likely than with all. */
     private final List<Operation> operations;
-    /** The data sets and shared values that are in scope. */
+    /** The data sets and broadcast values that are in scope. */
     private final List<Variable> dataSets = new ArrayList<>();
 
     private final List<Integer> values = new ArrayList<>();
@@ -31,7 +34,7 @@ final class ProgramGenerator {
     private boolean isInLoop;
     private int next;
 
-    /** A data set; it is ordered if the order of each key's values is promised. */
+    /** A data set. It is ordered if the order of each key's values is guaranteed. */
     private record Variable(int number, Kind kind, boolean isOrdered) {
         boolean isKeyed() {
             return Operations.ANY_PAIRS.contains(kind);
@@ -46,7 +49,7 @@ final class ProgramGenerator {
                 .toList();
     }
 
-    /** Draws the text of each input: lines of two letters, a tab and two digits. */
+    /** Generates the text of each input: lines of two letters, a tab and two digits. */
     static Map<String, String> inputs(Random random) {
         Map<String, String> inputs = new TreeMap<>();
         for (String name : INPUTS) {
@@ -158,7 +161,7 @@ final class ProgramGenerator {
         }
     }
 
-    /** Returns a data set as plain pairs, which half of the time lie in the partitions of their keys. */
+    /** Returns a data set as plain pairs. Half of the time they are partitioned by key, which allows a merge join. */
     private Variable joinable(Variable variable) {
         Variable pairs = convert(variable, true);
         return pairs.kind() == Kind.PAIRS && random.nextBoolean() ? pairs : apply("merge", List.of(pairs));
@@ -227,7 +230,7 @@ final class ProgramGenerator {
         }
         addStatements(random.nextInt(5));
         Variable end = finish(outerDataSets, start.isKeyed());
-        // A round must make a new data set, and sorted() may return one from before the loop.
+        // The loop body must create a new data set, and sorted() may return one from before the loop.
         if (end.equals(input) || block.stream().anyMatch(statement -> isSorted(statement, end))) {
             addEnd(outer, result, start, apply(start.isKeyed() ? "mapValues" : "map", List.of(end)));
         } else {

@@ -39,7 +39,7 @@ final class Rows {
         return each(ranked, Map.Entry::getValue);
     }
 
-    /** Keeps the greatest rows by an order. Of those that are equal in it, the least by word and number win. */
+    /** Keeps the greatest rows by an order. Ties go to the smaller word and number. */
     static List<Row> top(int count, List<Row> rows, ToLongFunction<Row> order) {
         List<Row> ascending = new ArrayList<>(rows);
         ascending.sort(Comparator.comparing(Row::word).thenComparingLong(Row::number));

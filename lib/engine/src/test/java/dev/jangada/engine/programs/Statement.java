@@ -2,7 +2,7 @@ package dev.jangada.engine.programs;
 
 import java.util.List;
 
-/** One line of a random program. Data sets and shared values are variables with numbers. */
+/** One line of a random program. Data sets and broadcast values are numbered variables. */
 sealed interface Statement {
 
     /** Defines a data set by reading an input. */
@@ -11,15 +11,15 @@ sealed interface Statement {
     /** Defines a data set from one or two others. */
     record Apply(int result, Operation operation, List<Integer> operands, Formula formula) implements Statement {}
 
-    /** Defines a shared value from a data set. */
+    /** Defines a broadcast value from a data set. */
     record Share(int result, Sharing sharing, int operand) implements Statement {}
 
     /** Writes a data set. The formula names the outputs of {@link Writing#BY_FUNCTION}. */
     record Write(Writing writing, int operand, Formula formula) implements Statement {}
 
     /**
-     * Defines a data set by a loop. The body sees the input of a round as variable {@code result + 1}, and its number as {@code
-     * result + 2}.
+     * Defines a data set by a loop. In the body, variable {@code result + 1} is the input and {@code result + 2} is the
+     * iteration number.
      */
     record Loop(int result, int start, int rounds, List<Statement> body, int end) implements Statement {
         int input() {
@@ -31,10 +31,10 @@ sealed interface Statement {
         }
     }
 
-    /** Ends the loop after a round in which the sum of two counters {@link Formula#isEnough is enough}. */
+    /** Ends the loop when the sum of two counters satisfies {@link Formula#isEnough}. */
     record UntilCounted(int counter, int other) implements Statement {}
 
-    /** Ends the loop after a round in which a shared value {@link Formula#isEnough is enough}. */
+    /** Ends the loop when a broadcast value satisfies {@link Formula#isEnough}. */
     record UntilValue(int value) implements Statement {}
 
     /** The methods that read. */
@@ -48,7 +48,9 @@ sealed interface Statement {
         OF
     }
 
-    /** The methods that make shared values. Each value is reduced to a sum: of all numbers, or of those of one word. */
+    /**
+     * The methods that create broadcast values. Each value is reduced to a sum of all numbers or of one word's numbers.
+     */
     enum Sharing {
         FOLD,
         LIST,

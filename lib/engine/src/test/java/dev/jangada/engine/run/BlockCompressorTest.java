@@ -19,7 +19,7 @@ class BlockCompressorTest {
     @TempDir
     private Path work;
 
-    /** Words of documents, whose records have their keys in them. */
+    /** Returns keys like those of an inverted index, whose values contain their keys. */
     private static List<String> keys() {
         List<String> keys = new ArrayList<>();
         for (int i = 0; i < RECORDS; i++) {
@@ -71,7 +71,7 @@ class BlockCompressorTest {
                 .isEqualTo(write(new RunWriter(work.resolve("b")), keys).bytes());
     }
 
-    /** Checksums find nearly all damages; what they let through may be wrong, but not harm the process. */
+    /** Checksums catch nearly all corruption. The rest may decode to wrong data but must not crash the process. */
     @Test
     void corruptBlocksAreRejectedOrDecompressedWithinBounds() {
         ByteSink block = new ByteSink(1 << 10);

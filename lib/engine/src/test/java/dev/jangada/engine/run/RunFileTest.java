@@ -166,7 +166,7 @@ class RunFileTest {
                 .satisfies(e -> assertThat(e.mapIndex()).isEqualTo(5));
     }
 
-    /** Where the last key of a block lay, the next block has another one. */
+    /** The next block has a different key at the buffer position of the previous block's last key. */
     @Test
     void mergeDoesNotTreatAKeyAsRepeatedAcrossBlocks() throws Exception {
         int recordBytes = 2 + "the key A".length() + "value of the key A".length();

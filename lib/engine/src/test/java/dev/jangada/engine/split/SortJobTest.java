@@ -32,7 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whole sort jobs: total order, stability, and the same bytes whatever memory and arrival were. */
+/**
+ * Checks complete sort jobs for total order, stability, and identical bytes with any memory budget and arrival order.
+ */
 class SortJobTest {
 
     private static final long SEED = 1234;

@@ -11,49 +11,59 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value that functions can ask for. It belongs to the graph of one attempt, which is told before it begins where the job is.
- * Used by the attempt's thread.
+ * A value that the functions of a job can read: a collected data set, an iteration number, a counter or the write-once
+ * store.
  *
- * @param <T> what it is
+ * <p>An instance belongs to the graph of one attempt and is owned by that attempt's thread. It must be
+ * {@linkplain #bind bound} to a context before a function reads it.
+ *
+ * @param <T> the type of the value
  */
 public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
-    /** Stands for the part of a job that is outside all loops. */
+    /** The loop id of everything that is defined outside all loops. */
     public static final int NO_LOOP = -1;
 
-    /** How many nodes the graph had when it was defined: functions in those that follow may ask for it. */
     private final int definedBefore;
-    /** What to read it from. */
+    /** Null until the value is bound. */
     private @Nullable Context context;
 
     private int loop = NO_LOOP;
-    /** Whether the conditions of a loop are being tested. */
+    /** True while the stop conditions of a loop are being tested. */
     private boolean isTestingConditions;
 
     private BroadcastValue(int definedBefore) {
         this.definedBefore = definedBefore;
     }
 
-    /** How many data sets were defined before it. */
+    /**
+     * Returns the number of nodes that were defined before this value. Only the functions of later nodes may read it.
+     */
     public int definedBefore() {
         return definedBefore;
     }
 
-    /** Returns the loop outside whose body the value does not exist: the number of its {@link Node.IterationInput}, or {@link #NO_LOOP}. */
+    /**
+     * Returns the id of the loop to which this value is local, or {@link #NO_LOOP}. The id of a loop is the number of
+     * its {@link Node.IterationInput}.
+     */
     public int loop() {
         return loop;
     }
 
-    /** Notes in which loop it was defined. Counters and notes belong to the whole job wherever they are defined. */
+    /**
+     * Records the loop in which this value was defined. Counters and the write-once store always belong to the whole
+     * job.
+     */
     public void definedIn(int body) {
         loop = this instanceof JobCounter || this instanceof JobStore ? NO_LOOP : body;
     }
 
-    /** Whether it exists in the body of a loop, or outside all loops if that is {@link #NO_LOOP}. */
+    /** Returns whether this value is in scope in the loop with the given id, which may be {@link #NO_LOOP}. */
     public boolean isVisibleIn(int body) {
         return loop == NO_LOOP || loop == body;
     }
 
-    /** Tests the conditions of a loop. Meanwhile all counters among the values tell what was counted in the round. */
+    /** Returns whether any stop condition holds. During the call, the counters among {@code values} can be read. */
     public static boolean anyHolds(List<Node.StopCondition> conditions, List<BroadcastValue<?>> values)
             throws Exception {
         values.forEach(value -> value.isTestingConditions = true);
@@ -73,43 +83,43 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
         return isTestingConditions;
     }
 
-    /** Throws unless the function that is running may ask for this value. */
+    /** Throws if the running function may not read this value. */
     void checkVisible() {
         if (!context().isVisible(this)) {
             throw notAvailable();
         }
     }
 
-    /** The data set that it is made of, if there is one. */
+    /** Returns the node that this value is collected from, if there is one. */
     public Optional<Node> source() {
         return Optional.empty();
     }
 
-    /** What a function is told that asks too early or too late. */
+    /** Returns the exception for a function that reads a value outside its scope. */
     public static IllegalStateException notAvailable() {
         return new IllegalStateException("a shared value is not there yet, or not any more: only functions"
                 + " defined after it, and in the same body of rounds(...), can ask for it");
     }
 
-    /** Says where the job is, and reads what it has computed. */
+    /** The run-time state from which broadcast values are read. */
     public interface Context {
-        /** Whether the function that is running may ask for a value. */
+        /** Returns whether the running function may read a value. */
         boolean isVisible(BroadcastValue<?> value);
 
-        /** How many rounds of the present loop are done. */
+        /** Returns the number of completed iterations of the current loop. */
         int completedIterations();
 
-        /** What was counted in the present round. */
+        /** Returns the amount that was added to a counter during the current iteration. */
         long counterValue(String counter);
 
-        /** All records or pairs that a node has made. */
+        /** Returns all records or pairs of a materialized node. */
         List<Object> elements(Node node);
 
-        /** The notes that all tasks of the job see. */
+        /** Returns the store that all tasks of the job share. */
         WriteOnceStore writeOnceStore();
     }
 
-    /** Lets functions ask for it from now on. */
+    /** Sets the context from which this value is read. */
     public void bind(Context where) {
         context = where;
     }
@@ -122,7 +132,7 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
         return context;
     }
 
-    /** The number of the present round. */
+    /** The number of the current iteration, starting at 1. */
     public static final class IterationNumber extends BroadcastValue<Integer> {
         public IterationNumber(int definedBefore) {
             super(definedBefore);
@@ -135,7 +145,7 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
         }
     }
 
-    /** The notes that all tasks of the job see. */
+    /** The job's write-once store. It enforces the size limit and delegates to the context. */
     public static final class JobStore extends BroadcastValue<WriteOnceStore> implements WriteOnceStore {
         public JobStore(int definedBefore) {
             super(definedBefore);
@@ -161,7 +171,7 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
         }
     }
 
-    /** Counts what user code adds. */
+    /** A user counter. Functions add to it, and only stop conditions can read it. */
     public static final class JobCounter extends BroadcastValue<Long> implements Counter {
         private final String name;
         private volatile @Nullable CountingScope taskScope;
@@ -184,7 +194,7 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
             CountingScope.add(name, n, taskScope);
         }
 
-        /** Names the scope of the task that this counter's graph runs now. */
+        /** Sets the scope of the task that currently runs this counter's graph. */
         void reportFailuresTo(CountingScope scope) {
             taskScope = scope;
         }
@@ -199,13 +209,13 @@ public abstract sealed class BroadcastValue<T> implements Broadcast<T> {
         }
     }
 
-    /** Makes a value of all that a data set has. */
+    /** A value built from all elements of a data set. It is loaded on first use and cached until the next binding. */
     public static final class Collected<T> extends BroadcastValue<T> {
         private final Node source;
         private final Factory<T> factory;
         private @Nullable T value;
 
-        /** Makes a value of records or pairs. */
+        /** Builds the value from the collected records or pairs. */
         @FunctionalInterface
         public interface Factory<T> {
             T make(List<Object> all) throws Exception;

@@ -3,17 +3,17 @@ package dev.jangada.planner.graph;
 import java.util.Iterator;
 
 /**
- * Names a call by which a program has said something about its job.
+ * The location in user code of a call to the API. Step labels and error messages refer to it.
  *
- * @param method what it called, such as {@code keyBy}
- * @param line where, such as {@code Visits.java:17}; empty if that is not known
+ * @param method the API method, such as {@code keyBy}
+ * @param line the source location, such as {@code Visits.java:17}, or an empty string if it is unknown
  */
 public record CallSite(String method, String line) {
     private static final String OURS = "dev.jangada.planner.";
 
     private static final String EXEC = "dev.jangada.api.Exec";
 
-    /** The call that the program is in. */
+    /** Returns the API call that is in progress on this thread. */
     public static CallSite current() {
         return StackWalker.getInstance().walk(frames -> {
             String method = "";

@@ -9,12 +9,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds joins for which nothing has to move, since both data sets lie in partitions of the same keys already, each sorted by them: the
- * partitions are merged where they are read.
+ * Finds the joins that need no shuffle.
+ *
+ * <p>If both inputs of a join are already hash-partitioned and sorted by key, a map task can merge the matching
+ * partitions directly. A grouping that preserves its keys produces such a result. Filters, {@code mapValues} and merge
+ * joins keep the property.
  */
 public final class CoPartitioning {
     private final NodeTable nodes;
-    /** What each round begins with in loops that do not keep their partitions. */
+    /** The iteration inputs of loops whose body does not preserve the partitioning. */
     private final Set<Node> unstableInputs = identitySet();
 
     private Set<Node> partitioned = identitySet();
@@ -27,7 +30,7 @@ public final class CoPartitioning {
         return Collections.newSetFromMap(new IdentityHashMap<>());
     }
 
-    /** The joins of a job. */
+    /** Returns the joins that can run as merge joins. */
     public static Set<Node> joins(NodeTable nodes) {
         CoPartitioning all = new CoPartitioning(nodes);
         do {
@@ -43,7 +46,7 @@ public final class CoPartitioning {
         return joins;
     }
 
-    /** What a node reads, if it is a join of two whole named data sets. */
+    /** Returns the combined source if the node joins two complete named data sets. */
     public static Optional<SourceKind.StoredJoin> storedJoin(Node node) {
         if (node instanceof Node.Grouping join
                 && Join.isJoin(join)
@@ -58,7 +61,10 @@ public final class CoPartitioning {
         return Optional.empty();
     }
 
-    /** Finds what lies in partitions of its keys if loops leave it so. What a node is made of comes before it. */
+    /**
+     * Finds the co-partitioned nodes, assuming that loops not yet marked unstable preserve the partitioning. One pass
+     * is enough because the inputs of a node precede it.
+     */
     private void find() {
         partitioned = identitySet();
         for (Node node : nodes.all()) {
@@ -68,7 +74,10 @@ public final class CoPartitioning {
         }
     }
 
-    /** Whether there are more loops after all that do not. */
+    /**
+     * Marks the loops that break that assumption. Returns whether it marked a new one, so that the analysis must be
+     * repeated.
+     */
     private boolean markUnstableLoops() {
         int before = unstableInputs.size();
         for (Node node : nodes.all()) {

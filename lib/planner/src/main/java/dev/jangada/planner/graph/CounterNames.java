@@ -4,13 +4,13 @@ import dev.jangada.api.text.Utf8;
 import java.util.Optional;
 import java.util.Set;
 
-/** Decides which names a program may count under. The program's counters and the engine's are reported in one map. */
+/** Validates the names of user counters. They share one namespace with the engine's counters. */
 public final class CounterNames {
     private static final int MAX_NAMES = 100;
     private static final int MAX_LENGTH = 100;
     private static final int SHOWN_LENGTH = 20;
 
-    /** New counters of the engine use this prefix, so that they cannot collide with a program's. */
+    /** New engine counters use this prefix, so that they cannot collide with user counters. */
     private static final String RESERVED_PREFIX = "jangada.";
 
     private static final Set<String> RESERVED = Set.of(
@@ -31,10 +31,10 @@ public final class CounterNames {
     private CounterNames() {}
 
     /**
-     * Says why a program cannot have a new counter with this name; empty if it can.
+     * Returns the reason why a new counter cannot have this name, or empty if the name is valid.
      *
-     * @param inUse how many other names it uses already
-     * @throws IllegalArgumentException if the name has a lone surrogate, which UTF-8 cannot encode
+     * @param inUse the number of counter names that the job already uses
+     * @throws IllegalArgumentException if the name contains an unpaired surrogate, which UTF-8 cannot encode
      */
     public static Optional<String> rejectionReason(String name, int inUse) {
         if (name.isEmpty() || name.length() > MAX_LENGTH) {

@@ -6,11 +6,13 @@ import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives what the counters of {@code job.counter(name)} are given in one thread, while that thread runs a task.
+ * Routes additions to user counters to the task that runs on the current thread.
  *
- * <p>A counter holds no sum of its own. It adds to the scope of the calling thread, so a counter in a static field counts for the
- * task that calls it, whichever call of {@code define} made it. In a thread without a scope it throws, and its task's scope records
- * the failure in case the program catches the exception. Opened and closed by one thread; failures may come from any.
+ * <p>A counter holds no sum of its own. It adds to the scope of the calling thread. A counter in a static field
+ * therefore counts for the calling task, whichever call of {@code define} created it. On a thread without a scope the
+ * counter throws, and the task's scope records the failure in case user code catches the exception.
+ *
+ * <p>One thread opens and closes a scope. Any thread may record a failure.
  */
 public final class CountingScope implements AutoCloseable {
     private static final ThreadLocal<@Nullable CountingScope> OF_THREAD = new ThreadLocal<>();
@@ -25,9 +27,10 @@ public final class CountingScope implements AutoCloseable {
     }
 
     /**
-     * Opens a scope for the calling thread, and adds 0 to each counter of the graph so that all of them are reported.
+     * Opens a scope for the calling thread. Adds 0 to each counter among {@code values}, so that unused counters are
+     * reported too.
      *
-     * @param sink takes a name and an amount; throws {@link IllegalArgumentException} to refuse them
+     * @param sink receives a name and an amount, and throws {@link IllegalArgumentException} to reject them
      */
     public static CountingScope open(List<BroadcastValue<?>> values, ObjLongConsumer<String> sink) {
         CountingScope scope = new CountingScope(sink);
@@ -41,7 +44,9 @@ public final class CountingScope implements AutoCloseable {
         return scope;
     }
 
-    /** Adds to a counter for the task of the calling thread; {@code home} is the last scope opened for the counter's graph. */
+    /**
+     * Adds to a counter of the calling thread's task. {@code home} is the last scope opened for the counter's graph.
+     */
     static void add(String name, long n, @Nullable CountingScope home) {
         CountingScope scope = OF_THREAD.get();
         if (scope != null) {
@@ -68,7 +73,9 @@ public final class CountingScope implements AutoCloseable {
         return new IllegalStateException(message);
     }
 
-    /** Says why an addition was refused. If one was, the counts are incomplete and the task must fail. */
+    /**
+     * Returns the reason why an addition was rejected. If present, the counters are incomplete and the task must fail.
+     */
     public Optional<String> failure() {
         return Optional.ofNullable(failure);
     }

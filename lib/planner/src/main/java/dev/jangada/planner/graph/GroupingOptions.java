@@ -14,16 +14,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Collects what a definition says about the next grouping of pairs.
+ * The options that {@code partitionBy}, {@code totalOrder}, {@code sortedBy} and {@code combine} set for the next
+ * grouping. Immutable.
  *
- * @param partitioning how keys are spread
- * @param isOrdered whether the values are {@link TaggedValue} with the order in which those of a key are sorted
- * @param combiner what makes fewer of them before they travel
+ * @param partitioning how keys are assigned to partitions
+ * @param isOrdered whether each value is a {@link TaggedValue} that carries its secondary sort key
+ * @param combiner the map-side combiner, if there is one
  */
 public record GroupingOptions(
         Partitioning partitioning, boolean isOrdered, Optional<CombineFunction<Object, Object>> combiner) {
 
-    /** Nothing was said. */
+    /** Hash partitioning, no secondary sort and no combiner. */
     public static final GroupingOptions DEFAULT =
             new GroupingOptions(new Partitioning.ByHash(), false, Optional.empty());
 
@@ -49,7 +50,7 @@ public record GroupingOptions(
         return new GroupingOptions(partitioning, isOrdered, Optional.of(function));
     }
 
-    /** With the combiner of a method that has one of its own. */
+    /** Adds the combiner that is built into an operator such as {@code sum}. */
     public GroupingOptions withImpliedCombiner(String method, CombineFunction<Object, Object> function) {
         requireNoCombiner(method);
         return combinedBy(new ShuffleSpec.ImpliedCombiner(function));
@@ -61,7 +62,10 @@ public record GroupingOptions(
         }
     }
 
-    /** A combiner may run or not, so what it gives is no result. */
+    /**
+     * Rejects a combiner without a reduce. A combiner may run any number of times, so its output is not a defined
+     * result.
+     */
     public void requireNoPendingCombiner() {
         if (combiner.isPresent()) {
             throw new JobDefinitionException("combine(...) only prepares a reduce: call reduce(...) after it");
@@ -81,7 +85,7 @@ public record GroupingOptions(
         }
     }
 
-    /** Brings together the pairs of each key. */
+    /** Creates a node that groups pairs by key with these options. */
     public Node group(Node pairs, Type<Object> keys, Type<Object> values, Reduction reduction) {
         if (!isOrdered) {
             ShuffleSpec stage = new ShuffleSpec(keys, values, partitioning, combiner);

@@ -9,21 +9,23 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Assigns the inputs that a job is given to what its definition reads. An input has a name when it begins with one that the
- * definition reads, and {@code =}; other places with that sign in them, such as {@code day=2026-12-22}, stay what they are.
+ * Matches the inputs given to a job with the sources of its definition.
  *
- * @param names the names that the definition reads
- * @param readsUnnamed whether it reads inputs without a name, too
+ * <p>An input is named if it has the form {@code NAME=PATH} and the definition reads {@code NAME}. Any other input that
+ * contains an equals sign, such as {@code day=2026-12-22}, is a plain path.
+ *
+ * @param names the input names that the definition reads
+ * @param readsUnnamed whether the definition also reads unnamed inputs
  */
 public record InputNames(Set<String> names, boolean readsUnnamed) {
-    /** Begins the name of an input that the definition gives itself, by {@code load}. */
+    /** The prefix of the internal input name of a data set that the definition opens with {@code load}. */
     static final String LOADED = "load:";
 
     /**
-     * An input.
+     * A parsed input.
      *
-     * @param name its name; empty if it has none
-     * @param path where it is
+     * @param name the input name, or an empty string for an unnamed input
+     * @param path the location of the input
      */
     public record Input(String name, String path) {}
 
@@ -40,18 +42,17 @@ public record InputNames(Set<String> names, boolean readsUnnamed) {
         return new InputNames(names, readsUnnamed);
     }
 
-    /** What the user has given, and the data sets that the definition loads. */
+    /** Returns the given inputs followed by the data sets that the definition loads. */
     public List<String> withLoaded(List<String> given) {
         return Stream.concat(given.stream(), names.stream().filter(name -> name.startsWith(LOADED)))
                 .toList();
     }
 
-    /** The names by which users give inputs. */
     private List<String> userVisibleNames() {
         return names.stream().filter(name -> !name.startsWith(LOADED)).toList();
     }
 
-    /** Takes apart what the user has given. */
+    /** Splits an input, as the user wrote it, into name and path. */
     public Input parse(String given) {
         if (given.startsWith(LOADED) && names.contains(given)) {
             return new Input(given, DataSetNames.PREFIX + given.substring(LOADED.length()));
@@ -63,11 +64,11 @@ public record InputNames(Set<String> names, boolean readsUnnamed) {
     }
 
     /**
-     * Checks that each input is read, and that there is one for each source.
+     * Checks that the job reads every given input and that every source has an input.
      *
-     * @param job what to call the job in messages
-     * @param given the inputs as the user has given them
-     * @throws JobDefinitionException with a sentence that says what to do
+     * @param job the name of the job in messages
+     * @param given the inputs as the user wrote them
+     * @throws JobDefinitionException if an input is missing, empty or unexpected
      */
     public void check(String job, Collection<String> given) {
         Set<String> missing = new LinkedHashSet<>(userVisibleNames());
@@ -100,7 +101,7 @@ public record InputNames(Set<String> names, boolean readsUnnamed) {
                         + userVisibleNames().get(0) + "=PATH";
     }
 
-    /** Checks that an input which was given by its name is read. */
+    /** Checks that the job reads an input with this name. */
     public void checkRead(String job, String name) {
         if (!names.contains(name)) {
             throw new JobDefinitionException(job + " reads no input '" + name + "': it reads "

@@ -3,10 +3,10 @@ package dev.jangada.planner.graph;
 import java.util.Optional;
 
 /**
- * Holds what a definition says about its job as a whole.
+ * The options that a definition sets for the whole job.
  *
- * @param deterministic whether the functions give the same when they run again
- * @param inMemory whether what lies between tasks should stay in memory
- * @param saveTarget the data set that the definition names as its output, if it does
+ * @param deterministic whether the functions produce the same output when they run again
+ * @param inMemory whether intermediate data should stay in memory
+ * @param saveTarget the named data set that the definition writes, if there is one
  */
 public record JobTraits(boolean deterministic, boolean inMemory, Optional<SaveTarget> saveTarget) {}

@@ -28,23 +28,25 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins the pairs of two data sets in one shuffle. A byte behind each key says of which data set it is, so that the values of the
- * second one come first: they are held, while those of the first one pass.
+ * Expresses a join as a grouping, and provides the transforms for its broadcast and merge variants.
+ *
+ * <p>The left input is the probe side and is streamed. The right input is the build side, and its values for one key
+ * are held in memory. In a shuffle join, a byte after each key sorts the build values before the probe values.
  */
 public final class Join {
-    /** The most bytes of values that are held for one key. */
+    /** Maximum size of the build values of one key. */
     static final long MAX_BUILD_BYTES_PER_KEY = 64L << 20;
-    /** What a value takes in memory beside its bytes, about. */
+    /** Estimated memory overhead of one decoded value, in bytes. */
     private static final int OVERHEAD = 64;
 
     private final ShuffleSpec spec;
 
-    /** Makes results of the values that two data sets have for one key. */
+    /** Produces the join results for one key from the values of both sides. */
     public interface GroupMatcher {
         void match(Values<Object> probe, List<Object> build, Consumer<Object> out) throws Exception;
     }
 
-    /** With the types of the data set whose values pass, and of the one whose values are held. */
+    /** Creates a join from the key and value types of the probe side and of the build side. */
     public Join(Type<Object> keys, Type<Object> probe, Type<Object> buildKeys, Type<Object> build) {
         boolean isSame = keys == buildKeys
                 || (keys.getClass() == buildKeys.getClass() && keys.name().equals(buildKeys.name()));
@@ -81,28 +83,28 @@ public final class Join {
         }
     }
 
-    /** Makes results of one value of the first data set, and those that the second one has for its key. */
+    /** Produces the join results for one probe value from the build values of its key. */
     interface ValueMatcher {
         void match(Object probe, List<Object> build, Consumer<Object> out) throws Exception;
     }
 
     /**
-     * Takes the values of the first data set one by one, in whatever order they come.
+     * Matches each probe value on its own. Only such joins can run as broadcast joins.
      *
-     * @param isLeft whether those without others count
+     * @param isLeft whether a probe value without a match produces a result
      */
     public record PerValueMatcher(boolean isLeft, ValueMatcher matcher) implements GroupMatcher {
         @Override
         public void match(Values<Object> probe, List<Object> build, Consumer<Object> out) throws Exception {
             if (build.isEmpty() && !isLeft) {
-                return; // and what passes is not even decoded
+                return; // The probe values are not even decoded.
             }
             for (Object value : probe) {
                 matcher.match(value, build, out);
             }
         }
 
-        /** The same before pairs are grouped, with the second data set in memory. */
+        /** Returns the map-side transform of a broadcast join. The build table is loaded for the first record. */
         public Transform broadcastJoinTransform(Supplier<StepResults.BuildTable> second) {
             return new Transform.FlatMap(new Transform.Joining() {
                 private StepResults.@Nullable BuildTable all;
@@ -122,7 +124,7 @@ public final class Join {
         }
     }
 
-    /** Calls a function for each two values. */
+    /** Returns an inner join, which calls the function for each matching pair of values. */
     public static GroupMatcher inner(BiMapFunction<Object, Object, Iterable<Object>> function) {
         return new PerValueMatcher(false, (probe, build, out) -> {
             for (Object other : build) {
@@ -132,7 +134,7 @@ public final class Join {
         });
     }
 
-    /** Calls a function for each two values, and for those that pass alone. */
+    /** Returns a left outer join, which also calls the function once for each probe value without a match. */
     public static GroupMatcher left(BiMapFunction<Object, Optional<Object>, Object> function) {
         return new PerValueMatcher(true, (probe, build, out) -> {
             if (build.isEmpty()) {
@@ -144,13 +146,12 @@ public final class Join {
         });
     }
 
-    /** Whether a grouping is a join. */
     static boolean isJoin(Node.Grouping grouping) {
         return grouping.reduction() instanceof Reduction.ByFunction reduction
                 && (Object) reduction.function() instanceof JoinReducer;
     }
 
-    /** Joins the values of each {@link KeyGroup}. */
+    /** Returns the map-side transform of a merge join, which joins the values of each {@link KeyGroup}. */
     public static Transform mergeJoinTransform(Node.Grouping join) {
         Reduction.ByFunction reduction = (Reduction.ByFunction) join.reduction();
         return new Transform.ToPairs(
@@ -162,7 +163,7 @@ public final class Join {
                 reduction.valueType());
     }
 
-    /** The join that a grouping is, if it takes the values of its first data set one by one. */
+    /** Returns the matcher if the grouping is an inner or left join. The result is empty for a cogroup. */
     public static Optional<PerValueMatcher> perValueMatcher(Node.Grouping grouping) {
         return grouping.reduction() instanceof Reduction.ByFunction reduction
                         && (Object) reduction.function() instanceof JoinReducer joining
@@ -171,10 +172,10 @@ public final class Join {
                 : Optional.empty();
     }
 
-    /** The values of the first data set, behind those of the second. */
+    /** The probe values of one key. They follow the build values in the same iterator. */
     private static final class ProbeValues implements Values<Object> {
         private final Iterator<Object> all;
-        /** Taken to find out that no held one comes any more. */
+        /** The first probe value, which was read ahead to find the end of the build values. */
         private @Nullable Object first;
 
         private boolean isIterated;
@@ -226,7 +227,7 @@ public final class Join {
         }
     }
 
-    /** Encodes a value by the type of its data set, behind a byte that says which one that is. */
+    /** Encodes a value as one byte for its side, followed by the encoding of that side's type. */
     private record ValueType(Type<Object> probe, Type<Object> build) implements Type<Object> {
         private static final byte BUILD_SIDE = 1;
 

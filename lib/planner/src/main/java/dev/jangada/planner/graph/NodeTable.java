@@ -12,9 +12,12 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 
-/** Numbers the nodes of a graph in the order in which they were defined, and knows the types of what they are. */
+/** Numbers the nodes of a graph in definition order, and records the types, call site and consumers of each. */
 public final class NodeTable {
-    /** The most operations between two groupings. Each calls the next, and about twice as many overflow the default stack. */
+    /**
+     * Maximum number of operators between two groupings. Each calls the next, and about twice as many overflow the
+     * default stack.
+     */
     private static final int MAX_CHAIN = 600;
 
     private final IdentityHashMap<Node, Entry> entries = new IdentityHashMap<>();
@@ -28,14 +31,14 @@ public final class NodeTable {
             CallSite callSite,
             List<Node> consumers) {}
 
-    /** Adds a node, after those that it is made of; does nothing if it is known. */
+    /** Adds a node unless it is present. Its inputs must have been added before. */
     public void add(Node node, Optional<LazyType> keyType, LazyType valueType) {
         if (!entries.containsKey(node)) {
             add(node, keyType, valueType, CallSite.current());
         }
     }
 
-    /** Adds a node for an earlier call of the program. */
+    /** Adds a node and attributes it to the given call site. */
     void add(Node node, Optional<LazyType> keyType, LazyType valueType, CallSite call) {
         if (!entries.containsKey(node)) {
             int chain = node instanceof Node.Grouping
@@ -56,7 +59,7 @@ public final class NodeTable {
         }
     }
 
-    /** Adds a node with the same elements as another one. */
+    /** Adds a node that passes the elements of another node through unchanged. */
     public Node copy(Node node) {
         Entry entry = entry(node);
         Node copy = new Node.Transformed(node, new Transform.Filter(element -> true));
@@ -64,7 +67,7 @@ public final class NodeTable {
         return copy;
     }
 
-    /** Adds a node with the elements of another one, {@link TaggedValue} by a function. */
+    /** Adds a node that wraps each element of another node in a {@link TaggedValue}. */
     public Node tagged(Node node, MapFunction<Object, Utf8> function) {
         Entry entry = entry(node);
         Node tagged = new Node.Transformed(node, TaggedValue.step(function));
@@ -83,7 +86,7 @@ public final class NodeTable {
         return entry;
     }
 
-    /** All, in the order in which they were defined. */
+    /** Returns all nodes in definition order. */
     public List<Node> all() {
         return inOrder;
     }
@@ -92,17 +95,17 @@ public final class NodeTable {
         return entry(node).number();
     }
 
-    /** Those that are made of a node. */
+    /** Returns the nodes that read a node. A consumer that reads it twice is listed twice. */
     public List<Node> consumers(Node node) {
         return entry(node).consumers();
     }
 
-    /** By which call of the program a node was defined. */
+    /** Returns the API call that created a node. */
     public CallSite callSite(Node node) {
         return entry(node).callSite();
     }
 
-    /** How records or pairs are encoded between steps. */
+    /** Returns the types with which the elements of a node are encoded between steps. */
     public ElementTypes types(Node node) {
         Entry entry = entry(node);
         return new ElementTypes(

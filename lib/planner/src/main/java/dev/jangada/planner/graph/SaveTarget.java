@@ -3,10 +3,10 @@ package dev.jangada.planner.graph;
 import dev.jangada.api.internal.DataSetNames;
 
 /**
- * Names the data set that a definition writes.
+ * The named data set that a job writes.
  *
- * @param name its name
- * @param appends whether the objects that it has stay
+ * @param name the name of the data set
+ * @param appends whether the existing objects are kept
  */
 public record SaveTarget(String name, boolean appends) {
     /** Checks the name. */

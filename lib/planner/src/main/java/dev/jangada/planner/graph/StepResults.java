@@ -5,40 +5,42 @@ import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.planner.transform.Pair;
 import java.util.List;
 
-/** Reads what earlier steps of a job have left, for functions that ask for it. */
+/** Reads complete results of earlier steps, for broadcast values and broadcast joins. */
 @FunctionalInterface
 public interface StepResults {
-    /** There are no earlier steps. */
+    /** The instance for a job without earlier steps. */
     StepResults NONE = (step, types) -> {
         throw new IllegalStateException("step " + step + " has left nothing to read here");
     };
 
     /**
-     * All records, or {@link Pair pairs}, in the order of the parts.
+     * Returns all records or {@link Pair pairs} of a step, in part order.
      *
      * @param step the id of the step
-     * @param types how they are encoded
+     * @param types the encoding of the result
      */
     List<Object> read(String step, ElementTypes types);
 
-    /** The notes that all tasks of the job see until it ends. */
+    /** Returns the write-once store that all tasks share until the job ends. */
     default WriteOnceStore writeOnceStore() {
         throw new IllegalStateException("the job has no notes here");
     }
 
-    /** How many bytes a step has left, or more than {@code most} if there are. */
+    /**
+     * Returns the size of a step's result in bytes. The method may stop counting once the size exceeds the given limit.
+     */
     default long bytes(String step, long most) {
         return Long.MAX_VALUE;
     }
 
-    /** Takes {@link Pair pairs} into memory, to look for them by their keys. */
+    /** Loads the {@link Pair pairs} of a step into a hash table. */
     default BuildTable buildTable(String step, ElementTypes types) {
         throw new IllegalStateException("step " + step + " has left nothing to hold here");
     }
 
-    /** Pairs in memory. */
+    /** The build side of a broadcast join, held in memory. */
     interface BuildTable {
-        /** The values of a key, in the order in which they were read. */
+        /** Returns the values of a key in the order in which they were read. */
         List<Object> lookup(Object key);
     }
 }

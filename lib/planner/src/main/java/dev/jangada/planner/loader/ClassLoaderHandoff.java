@@ -9,11 +9,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands the classes of a job from the client that has planned it to the worker that runs it, if both are in this JVM. Static
- * initialisers then run once: some, such as one that registers a handler for addresses, can't run twice in a JVM. Thread-safe.
+ * Passes a job's class loader from the client to a worker in the same JVM, so that static initializers run only once.
+ * Some initializers, such as one that registers a URL handler, fail when they run twice in a JVM. Thread-safe.
  */
 public final class ClassLoaderHandoff {
-    /** Of jobs that were submitted and not begun. */
+    /** Maximum number of loaders for jobs that are submitted but not started. The oldest is closed beyond this. */
     private static final int MAX_WAITING = 16;
 
     private static final Map<List<String>, UserClassLoader> WAITING = new LinkedHashMap<>();
@@ -21,9 +21,9 @@ public final class ClassLoaderHandoff {
     private ClassLoaderHandoff() {}
 
     /**
-     * Keeps a class loader for the worker, which will close it.
+     * Stores a class loader for the worker. The worker closes it.
      *
-     * @param digests what the job's jars are known by, in class path order
+     * @param digests the digests of the job's jars, in class path order
      */
     public static void offer(List<String> digests, UserClassLoader loader) {
         synchronized (WAITING) {
@@ -34,19 +34,19 @@ public final class ClassLoaderHandoff {
         }
     }
 
-    /** The class loader of a job with these jars, once; empty if none was planned in this JVM. */
+    /** Removes and returns the class loader for these jars, or returns empty if there is none. */
     public static Optional<UserClassLoader> take(List<String> digests) {
         synchronized (WAITING) {
             return Optional.ofNullable(WAITING.remove(digests));
         }
     }
 
-    /** Closes the class loader of a job that is not submitted after all. */
+    /** Closes the class loader of a job that will not be submitted. */
     public static void discard(Collection<String> digests) {
         close(take(List.copyOf(digests)).orElse(null));
     }
 
-    /** Closes what nobody has taken. A job that would still come for it loads its classes anew. */
+    /** Closes all stored class loaders. A job that starts later creates a new one. */
     public static void clear() {
         synchronized (WAITING) {
             WAITING.values().forEach(ClassLoaderHandoff::close);
@@ -60,7 +60,7 @@ public final class ClassLoaderHandoff {
                 loader.close();
             }
         } catch (IOException e) {
-            // a file stays open until the JVM ends, which harms nobody
+            // A jar stays open until the JVM exits, which is harmless.
         }
     }
 }

@@ -2,18 +2,18 @@ package dev.jangada.planner.loader;
 
 import java.util.Optional;
 
-/** Advises people whose code failed because of a class that it could not load or link: how to ship a library. */
+/** Suggests a packaging fix when user code fails to load or link a class. */
 public final class LinkageAdvice {
     private static final int MAX_CAUSE_DEPTH = 20;
 
     private LinkageAdvice() {}
 
-    /** What to do about a failure of user code; empty if it has nothing to do with classes. */
+    /** Returns advice for a failure of user code, or empty if the failure is not about class loading. */
     public static Optional<String> forFailure(Throwable failure) {
         int depth = 0;
         for (Throwable t = failure; t != null && depth < MAX_CAUSE_DEPTH; t = t.getCause(), depth++) {
             String message = String.valueOf(t.getMessage());
-            // "Could not initialize class x.Y" and "x/Y (wrong name: ...)" are about classes that are there.
+            // "Could not initialize class x.Y" and "x/Y (wrong name: ...)" refer to classes that do exist.
             boolean isName = message.indexOf(' ') < 0;
             if (isName && (t instanceof NoClassDefFoundError || t instanceof ClassNotFoundException)) {
                 return Optional.of(

@@ -5,8 +5,9 @@ import java.util.Optional;
 import java.util.WeakHashMap;
 
 /**
- * Lets a worker in the client's JVM find a job's class that is not on the class path: one of jshell, of an application server, or
- * of a lambda. Classes are held weakly, so the client must keep them while their jobs run. Thread-safe.
+ * Lets a worker in the client's JVM find a job class that is not on the class path, such as a lambda or a class from
+ * jshell or an application server. Classes are held weakly, so the client must keep them reachable while their jobs
+ * run. Thread-safe.
  */
 public final class LocalClassRegistry {
     private static final Map<Class<?>, String> NAMES = new WeakHashMap<>();
@@ -14,7 +15,7 @@ public final class LocalClassRegistry {
 
     private LocalClassRegistry() {}
 
-    /** Returns the name under which a worker in this JVM finds exactly this class. It is the same each time. */
+    /** Returns a name by which a worker in this JVM finds exactly this class. Repeated calls return the same name. */
     public static String nameOf(Class<?> type) {
         if (isOnClassPath(type)) {
             return type.getName();
@@ -32,7 +33,7 @@ public final class LocalClassRegistry {
         }
     }
 
-    /** Returns the class for a result of {@link #nameOf}; empty if the name is to be looked up on the class path. */
+    /** Returns the class for a result of {@link #nameOf}, or empty if the name must be looked up on the class path. */
     public static Optional<Class<?>> find(String name) {
         synchronized (NAMES) {
             for (Map.Entry<Class<?>, String> known : NAMES.entrySet()) {

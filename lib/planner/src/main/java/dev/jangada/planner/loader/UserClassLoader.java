@@ -15,9 +15,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Loads the classes and resources of a job as a plain class path does: packages of the JDK from the JDK, the rest from its jars.
- * Of everything else that the process
- * has on its class path only classes of the framework are visible: neither libraries nor service files of ours reach a job.
+ * Loads a job's classes and resources from its jars, and JDK packages from the JDK.
+ *
+ * <p>Of the process's own class path, only the {@code dev.jangada} classes are visible. The framework's libraries and
+ * service files are hidden, so they cannot conflict with the job's.
  */
 public final class UserClassLoader extends URLClassLoader {
     private static final String FRAMEWORK = "dev.jangada.";
@@ -31,24 +32,26 @@ public final class UserClassLoader extends URLClassLoader {
     }
 
     private final ClassLoader framework;
-    /** Files that go with this loader. */
+    /** Temporary files that are deleted when this loader is closed. */
     private final List<Path> copies;
 
-    /** Loads from these jars, in this order; classes of the framework come from a loader that has them. */
+    /** Creates a loader that searches the jars in order and takes Jangada's classes from {@code framework}. */
     public UserClassLoader(List<Path> jars, ClassLoader framework) {
         this(jars, List.of(), framework);
     }
 
     private UserClassLoader(List<Path> jars, List<Path> copies, ClassLoader framework) {
-        // Nothing is loaded from the parent. ServiceLoader looks along the parents for modules, and the system class
-        // loader
-        // has some of the JDK's, such as jdk.random in Java 17.
+        // No class is loaded from the parent. It is set because ServiceLoader searches the parents for modules, and the
+        // system class loader defines some JDK modules, such as jdk.random in Java 17.
         super("job", urls(jars), ClassLoader.getSystemClassLoader());
         this.copies = copies;
         this.framework = framework;
     }
 
-    /** Loads from jars given as bytes, kept in temporary files until this is closed: nobody replaces them meanwhile. */
+    /**
+     * Creates a loader for jars given as bytes. It reads private temporary copies, which cannot be replaced while it is
+     * open.
+     */
     public static UserClassLoader ofCopies(Collection<byte[]> jars, ClassLoader framework) throws IOException {
         Path directory = Files.createTempDirectory("jangada-classes-");
         List<Path> files = new ArrayList<>();
@@ -82,7 +85,7 @@ public final class UserClassLoader extends URLClassLoader {
         return urls;
     }
 
-    /** What both sides exchange objects of always comes from us. */
+    /** Returns whether the class must come from the framework because both sides exchange its instances. */
     private static boolean isShared(String name) {
         return name.startsWith("dev.jangada.api.") || name.startsWith("dev.jangada.planner.");
     }
@@ -111,7 +114,7 @@ public final class UserClassLoader extends URLClassLoader {
         try {
             return findClass(name);
         } catch (ClassNotFoundException e) {
-            // A job's class often has a main method, which names the client that submits it.
+            // A job class often has a main method that refers to the client library.
             return name.startsWith(FRAMEWORK) ? framework.loadClass(name) : JDK.loadClass(name);
         }
     }

@@ -15,12 +15,13 @@ import java.util.Set;
 /**
  * Decides which intermediate results store the input location of each record.
  *
- * <p>A record has the location of the input record that it was made from, until it is grouped or joined. A result stores locations
- * if its records reach another function before that. The function may ask for the location, and if it fails, the message names it.
+ * <p>A record keeps the location of its input record until it is grouped or joined. A result stores locations only if
+ * its records have them and reach another function. That function may read the location, and its failure message
+ * includes it.
  */
 public final class LocationAnalysis {
     private final NodeTable nodes;
-    /** The last node of each loop's body, by the input of its rounds. */
+    /** Maps the input of each loop body to its result. */
     private final IdentityHashMap<Node, Node> iterationResults = new IdentityHashMap<>();
     /** The nodes whose records may have a location. */
     private final Set<Node> located;
@@ -52,7 +53,7 @@ public final class LocationAnalysis {
                 upstream);
     }
 
-    /** Returns the nodes from which the records of a node take their locations. */
+    /** Returns the nodes from which the records of a node inherit their locations. */
     private List<Node> sources(Node node) {
         if (node instanceof Node.IterationInput input) {
             return List.of(input.start(), iterationResults.getOrDefault(input, input.start()));
@@ -75,9 +76,10 @@ public final class LocationAnalysis {
     }
 
     /**
-     * Returns how the result of a node is stored between steps.
+     * Returns the encoding of a node's result between steps.
      *
-     * @param made the steps that have left results, by node number; this tells the first round of a loop from the others
+     * @param made the producing step of each available result, by node number; it distinguishes the first iteration
+     *     from later ones
      */
     public ElementTypes resultTypes(Node node, Map<Integer, String> made) {
         Node producer = node;

@@ -3,10 +3,11 @@ package dev.jangada.planner.physical;
 import java.util.List;
 
 /**
- * Says how a job goes on after a step.
+ * The state of a job after a step that is not its last.
  *
- * @param cursor where it then is
- * @param retainedSteps the ids of earlier steps whose results are needed after this one; what this one leaves is needed always
+ * @param cursor the cursor from which the next step is resolved
+ * @param retainedSteps the earlier steps whose results are still needed; the result of the finished step is always
+ *     retained
  */
 public record NextStep(PlanCursor cursor, List<String> retainedSteps) {
 

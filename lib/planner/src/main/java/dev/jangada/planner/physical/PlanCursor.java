@@ -35,7 +35,7 @@ public record PlanCursor(
         SortedMap<Integer, String> results,
         SortedMap<Integer, List<String>> loopOutputs,
         SortedMap<String, Long> counters) {
-    /** The beginning of each job. */
+    /** The cursor of a job that has not started. */
     public static final PlanCursor START = new PlanCursor(
             0,
             0,
@@ -58,29 +58,29 @@ public record PlanCursor(
     }
 
     /**
-     * The same when that is decided on which all steps depend.
+     * Returns a copy with the values that are fixed when the job starts.
      *
-     * @param reduces how many each step has
-     * @param state in which the inputs are
-     * @param graph the shape of the graph
+     * @param reduces the number of reduce partitions
+     * @param state the fingerprint of the input files
+     * @param graph the fingerprint of the graph
      */
     public PlanCursor started(int reduces, long state, int graph) {
         return new PlanCursor(reduces, state, versions, graph, entry, iteration, results, loopOutputs, counters);
     }
 
-    /** The same for a job that reads these versions of named data sets. */
+    /** Returns a copy with the given versions of named data sets. */
     public PlanCursor withVersions(SortedMap<String, Long> pinned) {
         return new PlanCursor(
                 partitions, inputFingerprint, pinned, fingerprint, entry, iteration, results, loopOutputs, counters);
     }
 
-    /** The same with other counts of the present round. */
+    /** Returns a copy with the given counters. */
     public PlanCursor withCounters(SortedMap<String, Long> now) {
         return new PlanCursor(
                 partitions, inputFingerprint, versions, fingerprint, entry, iteration, results, loopOutputs, now);
     }
 
-    /** Another entry, with nothing counted yet. */
+    /** Returns a copy that points at another entry and has no counters. */
     public PlanCursor movedTo(
             int entry, int rounds, SortedMap<Integer, String> results, SortedMap<Integer, List<String>> outputs) {
         return new PlanCursor(
@@ -95,7 +95,7 @@ public record PlanCursor(
                 Collections.emptySortedMap());
     }
 
-    /** As bytes. */
+    /** Encodes this cursor. */
     public byte[] encode() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
@@ -120,7 +120,7 @@ public record PlanCursor(
             }
             write(counters, out);
             if (!versions.isEmpty()) {
-                write(versions, out); // Other jobs stay readable for workers that know no data sets.
+                write(versions, out); // Optional, so that older workers can decode the cursors of other jobs.
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -129,9 +129,9 @@ public record PlanCursor(
     }
 
     /**
-     * The position that bytes hold; no bytes are the beginning.
+     * Decodes a cursor. An empty array decodes to {@link #START}.
      *
-     * @throws IllegalArgumentException when they hold none of a known version
+     * @throws IllegalArgumentException if the bytes are malformed or have an unknown version
      */
     public static PlanCursor decode(byte[] bytes) {
         if (bytes.length == 0) {

@@ -13,11 +13,11 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
 
-/** Finds out how long the results of steps are read, so that workers keep them no longer. */
+/** Determines which step results are still needed, so that workers can delete the others. */
 public record ResultLifetimes(
         NodeTable nodes, PhysicalPlan plan, List<SinkNode> sinks, List<BroadcastValue<?>> values) {
 
-    /** The outputs that are written in the body of a loop. */
+    /** Returns the indexes of the sinks in the body of a loop. */
     public List<Integer> sinksOf(Node.Loop loop) {
         return IntStream.range(0, sinks.size())
                 .filter(end -> plan.loopOf(sinks.get(end).input())
@@ -27,7 +27,10 @@ public record ResultLifetimes(
                 .toList();
     }
 
-    /** The numbers of the nodes whose results are read from an entry on, or by the next round of the loop that it is in. */
+    /**
+     * Returns the numbers of the nodes whose results are read from entry {@code next} on, including by later
+     * iterations.
+     */
     public Set<Integer> needed(int next, SortedMap<Integer, String> made) {
         Set<Integer> needed = new HashSet<>();
         for (int i = next; i <= plan.entries().size(); i++) {
@@ -49,7 +52,7 @@ public record ResultLifetimes(
         return needed;
     }
 
-    /** The nodes whose results an entry of the schedule may read; the last step stands behind it. */
+    /** Returns the nodes whose results an entry may read. The index after the last entry stands for the output step. */
     private Set<Node> read(int index) {
         Set<Node> read = Collections.newSetFromMap(new IdentityHashMap<>());
         int order = index < plan.entries().size() ? plan.entries().get(index).order() : Integer.MAX_VALUE;

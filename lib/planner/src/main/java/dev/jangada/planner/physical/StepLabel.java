@@ -4,18 +4,18 @@ import dev.jangada.planner.graph.CallSite;
 import java.util.Optional;
 
 /**
- * Tells people what a step computes, in the words of the program.
+ * Describes a step to users by the API call that it executes.
  *
- * @param callSite the call that it computes
- * @param loop the loop that it belongs to, if it does
+ * @param callSite the call that the step executes
+ * @param loop the loop that contains the step, if there is one
  */
 public record StepLabel(CallSite callSite, Optional<Loop> loop) {
 
     /**
-     * A loop.
+     * The loop that contains a step.
      *
-     * @param callSite the call that defines it
-     * @param maxIterations how many rounds it has at most
+     * @param callSite the call that defines the loop
+     * @param maxIterations the maximum number of iterations
      */
     public record Loop(CallSite callSite, int maxIterations) {}
 }

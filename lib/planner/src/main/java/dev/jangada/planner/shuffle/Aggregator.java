@@ -1,29 +1,29 @@
 package dev.jangada.planner.shuffle;
 
-/** A built-in reduction of long values that serves as combiner and reducer by itself. All commute. */
+/** A built-in commutative and associative aggregate of {@code long} values. It serves as both combiner and reducer. */
 public enum Aggregator {
-    /** The sum of the values; merging throws {@link ArithmeticException} when it leaves the range of a {@code long}. */
+    /** The sum. Merging throws {@link ArithmeticException} on overflow. */
     SUM {
         @Override
         public long merge(long a, long b) {
             return Math.addExact(a, b);
         }
     },
-    /** The least value. */
+    /** The minimum. */
     MIN {
         @Override
         public long merge(long a, long b) {
             return Math.min(a, b);
         }
     },
-    /** The greatest value. */
+    /** The maximum. */
     MAX {
         @Override
         public long merge(long a, long b) {
             return Math.max(a, b);
         }
     },
-    /** The number of pairs: each counts 1 when emitted, and partial counts are added. */
+    /** The number of pairs. Each pair is emitted as 1, and partial counts are added. */
     COUNT {
         @Override
         public long merge(long a, long b) {
@@ -31,6 +31,6 @@ public enum Aggregator {
         }
     };
 
-    /** Makes one value of two, either of them possibly such a value already. */
+    /** Merges two values or partial results. */
     public abstract long merge(long a, long b);
 }

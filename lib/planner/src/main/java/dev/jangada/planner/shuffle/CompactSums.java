@@ -4,8 +4,11 @@ import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.type.Type;
 
 /**
- * Adds up encoded records of numbers in a few {@code long}s each: one for a whole number, and for a {@code double} two, which hold the
- * rounded sum and what that lacks. Nothing is lost, since it says so when a sum has no such form. Used by one thread.
+ * Arithmetic on exact sums that are stored in a fixed number of {@code long}s, for use in a hash table.
+ *
+ * <p>An integer component takes one {@code long}. A {@code double} component takes two: the rounded sum and its
+ * rounding error. {@link #add} reports when a sum no longer fits this form, so no precision is lost. Owned by one
+ * thread.
  */
 public final class CompactSums {
     private final boolean[] isDouble;
@@ -20,17 +23,17 @@ public final class CompactSums {
         this.next = new long[length];
     }
 
-    /** How many numbers a record has. */
+    /** Returns the number of components of a record. */
     public int components() {
         return isDouble.length;
     }
 
-    /** How many {@code long}s a sum takes. */
+    /** Returns the number of {@code long}s that one sum occupies. */
     public int length() {
         return next.length;
     }
 
-    /** Begins a sum with a record, given as words of 8 encoded bytes. */
+    /** Initializes the sum at {@code at} from a record, which is given as one encoded word for each component. */
     public void begin(long[] sums, int at, long[] record, int from) {
         int place = at;
         for (int i = 0; i < isDouble.length; i++) {
@@ -43,7 +46,10 @@ public final class CompactSums {
         }
     }
 
-    /** Adds a record to a sum; returns false, and leaves the sum, if what comes out has no short form or is no number. */
+    /**
+     * Adds a record to a sum. Returns false and leaves the sum unchanged if the result overflows, is inexact or is not
+     * finite.
+     */
     public boolean add(long[] sums, int at, long[] record, int from) {
         int place = 0;
         for (int i = 0; i < isDouble.length; i++) {
@@ -54,7 +60,7 @@ public final class CompactSums {
                 double sum = high + number;
                 double lost = roundingError(high, number, sum);
                 double rest = low + lost;
-                if (roundingError(low, lost, rest) != 0) { // which NaN is not, either
+                if (roundingError(low, lost, rest) != 0) { // Also true for NaN.
                     return false;
                 }
                 next[place++] = Double.doubleToRawLongBits(sum);
@@ -73,7 +79,9 @@ public final class CompactSums {
         return true;
     }
 
-    /** What the sum of two numbers lacks when it is rounded (Knuth, vol. 2, 4.2.2, theorem B); NaN if it is not finite. */
+    /**
+     * Returns the rounding error of {@code a + b}, or NaN if the sum is not finite (Knuth, vol. 2, 4.2.2, theorem B).
+     */
     private static double roundingError(double a, double b, double sum) {
         double ofB = sum - a;
         return (a - (sum - ofB)) + (b - ofB);
@@ -87,7 +95,7 @@ public final class CompactSums {
         return encoded ^ Long.MIN_VALUE;
     }
 
-    /** Encodes a sum as {@link SumAccumulator} do. */
+    /** Encodes a sum in the format of {@link SumAccumulator}. */
     public void encode(long[] sums, int at, ByteSink out) {
         int place = at;
         for (boolean each : isDouble) {

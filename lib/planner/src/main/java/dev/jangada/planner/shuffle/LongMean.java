@@ -11,11 +11,12 @@ import java.math.MathContext;
 import java.nio.ByteBuffer;
 
 /**
- * A sum of 128 bits and how many numbers are in it: exact, so that a mean is the same in whatever order its numbers come.
+ * The partial mean of {@code long} values: a 128-bit sum and a count. The sum is exact, so the mean does not depend on
+ * the order of the values.
  *
- * @param high the upper half of the sum
- * @param low the lower half, unsigned
- * @param count how many numbers, at least 1
+ * @param high the upper 64 bits of the sum
+ * @param low the lower 64 bits of the sum, unsigned
+ * @param count the number of values
  */
 public record LongMean(long high, long low, long count) {
     public static final Type<Object> TYPE = new MeanType();
@@ -43,7 +44,7 @@ public record LongMean(long high, long low, long count) {
         return sum;
     }
 
-    /** Rounded once to 34 digits, and from these to a double. */
+    /** Returns the mean, rounded to 34 decimal digits and then to a double. */
     Double value() {
         BigInteger sum = BigInteger.valueOf(high).shiftLeft(Long.SIZE).add(new BigInteger(Long.toUnsignedString(low)));
         return new BigDecimal(sum)
@@ -51,7 +52,10 @@ public record LongMean(long high, long low, long count) {
                 .doubleValue();
     }
 
-    /** Takes numbers as means of themselves; their order says nothing, so these are no keys. */
+    /**
+     * Encodes a partial mean, or a single number as a mean of one value. The encoding has no useful order and is not
+     * for keys.
+     */
     private static final class MeanType implements Type<Object> {
         @Override
         public String name() {

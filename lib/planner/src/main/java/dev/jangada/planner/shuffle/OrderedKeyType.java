@@ -6,8 +6,8 @@ import dev.jangada.api.type.Type;
 import dev.jangada.planner.transform.Pair;
 
 /**
- * Encodes keys with what the values of a key are sorted by behind them, so that the shuffle sorts both. It is given a {@link Pair}
- * of these, and gives back the key alone: functions, partitioners and messages need no more.
+ * The key type of a secondary sort. It encodes a {@link Pair} of grouping key and sort key, so that the shuffle sorts
+ * by both. Decoding returns only the grouping key, which is all that functions, partitioners and messages need.
  */
 public final class OrderedKeyType implements Type<Object> {
     private final Type<Object> keys;
@@ -32,7 +32,10 @@ public final class OrderedKeyType implements Type<Object> {
         order.encode(pair.value(), out);
     }
 
-    /** How many bytes the key takes: encodings that begin with the same ones are in one group. */
+    /**
+     * Returns the length of the grouping key at the start of an encoded key. Keys with the same such prefix form one
+     * group.
+     */
     public int groupLength(byte[] bytes, int offset, int length) {
         int end = EscapedBytes.end(bytes, offset, offset + length);
         if (end < 0) {

@@ -2,18 +2,18 @@ package dev.jangada.planner.shuffle;
 
 import dev.jangada.api.function.Partitioner;
 
-/** Assigns keys to partitions. */
+/** The rule that assigns keys to partitions. */
 public sealed interface Partitioning {
 
-    /** By a hash of the encoded key. */
+    /** Partitions by a hash of the encoded key. */
     record ByHash() implements Partitioning {}
 
-    /** All in one partition, the only one of its step. */
+    /** Sends all keys to one partition. The step has a single reduce task. */
     record SinglePartition() implements Partitioning {}
 
-    /** By the user's function. */
+    /** Partitions with a user function. */
     record ByFunction(Partitioner<Object> partitioner) implements Partitioning {}
 
-    /** By ranges of encoded keys, sampled at planning. */
+    /** Partitions by ranges of encoded keys. The split planner chooses the ranges from a sample. */
     record ByRange() implements Partitioning {}
 }

@@ -13,13 +13,13 @@ import java.util.Iterator;
 /** Describes how the values of a key are reduced. */
 public sealed interface Reduction {
 
-    /** The same as a function of objects, for jobs that go on with what it gives. */
+    /** Returns this reduction as a function on decoded objects, for steps that process its results further. */
     ByFunction asFunction(ShuffleSpec stage);
 
-    /** Whether it puts out pairs of the key that it reduces and no others. */
+    /** Returns whether every result has the key of its group. */
     boolean preservesKeys();
 
-    /** A built-in aggregate; values travel as {@link Type#LONG}. */
+    /** A built-in aggregate. Values are shuffled as {@link Type#LONG}. */
     record Aggregate(Aggregator aggregator) implements Reduction {
         @Override
         public boolean preservesKeys() {
@@ -50,12 +50,12 @@ public sealed interface Reduction {
     }
 
     /**
-     * The user's function, with the types that it puts out.
+     * A reduce function and its output types.
      *
-     * @param keyType the type of keys, needed if nothing follows
-     * @param valueType the type of values, needed if nothing follows
-     * @param function the classic reduce function
-     * @param preservesKeys whether it gives each result the key that it is called with
+     * @param keyType the output key type, resolved only if the results are encoded directly
+     * @param valueType the output value type, resolved only if the results are encoded directly
+     * @param function the reduce function
+     * @param preservesKeys whether every result has the key of its group
      */
     record ByFunction(
             LazyType keyType,
@@ -63,7 +63,7 @@ public sealed interface Reduction {
             ReduceFunction<Object, Object, Object, Object> function,
             boolean preservesKeys)
             implements Reduction {
-        /** Puts out every pair as it is. */
+        /** Emits every pair unchanged. */
         public static final ReduceFunction<Object, Object, Object, Object> IDENTITY = (key, values, out) -> {
             for (Object value : values) {
                 out.emit(key, value);
@@ -80,13 +80,13 @@ public sealed interface Reduction {
             return this;
         }
 
-        /** Takes what the function emits, and puts out pairs. */
+        /** Returns an emitter that passes the function's output to {@code out} as pair objects. */
         public Emitter<Object, Object> emitter(Collector<Object> out) {
             return new PairObjectEmitter(out, keyType, valueType);
         }
     }
 
-    /** Every pair stays as it is. */
+    /** Passes every pair through. The grouping only partitions and sorts. */
     record Identity() implements Reduction {
         @Override
         public boolean preservesKeys() {

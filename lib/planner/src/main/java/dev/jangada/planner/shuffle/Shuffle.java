@@ -1,19 +1,19 @@
 package dev.jangada.planner.shuffle;
 
 /**
- * Describes a grouping: the pairs that travel to it, and what becomes of them.
+ * A shuffle together with the reduction that consumes it.
  *
- * @param spec how pairs are encoded, spread and combined
- * @param reduction what becomes of the values of a key
+ * @param spec how pairs are encoded, partitioned and combined
+ * @param reduction how the values of a key are reduced
  */
 public record Shuffle(ShuffleSpec spec, Reduction reduction) {
 
-    /** Whether pairs of a key are merged before they travel. */
+    /** Returns whether map tasks combine the values of a key before the shuffle. */
     public boolean combinesOnMapSide() {
         return spec.combiner().isPresent() || reduction instanceof Reduction.Aggregate;
     }
 
-    /** How many partitions the pairs are spread over in a job whose steps usually have a number of them. */
+    /** Returns the number of partitions of this shuffle, given the job's partition count. */
     public int partitions(int usual) {
         return spec.partitioning() instanceof Partitioning.SinglePartition ? 1 : usual;
     }

@@ -7,12 +7,12 @@ import dev.jangada.api.type.Type;
 import java.util.Optional;
 
 /**
- * The pairs between map and reduce.
+ * Specifies how the pairs of a shuffle are encoded, partitioned and combined.
  *
- * @param keyType how keys are encoded
- * @param valueType how values are encoded; with an aggregate they travel as {@link Type#LONG}
- * @param partitioning how keys are spread
- * @param combiner the user's combiner, absent with an aggregate
+ * @param keyType the encoding of keys
+ * @param valueType the encoding of values, which is {@link Type#LONG} for a built-in aggregate
+ * @param partitioning the rule that assigns keys to partitions
+ * @param combiner the map-side combiner, if there is one; a built-in aggregate has none
  */
 public record ShuffleSpec(
         Type<Object> keyType,
@@ -20,7 +20,9 @@ public record ShuffleSpec(
         Partitioning partitioning,
         Optional<CombineFunction<Object, Object>> combiner) {
 
-    /** A combiner that a method such as {@code reduce(merge)} adds by itself, and that the program does not know of. */
+    /**
+     * Marks a combiner that an operator such as {@code reduce(merge)} adds itself. Messages do not call it a combiner.
+     */
     public record ImpliedCombiner(CombineFunction<Object, Object> function) implements CombineFunction<Object, Object> {
         @Override
         public void combine(Object key, Values<Object> values, Collector<Object> out) throws Exception {
@@ -42,14 +44,17 @@ public record ShuffleSpec(
                 : "the reduce function failed for";
     }
 
-    /** Names the group of a key, given as messages quote it. A key that the program did not choose is not shown. */
+    /** Describes a group in a message, given its quoted key. The constant key of a global operator is not shown. */
     public String describeGroup(String key) {
         return partitioning instanceof Partitioning.SinglePartition
                 ? "the records of top(...) or fold(...)"
                 : "key " + key;
     }
 
-    /** What of an encoded key makes its group; absent when that is all of it. */
+    /**
+     * Returns the key type if the shuffle has a secondary sort, in which case only a prefix of the key defines the
+     * group.
+     */
     public Optional<OrderedKeyType> secondarySort() {
         return (Object) keyType instanceof OrderedKeyType ordered ? Optional.of(ordered) : Optional.empty();
     }

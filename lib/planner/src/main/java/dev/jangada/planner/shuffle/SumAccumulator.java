@@ -10,10 +10,10 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * Adds up encoded records of numbers, component by component, and makes no objects for them. Used by one thread.
+ * Adds encoded numeric records exactly, component by component, without creating objects. Owned by one thread.
  *
- * <p>A sum is encoded as 8 bytes for each component, and then 9 for all that a {@code double} among them lacks of the exact sum: the
- * number of the component and another {@code double}.
+ * <p>An encoded sum has 8 bytes for each component, followed by any number of 9-byte correction terms. A term holds the
+ * index of a {@code double} component and a {@code double} that must be added to it to obtain the exact sum.
  */
 public final class SumAccumulator {
     private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -33,7 +33,7 @@ public final class SumAccumulator {
         }
     }
 
-    /** Begins anew. */
+    /** Resets the sum to zero. */
     public void clear() {
         Arrays.fill(longSums, 0);
         for (int i = 0; i < isDouble.length; i++) {
@@ -44,9 +44,9 @@ public final class SumAccumulator {
     }
 
     /**
-     * Adds a record or a sum.
+     * Adds an encoded record or an encoded sum.
      *
-     * @throws JobDefinitionException when a sum of whole numbers leaves the range of a {@code long}
+     * @throws JobDefinitionException if an integer component overflows a {@code long}
      */
     public void add(byte[] bytes, int offset, int length) {
         int at = offset;
@@ -72,7 +72,7 @@ public final class SumAccumulator {
         }
     }
 
-    /** Encodes the exact sum, and begins anew. */
+    /** Encodes the exact sum and resets it to zero. */
     public void take(ByteSink out) {
         for (int i = 0; i < isDouble.length; i++) {
             if (isDouble[i]) {
@@ -92,7 +92,7 @@ public final class SumAccumulator {
         }
     }
 
-    /** Encodes the sum as a record of the type of those that were added. */
+    /** Encodes the rounded sum as a record of the input type. */
     void round(ByteSink out) {
         for (int i = 0; i < isDouble.length; i++) {
             if (isDouble[i]) {
@@ -103,7 +103,7 @@ public final class SumAccumulator {
         }
     }
 
-    /** The first component, divided by the second one. */
+    /** Returns the first component divided by the second. */
     double mean() {
         return doubleSums[0].takeExact().dividedBy(longSums[1]);
     }

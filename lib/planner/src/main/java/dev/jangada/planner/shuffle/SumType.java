@@ -12,14 +12,16 @@ import java.lang.reflect.RecordComponent;
 import java.util.Set;
 
 /**
- * Encodes numbers, and records of numbers, on their way to their sum. One that nobody has added to is encoded as by its own type: 8
- * bytes for each component. {@link SumAccumulator} says what a sum has besides. Their order says nothing, so these are no keys.
+ * The shuffle encoding of the values of {@code sum()}, which are numbers or records of numbers.
+ *
+ * <p>A single value keeps its own encoding of 8 bytes for each component. A partial sum has the encoding of
+ * {@link SumAccumulator}. The encoding has no useful order and is not for keys.
  */
 public final class SumType implements Type<Object> {
     private static final Set<Class<?>> INTEGRAL = Set.of(long.class, int.class);
 
     private final Type<Object> type;
-    /** For each component whether it is a {@code double}. */
+    /** Whether each component is a {@code double}. */
     private final boolean[] isDouble;
 
     private SumType(Type<Object> type, boolean... isDouble) {
@@ -28,9 +30,9 @@ public final class SumType implements Type<Object> {
     }
 
     /**
-     * The type for the sums of values of another one.
+     * Returns the type for sums of values of the given type.
      *
-     * @throws JobDefinitionException when these are neither numbers nor records of numbers
+     * @throws JobDefinitionException if the values are neither numbers nor records of numbers
      */
     public static SumType of(Type<Object> type) {
         Object known = type;
@@ -54,22 +56,22 @@ public final class SumType implements Type<Object> {
                 "sum() needs numbers, or records of numbers, not " + type.name() + ": use reduce(...) for others");
     }
 
-    /** The type for means of {@link Type#DOUBLE}: their sum, and how many they are. */
+    /** Returns the type for means of {@link Type#DOUBLE}, which consists of a sum and a count. */
     public static SumType ofMeans() {
         return new SumType(Erasure.erase(new DoubleWithCount()), true, false);
     }
 
-    /** Adds up what this type has encoded. */
+    /** Returns a new accumulator for values of this type. */
     public SumAccumulator accumulator() {
         return new SumAccumulator(isDouble);
     }
 
-    /** Adds them up in little memory. */
+    /** Returns the arithmetic for fixed-size sums of this type. */
     public CompactSums compactSums() {
         return new CompactSums(isDouble);
     }
 
-    /** What has been added up so far, encoded. */
+    /** A view of an encoded partial sum. */
     private static final class PartialSum {
         private final byte[] bytes;
         private final int offset;
@@ -140,7 +142,7 @@ public final class SumType implements Type<Object> {
         type.encodeLong(value, out);
     }
 
-    /** What this gives is valid only until the next value is read, by when it has been added. */
+    /** Returns a decoder of views. A view is valid until the next value is read, and is always added before that. */
     @Override
     public Decoder<Object> decoder() {
         return PartialSum::new;
@@ -151,7 +153,7 @@ public final class SumType implements Type<Object> {
         type.render(bytes, offset, Math.min(length, isDouble.length * Long.BYTES), out);
     }
 
-    /** A number as the mean of itself: after it is a 1. */
+    /** Encodes a number followed by a count of 1. */
     private static final class DoubleWithCount implements Type<Double> {
         @Override
         public String name() {

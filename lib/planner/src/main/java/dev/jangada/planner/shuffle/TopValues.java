@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
 
-/** Keeps the greatest values of a key, a bounded number of them: by an order, and by their encoding where they are equal in it. */
+/** The combiner and reducer of {@code top}. It keeps the greatest values of each key in a bounded heap. */
 public final class TopValues {
-    /** So many are held in memory. */
+    /** Upper bound of the limit, because the values are held in memory. */
     private static final int MAX_LIMIT = 100_000;
 
     private final int limit;
     private final Type<Object> type;
 
-    /** Takes values of a type that are {@link TaggedValue} with their order, or plain values, which are their own order. */
+    /** Creates the functions. A {@link TaggedValue} is ranked by its tag, and any other value by its own encoding. */
     public TopValues(int limit, Type<Object> type) {
         if (limit < 1 || limit > MAX_LIMIT) {
             throw new JobDefinitionException("top(" + limit + "): keep 1 to " + MAX_LIMIT + " values of a key");
@@ -71,7 +71,7 @@ public final class TopValues {
         }
     }
 
-    /** Compares values by their order, and where they are equal in it takes the one with the lesser encoding for greater. */
+    /** An encoded sort key and value. If sort keys are equal, the value with the smaller encoding ranks higher. */
     private static final class Ranked implements Comparable<Ranked> {
         private final byte[] bytes;
         private final int orderLength;

@@ -2,14 +2,14 @@ package dev.jangada.planner.transform;
 
 import org.jspecify.annotations.Nullable;
 
-/** Checks what a program's function returned, so that a null is reported there and not where the engine first uses it. */
+/** Checks the results of user functions, so that a null is reported at its origin and not where it is first used. */
 public final class FunctionResults {
     private FunctionResults() {}
 
     /**
-     * Returns the result of a function.
+     * Returns the result if it is not null.
      *
-     * @param function what the program knows it as, such as {@code order} for "the order function"
+     * @param function the name of the function in the message, such as {@code order} for "the order function"
      * @throws IllegalArgumentException if the result is null
      */
     public static <T> T requireNonNull(String function, @Nullable T result) {

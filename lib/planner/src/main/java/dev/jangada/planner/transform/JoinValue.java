@@ -1,10 +1,10 @@
 package dev.jangada.planner.transform;
 
 /**
- * Holds a value of one of the two data sets of a join, on its way to what joins them.
+ * A value from either side of a join.
  *
- * @param isBuildSide whether it is of the second data set, whose values come first
+ * @param isBuildSide whether the value is from the right input, whose values are sorted first
  * @param value the value
- * @param bytes how many it took
+ * @param bytes the size of the encoded value, or 0 if it is unknown
  */
 public record JoinValue(boolean isBuildSide, Object value, int bytes) {}

@@ -3,9 +3,9 @@ package dev.jangada.planner.transform;
 import dev.jangada.api.function.Values;
 
 /**
- * Holds a key and its values, where they are read together and not brought together by a shuffle.
+ * A key with all its values, as the source of a merge join produces it.
  *
  * @param key the key
- * @param values its values, which can be iterated once
+ * @param values the values, which can be iterated once
  */
 public record KeyGroup(Object key, Values<Object> values) {}

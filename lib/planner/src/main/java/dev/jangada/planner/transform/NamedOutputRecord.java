@@ -6,14 +6,14 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 
 /**
- * Holds a record or pair on its way to the output that a function has named for it.
+ * A record or pair together with the name of the output that it is written to.
  *
  * @param output the name of the output
  * @param element the record or {@link Pair}
  */
 public record NamedOutputRecord(String output, Object element) {
 
-    /** Refuses null, which is no name. */
+    /** Rejects a null name. */
     public NamedOutputRecord {
         if (output == null) {
             throw new IllegalArgumentException(
@@ -21,12 +21,12 @@ public record NamedOutputRecord(String output, Object element) {
         }
     }
 
-    /** Returns the function that {@link TaggedValue tags} an element with the name of its output. */
+    /** Returns a function that encodes the output name of an element, for use as the tag of a {@link TaggedValue}. */
     public static MapFunction<Object, Utf8> tag(MapFunction<Object, String> name) {
         return element -> Encoding.encode(Type.STRING, new NamedOutputRecord(name.map(element), element).output());
     }
 
-    /** Returns the last step for elements that are tagged with the names of their outputs. */
+    /** Returns the final transform for elements that are already tagged with their output names. */
     public static Transform byTag() {
         return new Transform.Map(element -> {
             TaggedValue tagged = (TaggedValue) (element instanceof Pair pair ? pair.value() : element);
@@ -35,7 +35,7 @@ public record NamedOutputRecord(String output, Object element) {
         });
     }
 
-    /** The last step of a job that writes by names. */
+    /** Returns the final transform that computes the output name of each element. */
     public static Transform by(MapFunction<Object, String> name) {
         return new Transform.Map(element -> new NamedOutputRecord(name.map(element), element));
     }

@@ -4,16 +4,16 @@ import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.function.PairFlatMapFunction;
 
 /**
- * Holds a key and a value on their way from function to function.
+ * A key and a value, as they are passed between transforms.
  *
- * @param key the key, or what else comes first
+ * @param key the key
  * @param value the value
  */
 public record Pair(Object key, Object value) {
 
-    /** The step from pairs to their keys. */
+    /** Maps each pair to its key. */
     public static final Transform KEYS = new Transform.Map(pair -> ((Pair) pair).key());
-    /** The step from pairs to their values. */
+    /** Maps each pair to its value. */
     public static final Transform VALUES = new Transform.Map(pair -> ((Pair) pair).value());
 
     /** Emits each pair unchanged. The step compiler recognizes this function by its identity. */
@@ -22,7 +22,7 @@ public record Pair(Object key, Object value) {
         out.emit(pair.key(), pair.value());
     };
 
-    /** Replaces the value of a pair. */
+    /** Replaces the value of a pair. The planner recognizes this class as preserving keys. */
     public record ValueMapper(MapFunction<Object, Object> function) implements MapFunction<Object, Object> {
         @Override
         public Object map(Object element) throws Exception {
@@ -31,7 +31,7 @@ public record Pair(Object key, Object value) {
         }
     }
 
-    /** Refuses null, which no type encodes. */
+    /** Rejects null, which no type can encode. */
     public Pair {
         if (key == null || value == null) {
             throw new IllegalArgumentException("a function returned null for a " + (key == null ? "key" : "value")

@@ -8,7 +8,7 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import java.util.Arrays;
 
-/** Makes objects of the pairs that a classic function emits, for the functions that follow it. Owned by one thread. */
+/** An emitter that turns each emitted key and value into a {@link Pair} for the next transform. Owned by one thread. */
 public final class PairObjectEmitter implements Emitter<Object, Object> {
     private final Collector<Object> out;
     private final LazyType keyType;
@@ -47,7 +47,7 @@ public final class PairObjectEmitter implements Emitter<Object, Object> {
         out.emit(new Pair(number(key, keyType.type()), number(value, valueType.type())));
     }
 
-    /** As a key of the declared type. */
+    /** Converts a string to the declared key type. */
     private Object text(String key) {
         Object type = keyType.type();
         if (type == Type.STRING) {

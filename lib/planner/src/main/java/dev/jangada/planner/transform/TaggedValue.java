@@ -8,22 +8,25 @@ import dev.jangada.api.type.Type;
 import java.nio.ByteBuffer;
 
 /**
- * A value together with the encoded result of a function of it, such as its sort order or the name of its output. The result travels
- * with the value, so the function is called once, in the step in which it was defined.
+ * A value with an encoded tag that was computed from it, such as its sort key or its output name. The tag is stored
+ * with the value, so the user function runs only once, in the step in which it was defined.
  *
  * @param tag the encoded result of the function
  * @param value the record, or the value of a pair
  */
 public record TaggedValue(Utf8 tag, Object value) {
 
-    /** Returns the step that tags a record, or the value of a {@link Pair}. The function gets the record or the whole pair. */
+    /**
+     * Returns a transform that tags a record or the value of a {@link Pair}. The function receives the record or the
+     * whole pair.
+     */
     public static Transform step(MapFunction<Object, Utf8> function) {
         return new Transform.Map(element -> element instanceof Pair pair
                 ? new Pair(pair.key(), new TaggedValue(function.map(pair), pair.value()))
                 : new TaggedValue(function.map(element), element));
     }
 
-    /** Returns the function that encodes the order of the value of a {@link Pair}. */
+    /** Returns a function that computes and encodes the sort key of the value of a {@link Pair}. */
     public static MapFunction<Object, Utf8> order(MapFunction<Object, Object> order, Type<Object> type) {
         return pair -> {
             Object result = order.map(((Pair) pair).value());
@@ -35,7 +38,7 @@ public record TaggedValue(Utf8 tag, Object value) {
         };
     }
 
-    /** Encodes the length of the tag in four bytes, the tag, and the value. Messages show the value alone. */
+    /** Encodes the tag's length in four bytes, then the tag, then the value. Messages show only the value. */
     public record ValueType(Type<Object> values) implements Type<Object> {
         @Override
         public String name() {

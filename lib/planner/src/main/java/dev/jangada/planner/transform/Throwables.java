@@ -4,17 +4,20 @@ import dev.jangada.api.error.JobDefinitionException;
 import java.io.PrintWriter;
 import java.io.Writer;
 
-/** Describes what a program has thrown. An exception is the program's code too, so each of its methods may throw. Thread-safe. */
+/**
+ * Describes exceptions from user code. The exception class is user code too, so any of its methods may throw.
+ * Thread-safe.
+ */
 public final class Throwables {
     /** Bounds the walk along the causes, which may form a cycle. */
     private static final int MAX_DEPTH = 50;
 
-    /** Leaves room for the root cause in a failure message, which is cut after 2,000 characters. */
+    /** Leaves room for the root cause in a failure message, which is truncated at 2,000 characters. */
     private static final int MAX_WRAPPER_LENGTH = 600;
 
     private Throwables() {}
 
-    /** Returns the exception and, if its text does not include it already, its root cause. */
+    /** Returns the text of the exception, followed by its root cause unless the text already includes it. */
     public static String describe(Throwable thrown) {
         Throwable outer = readable(thrown);
         Throwable root = outer;
@@ -62,17 +65,17 @@ public final class Throwables {
                 substitute.initCause(substitute(cause, depth + 1));
             }
         } catch (Throwable e) {
-            // The substitute keeps what could be read.
+            // The substitute keeps the parts that could be read.
         }
         return substitute;
     }
 
-    /** Returns the exception for code that failed outside a task; {@code what} is the start of its message. */
+    /** Wraps a failure of user code outside a task. {@code what} is the start of the message. */
     public static JobDefinitionException inDefinition(String what, Throwable thrown) {
         return new JobDefinitionException(what + ": " + describe(thrown), readable(thrown));
     }
 
-    /** Prints as the exception that it stands for. */
+    /** Replaces an unprintable exception and prints as the original would. */
     private static final class Substitute extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

@@ -11,7 +11,7 @@ import dev.jangada.planner.PhysicalStep;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Inputs find the sources that read them, and what is left over is refused. */
+/** Checks that inputs are matched with their sources, and that missing or unexpected inputs are rejected. */
 class InputNamesTest {
 
     private static final JobDefinition PLAIN = job -> job.readText().writeText();

@@ -39,7 +39,7 @@ class UserClassLoaderTest {
         return jar;
     }
 
-    /** What has the classes of the framework, and beside them a library of ours. */
+    /** Returns a loader with the framework's classes and one of its libraries. */
     private URLClassLoader framework() throws IOException {
         URL library = jar("ours.jar", SERVICES, "com.example.Ours\n").toUri().toURL();
         return new URLClassLoader(new URL[] {library}, UserClassLoaderTest.class.getClassLoader());
