@@ -7,7 +7,7 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Jangada</name>
-  <description>A MapReduce engine whose coordinator cannot be lost</description>
+  <description>A MapReduce engine that keeps finished work when any machine fails</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -47,7 +47,7 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
 
-    <!-- Libraries. Why each is here: docs/decisions/0001-build-tools-and-dependencies.md -->
+    <!-- Libraries. docs/decisions/0001-build-tools-and-dependencies.md gives the reason for each. -->
     <awssdk.version>2.59.7</awssdk.version>
     <hadoop.version>3.5.0</hadoop.version>
     <byte-buddy.version>1.18.14</byte-buddy.version>
@@ -73,16 +73,16 @@
     <awaitility.version>4.3.0</awaitility.version>
     <junit.version>5.14.4</junit.version>
 
-    <!-- House rules. Error Prone 2.42.0 is the last release that runs on JDK 17; it runs on JDK 25 as well. -->
+    <!-- Static checks. Error Prone 2.42.0 is the last release that runs on JDK 17. It also runs on JDK 25. -->
     <enforcer-plugin.version>3.6.3</enforcer-plugin.version>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-format.version>2.103.0</palantir-format.version>
     <spotless-plugin.version>3.11.0</spotless-plugin.version>
     <house.skip>false</house.skip>
-    <!-- Lints that only newer compilers know, named with a leading comma: one verdict on every JDK. -->
+    <!-- Lints to turn off in newer compilers, so that every JDK gives the same result. Starts with a comma. -->
     <house.lint.newer/>
-    <!-- NullAway's view of generics needs JDK 22 or newer: -Dhouse.jspecify-mode=true there. -->
+    <!-- NullAway checks generics only on JDK 22 or newer, with -Dhouse.jspecify-mode=true. -->
     <house.jspecify-mode>false</house.jspecify-mode>
     <!--
       Off in Error Prone:
@@ -91,7 +91,7 @@
       Generated protobuf code is exempt, and its packages count as unannotated for NullAway.
     -->
     <house.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.jangada -XepOpt:NullAway:UnannotatedSubPackages=dev\.jangada\.protocol\.v[0-9]+ -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:JSpecifyMode=${house.jspecify-mode}</house.errorprone>
-    <!-- Tests meet it in -Pnightly only: it is loaded anew for each module, which takes longer than most tests. -->
+    <!-- Error Prone checks tests only in -Pnightly, because loading it for each module takes longer than most tests. -->
     <house.errorprone.tests>-proc:none</house.errorprone.tests>
 
     <!-- Plugins. -->
@@ -108,32 +108,31 @@
     <pitest.version>1.30.2</pitest.version>
     <pitest-junit5.version>1.2.3</pitest-junit5.version>
 
-    <!-- A test that hangs fails with a thread dump; a JVM of tests that hangs beyond an interrupt is killed. Long runs ask for more. -->
+    <!-- A test that hangs fails with a thread dump. A test JVM that ignores the interrupt is killed. -->
     <test.timeout>10 m</test.timeout>
     <test.jvm.timeout.seconds>5400</test.jvm.timeout.seconds>
-    <!-- Options of the JVMs of tests, and of what they start: these live for seconds, and the second compiler costs more
-         than it gives, and so does the first one for code that runs some hundred times; alone, it gets room for less code than
-         the planted bugs need. What javac has just written
-         need not be verified, an archive of classes not be moved to a random address, and nobody reads their counters. The plugins take them from here. -->
+    <!-- Options for test JVMs and the processes that they start. These are short-lived, so the options favor startup time:
+         only the C1 compiler, later compilation, no bytecode verification, no archive relocation, and no performance counters.
+         The code cache is enlarged for the mutation tests. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10 -XX:ReservedCodeCacheSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:ArchiveRelocationMode=0 -XX:-UsePerfData</test.jvm>
     <argLine>${test.jvm} -XX:+UseSerialGC -XX:MetaspaceSize=256m</argLine>
-    <!-- Of executors. -Pnightly leaves them as users have them. -->
+    <!-- Options for executor JVMs in tests. -Pnightly uses the defaults that users get. -->
     <test.executor.jvm>${test.jvm}</test.executor.jvm>
-    <!-- What starts other processes of this program in tests; empty: as the test's own JVM was. -->
+    <!-- The script that starts Jangada processes in tests. If it is empty, they use the test's class path. -->
     <test.launcher></test.launcher>
-    <!-- Else -DskipTests leaves out FooTest only. -->
+    <!-- Makes -DskipTests skip the integration tests too. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
-    <!-- Tags of tests that builds leave out: -Pnightly has them all run. -->
+    <!-- The test tags that a normal build excludes. -Pnightly excludes none. -->
     <excludedGroups>nightly</excludedGroups>
-    <!-- A system property, for tests that have more seeds or more masters at night. -->
+    <!-- Tells tests to use more seeds or more masters. -Pnightly sets it. -->
     <test.nightly>false</test.nightly>
-    <!-- Of clusters whose tests don't ask for either: without, they start sooner. -Pnightly gives them what users get. -->
+    <!-- Defaults for clusters in tests, which start faster this way. -Pnightly uses the defaults that users get. -->
     <test.security>none</test.security>
     <test.sandbox>none</test.sandbox>
-    <!-- JVMs that run FooIT side by side: most of the time they wait. -->
+    <!-- The number of JVMs that run integration tests in parallel. They mostly wait. -->
     <test.processes>2</test.processes>
-    <!-- The same on every machine. -->
+    <!-- A fixed order makes runs repeatable across machines. -->
     <failsafe.runOrder>alphabetical</failsafe.runOrder>
   </properties>
 
@@ -318,7 +317,7 @@
         <artifactId>docker-java-core</artifactId>
         <version>${docker-java.version}</version>
         <exclusions>
-          <!-- An old one; it runs with the one that gRPC brings. -->
+          <!-- docker-java asks for an old Guava, but works with the version that gRPC uses. -->
           <exclusion>
             <groupId>com.google.guava</groupId>
             <artifactId>guava</artifactId>
@@ -453,7 +452,7 @@
         <artifactId>opentelemetry-exporter-otlp</artifactId>
         <version>${opentelemetry.version}</version>
         <exclusions>
-          <!-- With Kotlin's library; the JDK's own HTTP client does. -->
+          <!-- OkHttp needs the Kotlin library. The JDK's HTTP client is enough. -->
           <exclusion>
             <groupId>io.opentelemetry</groupId>
             <artifactId>opentelemetry-exporter-sender-okhttp</artifactId>
@@ -567,7 +566,7 @@
           <version>${compiler-plugin.version}</version>
           <configuration>
             <parameters>true</parameters>
-            <!-- Else each + of strings makes classes when it first runs, and most of our processes are short. -->
+            <!-- By default each string concatenation generates classes at its first use, which slows down short processes. -->
             <compilerArgument>-XDstringConcat=inline</compilerArgument>
           </configuration>
         </plugin>
@@ -593,7 +592,7 @@
           <configuration>
             <archive>
               <manifest>
-                <!-- Masters and workers tell their version from it. -->
+                <!-- Masters and workers read their version from these entries. -->
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>
             </archive>
@@ -650,7 +649,7 @@
           </properties>
           <systemPropertyVariables>
             <test.nightly>${test.nightly}</test.nightly>
-            <!-- Else the fuzz tests' agent works on the classes of all other tests, too, and says so of each. -->
+            <!-- Keeps the fuzzer's agent from instrumenting the classes of all other tests. -->
             <jazzer.hooks>false</jazzer.hooks>
           </systemPropertyVariables>
           <!-- In a POSIX locale a JVM cannot name files beyond ASCII. -->
@@ -682,7 +681,7 @@
           <environmentVariables>
             <JANGADA_JAVA_OPTS>${test.jvm}</JANGADA_JAVA_OPTS>
             <JANGADA_EXECUTOR_OPTIONS>${test.executor.jvm}</JANGADA_EXECUTOR_OPTIONS>
-            <!-- Clusters of tests live for seconds: what is warmed up for later takes from them now. -->
+            <!-- Clusters in tests are short-lived, so warming up spare executors only costs time. -->
             <JANGADA_SPARE_EXECUTORS>0</JANGADA_SPARE_EXECUTORS>
             <JANGADA_SECURITY>${test.security}</JANGADA_SECURITY>
             <JANGADA_SANDBOX>${test.sandbox}</JANGADA_SANDBOX>
@@ -702,7 +701,7 @@
   </build>
 
   <profiles>
-    <!-- What is shipped, in release/target/files: docs/operations/deployment.md. -->
+    <!-- Builds the release packages in release/target/files. See docs/operations/deployment.md. -->
     <profile>
       <id>release</id>
       <modules>
@@ -729,7 +728,7 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- Every test, also those that take long and look at what others have looked at from nearer. -->
+    <!-- Runs all tests, including the long ones, with the default settings that users get. -->
     <profile>
       <id>nightly</id>
       <properties>
@@ -741,7 +740,7 @@
         <test.executor.jvm>-XX:+TieredCompilation</test.executor.jvm>
       </properties>
     </profile>
-    <!-- The rules of the house, on unless -Dhouse.skip=true asks for a quick compile. -->
+    <!-- The static checks. -Dhouse.skip=true turns them off for a quick compilation. -->
     <profile>
       <id>house</id>
       <activation>
@@ -877,7 +876,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- What was compiled without the rules must be compiled again with them: forget that it was compiled. -->
+    <!-- Forces recompilation of classes that were compiled without the static checks. -->
     <profile>
       <id>house-skipped</id>
       <activation>

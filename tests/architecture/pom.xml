@@ -10,8 +10,8 @@
   </parent>
 
   <artifactId>jangada-architecture</artifactId>
-  <name>Jangada House rules</name>
-  <description>Tests that hold the architecture and style rules over every module</description>
+  <name>Jangada Architecture Tests</name>
+  <description>Tests that enforce the architecture, style and vocabulary rules in all modules</description>
 
   <dependencies>
     <dependency>
@@ -99,7 +99,7 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Only to come after it: the reports of all tests are read here. -->
+    <!-- Orders this module after the integration tests, because it reads their reports. -->
     <dependency>
       <groupId>dev.jangada</groupId>
       <artifactId>jangada-integration</artifactId>
@@ -115,7 +115,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <skip>${house.skip}</skip>
-          <!-- It is the last module, and has both processors. -->
+          <!-- This is the last module, so it can use both cores. -->
           <forkCount>2</forkCount>
         </configuration>
       </plugin>

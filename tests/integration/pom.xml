@@ -16,7 +16,7 @@
   <properties>
     <test.launcher>${maven.multiModuleProjectDirectory}/bin/jangada</test.launcher>
     <test.processes>3</test.processes>
-    <!-- So that the longest test is not the last to begin. -->
+    <!-- Starts the longest tests early. -->
     <failsafe.runOrder>reversealphabetical</failsafe.runOrder>
     <hadoop.home>${project.build.directory}/hadoop</hadoop.home>
   </properties>
@@ -117,7 +117,7 @@
 
   <build>
     <plugins>
-      <!-- An installation of Hadoop, as far as a client of HDFS needs it, and beside it a small cluster. Their jars never meet ours. -->
+      <!-- Assembles a minimal Hadoop installation and a mini cluster. Their jars are never on our class path. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

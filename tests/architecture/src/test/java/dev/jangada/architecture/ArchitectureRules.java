@@ -6,6 +6,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -22,7 +23,29 @@ import java.util.stream.Stream;
  */
 final class ArchitectureRules {
 
-    /** What each module may use of the others: its compile dependencies. */
+    /** Each module, followed by the modules that its main code may use. */
+    private static final String DEPENDENCIES = """
+            api:
+            formats:    api
+            planner:    api formats
+            testing:    api formats planner
+            security:
+            protocol:   api security
+            core:       api
+            storage:    api
+            data:       api storage
+            engine:     api formats planner data storage
+            master:     api core protocol security
+            worker:     api formats planner data engine protocol security storage
+            client:     api planner data protocol security storage
+            embedded:   client master security storage worker
+            cli:        api planner client data embedded engine master protocol security storage worker
+            simulator:  api core master protocol worker
+            examples:   api
+            chaos:      api cli client core engine examples master protocol security simulator storage worker
+            benchmarks: api formats planner client core data engine examples master protocol security storage worker
+            """;
+
     private static final Map<String, List<String>> MODULES = modules();
 
     private static final String[] GENERATED = {"protocol.v1"};
@@ -33,17 +56,19 @@ final class ArchitectureRules {
         this.root = root;
     }
 
-    /** All rules, by a name that a fixture can refer to. */
+    /** Returns all rules by name. */
     Map<String, ArchRule> all() {
         Map<String, ArchRule> rules = new LinkedHashMap<>();
-        MODULES.forEach((module, allowed) -> rules.put(module + " knows only its own", knowsOnly(module, allowed)));
-        rules.put("api stands alone", apiStandsAlone());
-        rules.put("core stands on api", coreStandsOnApi());
+        MODULES.forEach(
+                (module, allowed) -> rules.put(module + " uses only its dependencies", usesOnly(module, allowed)));
+        rules.put("api has no dependencies", apiHasNoDependencies());
+        rules.put("core depends only on api", coreDependsOnlyOnApi());
+        rules.put("no package cycles", noPackageCycles());
         rules.put("core is pure", coreIsPure());
         rules.put("engine has no network", engineHasNoNetwork());
         rules.put("Ratis in one package", ratisInOnePackage());
         rules.put("generated code in shells", generatedCodeInShells());
-        rules.put("no Java serialisation", noJavaSerialisation());
+        rules.put("no Java serialization", noJavaSerialization());
         rules.put("nothing is Serializable", nothingIsSerializable());
         rules.put("masters load no user code", mastersLoadNoUserCode());
         return rules;
@@ -51,66 +76,21 @@ final class ArchitectureRules {
 
     private static Map<String, List<String>> modules() {
         Map<String, List<String>> modules = new LinkedHashMap<>();
-        modules.put("api", List.of());
-        modules.put("testing", List.of("api"));
-        modules.put("security", List.of());
-        modules.put("protocol", List.of("api", "security"));
-        modules.put("core", List.of("api"));
-        modules.put("storage", List.of("api"));
-        modules.put("data", List.of("api", "storage"));
-        modules.put("engine", List.of("api", "data", "storage"));
-        modules.put("master", List.of("api", "core", "protocol", "security"));
-        modules.put("worker", List.of("api", "data", "engine", "protocol", "storage", "security"));
-        modules.put("client", List.of("api", "data", "protocol", "storage", "security"));
-        modules.put("embedded", List.of("client", "master", "storage", "worker", "security"));
-        modules.put(
-                "cli",
-                List.of(
-                        "api",
-                        "client",
-                        "data",
-                        "embedded",
-                        "engine",
-                        "master",
-                        "protocol",
-                        "storage",
-                        "worker",
-                        "security"));
-        modules.put("simulator", List.of("api", "core", "master", "protocol", "worker"));
-        modules.put("examples", List.of("api"));
-        modules.put(
-                "chaos",
-                List.of(
-                        "api",
-                        "cli",
-                        "client",
-                        "core",
-                        "engine",
-                        "examples",
-                        "master",
-                        "protocol",
-                        "simulator",
-                        "storage",
-                        "worker",
-                        "security"));
-        modules.put(
-                "benchmarks",
-                List.of(
-                        "api",
-                        "client",
-                        "core",
-                        "data",
-                        "engine",
-                        "examples",
-                        "master",
-                        "protocol",
-                        "storage",
-                        "worker",
-                        "security"));
+        for (String line : DEPENDENCIES.lines().toList()) {
+            List<String> words = List.of(line.split("[: ]+"));
+            modules.put(words.get(0), words.subList(1, words.size()));
+        }
         return modules;
     }
 
-    private ArchRule knowsOnly(String module, List<String> allowed) {
+    private ArchRule noPackageCycles() {
+        return slices().matching(root + ".(**)")
+                .should()
+                .beFreeOfCycles()
+                .because("a package must be understandable without the packages that use it");
+    }
+
+    private ArchRule usesOnly(String module, List<String> allowed) {
         String[] forbidden = MODULES.keySet().stream()
                 .filter(other -> !other.equals(module) && !allowed.contains(other))
                 .map(this::in)
@@ -122,20 +102,20 @@ final class ArchitectureRules {
                 .because("dependencies between modules point one way");
     }
 
-    private ArchRule apiStandsAlone() {
+    private ArchRule apiHasNoDependencies() {
         return classes()
                 .that(resideInAPackage(in("api")))
                 .should()
                 .onlyDependOnClassesThat(resideInAnyPackage(in("api"), "java..", "org.jspecify.."))
-                .because("user code links to the api, which must bring nothing along");
+                .because("user code links to the API, which must have no dependencies");
     }
 
-    private ArchRule coreStandsOnApi() {
+    private ArchRule coreDependsOnlyOnApi() {
         return classes()
                 .that(resideInAPackage(in("core")))
                 .should()
                 .onlyDependOnClassesThat(resideInAnyPackage(in("core"), in("api"), "java..", "org.jspecify.."))
-                .because("the core is a function of its inputs and links to nothing");
+                .because("the core is a pure function of its inputs");
     }
 
     private ArchRule coreIsPure() {
@@ -161,7 +141,7 @@ final class ArchitectureRules {
                 .and(not(resideInAPackage(in("master.ratis"))))
                 .should()
                 .dependOnClassesThat(resideInAPackage("org.apache.ratis.."))
-                .because("the rest of the master must not know which Raft carries it");
+                .because("the rest of the master must not depend on the Raft library");
     }
 
     private ArchRule generatedCodeInShells() {
@@ -169,10 +149,10 @@ final class ArchitectureRules {
                 .that(resideInAnyPackage(in("api"), in("core"), in("engine"), in("storage"), in("examples")))
                 .should()
                 .dependOnClassesThat(generated().or(resideInAnyPackage("com.google.protobuf..", "io.grpc..")))
-                .because("messages end at codecs, services and snapshots");
+                .because("only codecs, services and snapshots handle protobuf messages");
     }
 
-    private ArchRule noJavaSerialisation() {
+    private ArchRule noJavaSerialization() {
         return noClasses()
                 .that(resideInAPackage(root + ".."))
                 .and(not(generated()))
@@ -182,7 +162,7 @@ final class ArchitectureRules {
                         type -> type.getFullName().equals("java.io.ObjectInputStream")
                                 || type.getFullName().equals("java.io.ObjectOutputStream")
                                 || type.getFullName().equals("java.io.Externalizable")))
-                .because("what crosses a wire or a disk has a format of its own");
+                .because("all messages and files have a documented format");
     }
 
     private ArchRule nothingIsSerializable() {
@@ -190,7 +170,7 @@ final class ArchitectureRules {
                 .that(resideInAPackage(root + ".."))
                 .and(not(generated()))
                 .should(new DeclareInterface(Serializable.class))
-                .because("what crosses a wire or a disk has a format of its own");
+                .because("all messages and files have a documented format");
     }
 
     private ArchRule mastersLoadNoUserCode() {
@@ -198,14 +178,14 @@ final class ArchitectureRules {
                 .that(resideInAPackage(in("master")))
                 .should()
                 .dependOnClassesThat(describe(
-                        "a class loader's or an unpacker's",
+                        "load classes or open archives",
                         type -> Stream.of(
                                                 "java.net.URLClassLoader",
                                                 "java.util.zip.ZipFile",
                                                 "java.util.zip.ZipInputStream")
                                         .anyMatch(type.getFullName()::equals)
                                 || type.getPackageName().equals("java.util.jar")))
-                .because("a job's jar is bytes to a master; workers open it");
+                .because("masters only store a job's jars; workers open them");
     }
 
     private DescribedPredicate<JavaClass> generated() {

@@ -29,7 +29,7 @@ class ArchitectureTest {
     private static final Map<String, ArchRule> RULES_FOR_BROKEN = new ArchitectureRules(FIXTURES).all();
 
     @TestFactory
-    Stream<DynamicTest> theProductObeys() {
+    Stream<DynamicTest> productFollowsTheRules() {
         return new ArchitectureRules("dev.jangada")
                 .all().entrySet().stream()
                         .map(rule -> DynamicTest.dynamicTest(
@@ -38,7 +38,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void everyModuleIsLookedAt() {
+    void everyModuleIsImported() {
         assertAll(Stream.of("api", "testing", "protocol", "core", "storage", "engine", "master", "worker", "client")
                 .map(module -> () -> assertThat(PRODUCT.containPackage("dev.jangada." + module))
                         .as("classes of dev.jangada.%s were imported", module)
@@ -47,45 +47,48 @@ class ArchitectureTest {
 
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = '|', textBlock = """
-                    api knows only its own         | api.KnowsTheEngine
-                    api stands alone               | api.BringsALibrary
-                    testing knows only its own     | testing.KnowsTheEngine
-                    protocol knows only its own    | protocol.KnowsTheMaster
-                    core knows only its own | core.KnowsTheEngine
-                    core stands on api      | core.BringsALibrary
-                    storage knows only its own     | storage.KnowsTheEngine
-                    data knows only its own        | data.KnowsTheEngine
-                    security knows only its own    | security.KnowsTheEngine
-                    engine knows only its own      | engine.KnowsTheWorker
-                    engine has no network          | engine.OpensASocket
-                    master knows only its own      | master.KnowsTheWorker
-                    worker knows only its own      | worker.KnowsTheMaster
-                    client knows only its own      | client.KnowsChaos
-                    embedded knows only its own    | embedded.KnowsChaos
-                    cli knows only its own         | cli.KnowsChaos
-                    simulator knows only its own   | simulator.KnowsChaos
-                    examples knows only its own    | examples.KnowsTheEngine
-                    chaos knows only its own       | chaos.KnowsBenchmarks
-                    benchmarks knows only its own  | benchmarks.KnowsChaos
-                    Ratis in one package           | master.UsesRatis
-                    generated code in shells       | engine.UsesGeneratedCode
-                    no Java serialisation          | worker.WritesObjects
-                    nothing is Serializable        | worker.IsSerializable
-                    masters load no user code      | master.OpensAJar
+                    api uses only its dependencies        | api.KnowsTheEngine
+                    api has no dependencies               | api.BringsALibrary
+                    formats uses only its dependencies    | formats.KnowsTheEngine
+                    planner uses only its dependencies    | planner.KnowsTheEngine
+                    no package cycles                     | chaos.KnowsBenchmarks
+                    testing uses only its dependencies    | testing.KnowsTheEngine
+                    protocol uses only its dependencies   | protocol.KnowsTheMaster
+                    core uses only its dependencies       | core.KnowsTheEngine
+                    core depends only on api              | core.BringsALibrary
+                    storage uses only its dependencies    | storage.KnowsTheEngine
+                    data uses only its dependencies       | data.KnowsTheEngine
+                    security uses only its dependencies   | security.KnowsTheEngine
+                    engine uses only its dependencies     | engine.KnowsTheWorker
+                    engine has no network                 | engine.OpensASocket
+                    master uses only its dependencies     | master.KnowsTheWorker
+                    worker uses only its dependencies     | worker.KnowsTheMaster
+                    client uses only its dependencies     | client.KnowsChaos
+                    embedded uses only its dependencies   | embedded.KnowsChaos
+                    cli uses only its dependencies        | cli.KnowsChaos
+                    simulator uses only its dependencies  | simulator.KnowsChaos
+                    examples uses only its dependencies   | examples.KnowsTheEngine
+                    chaos uses only its dependencies      | chaos.KnowsBenchmarks
+                    benchmarks uses only its dependencies | benchmarks.KnowsChaos
+                    Ratis in one package                  | master.UsesRatis
+                    generated code in shells              | engine.UsesGeneratedCode
+                    no Java serialization                 | worker.WritesObjects
+                    nothing is Serializable               | worker.IsSerializable
+                    masters load no user code             | master.OpensAJar
                     """)
-    void aBreachIsReported(String rule, String fixture) {
-        assertThat(breaches(rule)).anyMatch(line -> line.contains(FIXTURES + "." + fixture));
+    void violationIsReported(String rule, String fixture) {
+        assertThat(violations(rule)).anyMatch(line -> line.contains(FIXTURES + "." + fixture));
     }
 
     @Test
     void theRatisPackageMayUseRatis() {
-        assertThat(breaches("Ratis in one package")).noneMatch(line -> line.contains("master.ratis"));
+        assertThat(violations("Ratis in one package")).noneMatch(line -> line.contains("master.ratis"));
     }
 
     @Test
     void everyRuleHasAFixtureThatBreaksIt() {
         assertAll(RULES_FOR_BROKEN.keySet().stream()
-                .map(rule -> () -> assertThat(breaches(rule)).as(rule).isNotEmpty()));
+                .map(rule -> () -> assertThat(violations(rule)).as(rule).isNotEmpty()));
     }
 
     @ParameterizedTest
@@ -115,16 +118,16 @@ class ArchitectureTest {
         "goesParallel, parallelStream",
     })
     void impurityIsReported(String method, String what) {
-        assertThat(breaches("core is pure"))
+        assertThat(violations("core is pure"))
                 .anyMatch(line -> line.contains("core.Impure." + method) && line.contains(what));
     }
 
     @Test
     void pureCodeIsLeftAlone() {
-        assertThat(breaches("core is pure")).noneMatch(line -> line.contains("core.Pure"));
+        assertThat(violations("core is pure")).noneMatch(line -> line.contains("core.Pure"));
     }
 
-    private static List<String> breaches(String rule) {
+    private static List<String> violations(String rule) {
         ArchRule wanted = RULES_FOR_BROKEN.get(rule);
         if (wanted == null) {
             throw new AssertionError("no rule is called '" + rule + "', only " + RULES_FOR_BROKEN.keySet());

@@ -12,12 +12,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The coordinator's core gives the same events for the same log on every replica: it sees no clock, no chance, no
- * thread, no device and no order that depends on hashes.
+ * Checks that a class is deterministic. The coordinator core must produce the same events from the same log on every
+ * replica. It therefore may not use clocks, random numbers, threads, I/O, or collections whose order depends on hash
+ * codes.
  */
 final class BePure extends ArchCondition<JavaClass> {
 
-    /** Packages that the core may not refer to; a trailing dot stands for the package and all below it. */
+    /** Forbidden packages. Each prefix also covers the subpackages. */
     private static final List<String> PACKAGES = List.of(
             "java.io.",
             "java.net.",
@@ -45,7 +46,7 @@ final class BePure extends ArchCondition<JavaClass> {
             "java.util.Timer",
             "java.util.WeakHashMap");
 
-    /** Members, as Type.member, that the core may not use; a star stands for any type of that package. */
+    /** Forbidden members, as {@code Type.member}. A star matches any type of the package. */
     private static final Set<String> MEMBERS = Set.of(
             "java.lang.Math.random",
             "java.lang.StrictMath.random",
@@ -63,24 +64,29 @@ final class BePure extends ArchCondition<JavaClass> {
             "java.util.UUID.randomUUID",
             "java.util.stream.*.parallel");
 
-    /** Factories of hash-ordered collections; the number is the most parameters with which one is still harmless. */
+    /** Factory methods of hash-ordered collections, with the parameter counts for which the order is still defined. */
     private static final List<HashOrdered> HASH_ORDERED = List.of(
             new HashOrdered("java.util.Map.copyOf", 0, 0),
             new HashOrdered("java.util.Map.of", 2, 0), // empty, or one entry
             new HashOrdered("java.util.Map.ofEntries", 0, 0),
             new HashOrdered("java.util.Set.copyOf", 0, 0),
             new HashOrdered("java.util.Set.of", 1, 0), // empty, or one element
-            new HashOrdered("java.util.stream.Collectors.groupingBy", 0, 3), // three: with a map of your choice
-            new HashOrdered("java.util.stream.Collectors.toMap", 0, 4), // four: with a map of your choice
+            // with three parameters, the caller supplies the map
+            new HashOrdered("java.util.stream.Collectors.groupingBy", 0, 3),
+            // with four parameters, the caller supplies the map
+            new HashOrdered("java.util.stream.Collectors.toMap", 0, 4),
             new HashOrdered("java.util.stream.Collectors.toSet", -1, 0),
             new HashOrdered("java.util.stream.Collectors.toUnmodifiableMap", 0, 0),
             new HashOrdered("java.util.stream.Collectors.toUnmodifiableSet", -1, 0));
 
     BePure() {
-        super("see no clock, chance, thread, device or hash order");
+        super("use no clock, randomness, threads, I/O or hash order");
     }
 
-    /** A member is harmless with at most {@code few} parameters, or with exactly {@code full} of them (0: never). */
+    /**
+     * A factory method. A call is allowed with at most {@code few} parameters, or with exactly {@code full} if that is
+     * not 0.
+     */
     private record HashOrdered(String member, int few, int full) {
         boolean matches(String used, AccessTarget target) {
             if (!member.equals(used) || !(target instanceof AccessTarget.CodeUnitAccessTarget call)) {

@@ -17,14 +17,14 @@ import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
 /**
- * A test method that covers a scenario, as its tags say.
+ * A test method that is tagged as covering a fault scenario.
  *
  * @param scenario the id in {@code @Tag("scenario:ID")}
- * @param module where it is
- * @param type its class, with the package
- * @param method its name
- * @param startsProcesses whether it, or its class, has {@code @Tag("processes")}: it starts real server processes
- * @param isNightly whether it, or its class, has {@code @Tag("nightly")}: builds leave it out
+ * @param module the folder of the test's module
+ * @param type the qualified name of the test class
+ * @param method the name of the method
+ * @param startsProcesses whether the method or its class has {@code @Tag("processes")}
+ * @param isNightly whether the method or its class has {@code @Tag("nightly")}
  */
 record CoveringTest(
         String scenario, String module, String type, String method, boolean startsProcesses, boolean isNightly) {
@@ -34,7 +34,7 @@ record CoveringTest(
     private static final String NIGHTLY = "nightly";
     private static final String CONTAINERS = "containers";
 
-    /** All of them in {@code files}, in the order of the files. */
+    /** Finds all covering tests in {@code files}, in file order. */
     static List<CoveringTest> in(List<SourceFile> files) {
         List<SourceFile> tests = files.stream()
                 .filter(file -> file.isTest() && file.text().contains("\"" + SCENARIO))
@@ -49,7 +49,7 @@ record CoveringTest(
         try {
             for (CompilationUnitTree unit : task.parse()) {
                 String path = unit.getSourceFile().toUri().getPath().substring(1);
-                new Finder(path.substring(0, path.indexOf('/')), unit, found).scan(unit, "");
+                new Finder(path.substring(0, path.indexOf("/src/")), unit, found).scan(unit, "");
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -57,12 +57,12 @@ record CoveringTest(
         return found;
     }
 
-    /** Whether it runs with every build, on any machine. */
+    /** Returns whether the test runs in every build, on any machine. */
     boolean isOfEachBuild() {
         return !isNightly && !where().equals(CONTAINERS);
     }
 
-    /** Where it runs, in words. */
+    /** Describes the environment in which the test runs. */
     String where() {
         if (startsProcesses) {
             return type.contains(".docker.") ? CONTAINERS : PROCESSES;

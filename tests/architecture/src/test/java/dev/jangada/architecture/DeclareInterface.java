@@ -5,7 +5,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 
-/** Holds for a class that names an interface in its own declaration; what it inherits does not count. */
+/** Matches a class that names an interface in its own declaration. Inherited interfaces do not count. */
 final class DeclareInterface extends ArchCondition<JavaClass> {
     private final Class<?> wanted;
 

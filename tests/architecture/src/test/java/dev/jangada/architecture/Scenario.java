@@ -4,16 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A fault that the tests have to cover, from {@code scenarios.txt}.
+ * A fault that the tests must cover, as listed in {@code scenarios.txt}.
  *
- * @param row the row of the table that it belongs to
- * @param id what a test names in {@code @Tag("scenario:ID")}
- * @param what happens
- * @param whyNot why no test covers it; empty if one should
+ * @param row the section of the table
+ * @param id the id that a test names in {@code @Tag("scenario:ID")}
+ * @param what a description of the fault
+ * @param whyNot the reason why no test covers it, or empty
  */
 record Scenario(String row, String id, String what, String whyNot) {
 
-    /** The scenarios of a list, in its order. */
+    /** Parses the lines of {@code scenarios.txt}. */
     static List<Scenario> parse(List<String> lines) {
         List<Scenario> scenarios = new ArrayList<>();
         String row = "";

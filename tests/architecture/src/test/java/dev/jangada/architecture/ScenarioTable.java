@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /** The table of scenarios in {@code docs/internals/verification.md}: one line for each, with the tests that cover it. */
 record ScenarioTable(List<Scenario> scenarios, List<CoveringTest> tests) {
-    /** What only nightly tests cover: builds would not notice if it broke. */
+    /** Returns the scenarios that only nightly tests cover. An ordinary build would miss a regression in them. */
     List<String> coveredByNightOnly() {
         return scenarios.stream()
                 .filter(scenario ->
@@ -19,7 +19,7 @@ record ScenarioTable(List<Scenario> scenarios, List<CoveringTest> tests) {
                 .toList();
     }
 
-    /** Tags that name no scenario. */
+    /** Returns the tags that name no scenario. */
     List<String> unknownTags() {
         Set<String> known = new HashSet<>();
         scenarios.forEach(scenario -> known.add(scenario.id()));
@@ -29,7 +29,7 @@ record ScenarioTable(List<Scenario> scenarios, List<CoveringTest> tests) {
                 .toList();
     }
 
-    /** The lines of the table; {@code result} says what became of a test. */
+    /** Renders the table. {@code result} returns the last result of a test. */
     List<String> lines(Function<CoveringTest, String> result) {
         List<String> lines = new ArrayList<>();
         lines.add(summary());

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.SimpleJavaFileObject;
 
-/** A Java source, on disk or made up, with its path relative to the project ("lib/engine/src/main/java/..."). */
+/** A Java source file, read from disk or built by a test. Its path is relative to the project root. */
 final class SourceFile extends SimpleJavaFileObject {
     private final String path;
     private final String text;
@@ -28,12 +28,12 @@ final class SourceFile extends SimpleJavaFileObject {
         }
     }
 
-    /** The directory that holds all modules. */
+    /** Returns the project root. */
     static Path project() throws IOException {
         return Path.of(System.getProperty("basedir", ""), "../..").toRealPath();
     }
 
-    /** Every main and test source of every module. */
+    /** Returns the main and test sources of all modules. */
     static List<SourceFile> ofAllModules() throws IOException {
         Path project = project();
         try (Stream<Path> modules = Files.find(project, 2, (path, attributes) -> isModule(path))) {

@@ -18,11 +18,11 @@ import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.ToolProvider;
 
-/** Parses sources with the JDK's own compiler and asks {@link StyleRules} about each. */
+/** Parses sources with the JDK's compiler and applies {@link StyleRules} to each. */
 final class StyleCheck {
     private StyleCheck() {}
 
-    static List<String> breaches(List<SourceFile> files) {
+    static List<String> violations(List<SourceFile> files) {
         if (files.isEmpty()) {
             return List.of();
         }
@@ -30,23 +30,23 @@ final class StyleCheck {
         DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
         JavacTask task = (JavacTask)
                 compiler.getTask(null, null, diagnostics, List.of("-proc:none", "-Xlint:none"), null, files);
-        // The compiler hands out wrappers of our files, which keep the address.
+        // The compiler returns wrappers of our files, so the files are looked up by URI.
         Map<URI, SourceFile> byAddress =
                 files.stream().collect(Collectors.toMap(SourceFile::toUri, Function.identity()));
-        List<String> breaches = new ArrayList<>();
+        List<String> violations = new ArrayList<>();
         try {
             for (CompilationUnitTree unit : task.parse()) {
                 SourceFile file = Objects.requireNonNull(
                         byAddress.get(unit.getSourceFile().toUri()));
-                breaches.addAll(
-                        StyleRules.breaches(file, unit, Trees.instance(task).getSourcePositions()));
+                violations.addAll(
+                        StyleRules.violations(file, unit, Trees.instance(task).getSourcePositions()));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        diagnostics.getDiagnostics().forEach(each -> breaches.add("does not parse: " + each));
-        breaches.addAll(packagesWithoutPurpose(files));
-        return breaches;
+        diagnostics.getDiagnostics().forEach(each -> violations.add("does not parse: " + each));
+        violations.addAll(packagesWithoutPurpose(files));
+        return violations;
     }
 
     private static List<String> packagesWithoutPurpose(List<SourceFile> files) {

@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the form of a source file. Not thread-safe: one object looks at one file. */
+/** Checks the style rules for one source file. Not thread-safe. */
 final class StyleRules extends TreeScanner<@Nullable Void, Boolean> {
     static final int FILE_LINES = 800;
     static final int METHOD_LINES = 60;
@@ -25,7 +25,7 @@ final class StyleRules extends TreeScanner<@Nullable Void, Boolean> {
 
     private static final Pattern VAGUE_NAME = Pattern.compile(".*(Manager|Helper|Util|Utils|Impl|Data)");
 
-    // Written in halves, or this file would report itself.
+    // The words are split so that this file does not report itself.
     private static final Pattern LEFT_FOR_LATER =
             Pattern.compile("\\b(?:TO" + "DO\\b(?!\\(reason: [^)]+\\))|FIX" + "ME\\b|XX" + "X\\b)");
 
@@ -36,7 +36,7 @@ final class StyleRules extends TreeScanner<@Nullable Void, Boolean> {
     private final CompilationUnitTree unit;
     private final SourcePositions positions;
     private final LineMap lines;
-    private final List<String> breaches = new ArrayList<>();
+    private final List<String> violations = new ArrayList<>();
 
     private StyleRules(SourceFile file, CompilationUnitTree unit, SourcePositions positions) {
         this.file = file;
@@ -45,12 +45,12 @@ final class StyleRules extends TreeScanner<@Nullable Void, Boolean> {
         this.lines = unit.getLineMap();
     }
 
-    /** The breaches in {@code file}, each as "path:line: what is wrong: what to do". */
-    static List<String> breaches(SourceFile file, CompilationUnitTree unit, SourcePositions positions) {
+    /** The violations in {@code file}, each as "path:line: what is wrong: what to do". */
+    static List<String> violations(SourceFile file, CompilationUnitTree unit, SourcePositions positions) {
         StyleRules rules = new StyleRules(file, unit, positions);
         rules.checkText();
         rules.scan(unit, false);
-        return rules.breaches;
+        return rules.violations;
     }
 
     private void checkText() {
@@ -62,7 +62,10 @@ final class StyleRules extends TreeScanner<@Nullable Void, Boolean> {
         for (int i = 0; i < text.length; i++) {
             Matcher later = LEFT_FOR_LATER.matcher(text[i]);
             if (later.find()) {
-                report(i + 1, "left for later without a reason: do it, or write TO" + "DO(reason: why it waits)");
+                report(
+                        i + 1,
+                        "a note of unfinished work has no reason: finish the work, or write TO"
+                                + "DO(reason: why it waits)");
             }
         }
         if (file.isPackageInfo() && file.isMain() && !file.text().contains("@NullMarked")) {
@@ -70,11 +73,11 @@ final class StyleRules extends TreeScanner<@Nullable Void, Boolean> {
         }
     }
 
-    /** The flag says whether the class directly around is a record. */
+    /** {@code inRecord} is true if the enclosing class is a record. */
     @Override
     public @Nullable Void visitClass(ClassTree type, Boolean inRecord) {
         if (VAGUE_NAME.matcher(type.getSimpleName()).matches()) {
-            report(type, "the name " + type.getSimpleName() + " says nothing: name the role");
+            report(type, "the name " + type.getSimpleName() + " is vague: name the role of the class");
         }
         return super.visitClass(type, type.getKind() == Tree.Kind.RECORD);
     }
@@ -90,7 +93,7 @@ final class StyleRules extends TreeScanner<@Nullable Void, Boolean> {
         if (length > METHOD_LINES) {
             report(
                     method,
-                    "%s has %d lines, more than %d: compute in leaves"
+                    "%s has %d lines, more than %d: extract smaller methods"
                             .formatted(method.getName(), length, METHOD_LINES));
         }
         return super.visitMethod(method, inRecord);
@@ -134,6 +137,6 @@ final class StyleRules extends TreeScanner<@Nullable Void, Boolean> {
     }
 
     private void report(long line, String what) {
-        breaches.add("%s:%d: %s".formatted(file.path(), line, what));
+        violations.add("%s:%d: %s".formatted(file.path(), line, what));
     }
 }

@@ -17,7 +17,7 @@ import org.xml.sax.SAXException;
 record TestReports(Path project) {
     private static final List<String> FOLDERS = List.of("failsafe-reports", "surefire-reports");
 
-    /** "passed", "failed", "skipped", or "not run here". */
+    /** Returns "passed", "failed", "skipped" or "not run here". */
     String resultOf(CoveringTest test) {
         for (String folder : FOLDERS) {
             Path report = project.resolve(test.module())
@@ -49,9 +49,9 @@ record TestReports(Path project) {
         return result;
     }
 
-    /** The classes of tests that took longest, a line each. */
+    /** Returns one line for each of the slowest test classes. */
     List<String> slowest(int count) {
-        try (Stream<Path> reports = Files.find(project, 4, (file, attributes) -> isReport(file))) {
+        try (Stream<Path> reports = Files.find(project, 5, (file, attributes) -> isReport(file))) {
             return reports.map(TestReports::read)
                     .sorted(Comparator.comparingDouble(TestReports::seconds).reversed())
                     .limit(count)

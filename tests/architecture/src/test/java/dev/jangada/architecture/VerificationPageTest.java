@@ -41,14 +41,14 @@ class VerificationPageTest {
         }
         assertThat(withoutResults(lines.subList(begin + 1, end)))
                 .as(
-                        "the scenarios in docs/internals/verification.md are old; after a run of all tests write them again with"
+                        "the scenarios in docs/internals/verification.md are stale; after a full test run, regenerate them with"
                                 + " mvn -pl tests/architecture test -Dtest=VerificationPageTest -Dverification.update=true")
                 .isEqualTo(withoutResults(table.lines(test -> "")));
     }
 
-    /** Tests that people wait for stay short only if everybody sees which are long. */
+    /** Prints the slowest tests in every build, so that contributors notice when one grows. */
     @AfterAll
-    static void tellTheSlowestTests() throws IOException {
+    static void printSlowestTests() throws IOException {
         List<String> slowest = new TestReports(SourceFile.project()).slowest(20);
         System.out.println("The " + slowest.size() + " slowest classes of tests:\n" + String.join("\n", slowest));
     }
@@ -70,7 +70,7 @@ class VerificationPageTest {
         Files.writeString(path, "<testsuite name=\"" + name + "\" time=\"" + seconds + "\"/>");
     }
 
-    /** What became of a test differs from machine to machine; which tests there are does not. */
+    /** Removes the result column, because results differ between machines. */
     private static List<String> withoutResults(List<String> lines) {
         return lines.stream()
                 .map(line -> line.startsWith("|") ? line.replaceFirst("\\|[^|]*\\|$", "|") : line)
@@ -109,9 +109,9 @@ class VerificationPageTest {
         assertThat(found.get(0).where()).isEqualTo("processes");
     }
 
-    /** What only runs at night would break unnoticed by day. */
+    /** A scenario needs a test in the ordinary build, because nothing runs the nightly profile automatically. */
     @Test
-    void scenariosOfNightlyAndOfContainerTestsAreTold() {
+    void scenariosOfNightlyAndOfContainerTestsAreListed() {
         List<Scenario> scenarios = Scenario.parse(List.of("ROW Worker", "a | a dies", "b | b dies"));
         ScenarioTable table = new ScenarioTable(
                 scenarios,

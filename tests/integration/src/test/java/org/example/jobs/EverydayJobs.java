@@ -25,11 +25,11 @@ import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Jobs that did not work with similar tools, by public reports. Each is packed into a jar of its own. */
+/** Jobs that users have reported as failing in similar systems. Each is packaged in its own jar. */
 public final class EverydayJobs {
     private EverydayJobs() {}
 
-    /** Asks a database, by a driver that registers itself with the JVM. */
+    /** Queries a database through a JDBC driver that registers itself with the JVM. */
     public static final class AsksDatabase implements JobDefinition {
         /** A driver for {@code jdbc:fake:}. */
         public static final class FakeDriver implements Driver {
@@ -95,7 +95,7 @@ public final class EverydayJobs {
         }
     }
 
-    /** Registers what a JVM takes only once, as reading HDFS by its addresses does. */
+    /** Registers a URL stream handler, which a JVM accepts only once. Code that reads HDFS by URL does this. */
     public static final class RegistersHandler implements JobDefinition {
         static {
             URL.setURLStreamHandlerFactory(protocol -> null);
@@ -107,7 +107,7 @@ public final class EverydayJobs {
         }
     }
 
-    /** Keeps much memory for each thread. */
+    /** Keeps a large buffer in a thread-local variable. */
     public static final class FillsThreads implements JobDefinition {
         private static final ThreadLocal<byte[]> TABLE = ThreadLocal.withInitial(() -> new byte[300 << 20]);
 
@@ -120,7 +120,7 @@ public final class EverydayJobs {
         }
     }
 
-    /** Numbers the lines that a thread has met. */
+    /** Numbers the lines with a thread-local counter. */
     public static final class CountsInThreads implements JobDefinition {
         private static final ThreadLocal<int[]> MET = ThreadLocal.withInitial(() -> new int[1]);
 
@@ -132,15 +132,15 @@ public final class EverydayJobs {
         }
     }
 
-    /** Finds what it does by services, while it is defined, when it runs, and in threads that all share. */
+    /** Uses {@code ServiceLoader} in its definition, in its functions, and in the common thread pool. */
     public static final class FindsServices implements JobDefinition {
-        /** Which lines stay. */
+        /** A service that filters lines. */
         public interface Rule {
-            /** Whether this one does. */
+            /** Returns whether to keep the line. */
             boolean keeps(String line);
         }
 
-        /** Only short ones. */
+        /** Keeps only short lines. */
         public static final class ShortLines implements Rule {
             @Override
             public boolean keeps(String line) {
@@ -171,7 +171,7 @@ public final class EverydayJobs {
         }
     }
 
-    /** Writes each line once, by a set that all attempts in a JVM share, and fails once at c. */
+    /** Removes duplicate lines with a static set, and fails once on the line "c". */
     public static final class RemembersLines implements JobDefinition {
         private static final Set<String> SEEN = new HashSet<>();
 
@@ -191,7 +191,7 @@ public final class EverydayJobs {
         }
     }
 
-    /** Writes each line once, and looks at a sample first. */
+    /** Removes duplicate lines with a static set, and sorts them, which needs a sample first. */
     public static final class SortsWhatItRemembers implements JobDefinition {
         private static final Set<String> SEEN = new HashSet<>();
 
@@ -209,7 +209,7 @@ public final class EverydayJobs {
         }
     }
 
-    /** Starts a process that reads and writes where its parent does. */
+    /** Starts a process that inherits the standard streams of the executor. */
     public static final class StartsProcess implements JobDefinition {
         @Override
         public void define(JobBuilder job) {
@@ -224,7 +224,7 @@ public final class EverydayJobs {
         }
     }
 
-    /** Restores the interrupt flag, as one is taught to. */
+    /** Sets the interrupt flag of its own thread, as code that catches {@code InterruptedException} does. */
     public static final class InterruptsItself implements JobDefinition {
         @Override
         public void define(JobBuilder job) {
@@ -241,7 +241,7 @@ public final class EverydayJobs {
         }
     }
 
-    /** Needs a class that is not packed with it. */
+    /** Needs a class that is not in its jar. */
     public static final class NeedsLibrary implements JobDefinition {
         @Override
         public void define(JobBuilder job) {
@@ -251,7 +251,7 @@ public final class EverydayJobs {
         }
     }
 
-    /** Reads what is not there for it, and closes what is not its own. */
+    /** Reads standard input and closes the standard streams. */
     public static final class ClosesStreams implements JobDefinition {
         @Override
         public void define(JobBuilder job) {

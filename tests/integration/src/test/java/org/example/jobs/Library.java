@@ -2,7 +2,7 @@ package org.example.jobs;
 
 import java.util.Locale;
 
-/** What a job needs from another jar. */
+/** A class that a job needs from another jar. */
 final class Library {
     private Library() {}
 

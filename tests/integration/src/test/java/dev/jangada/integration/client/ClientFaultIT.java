@@ -111,7 +111,7 @@ class ClientFaultIT {
         assertThat(RUNS.output("second")).doesNotExist();
     }
 
-    /** Both submits are at the leader before either is proposed. */
+    /** Both submissions reach the leader before it proposes either. */
     @Test
     @Tag("nightly")
     @Tag("scenario:client-token-shared")
@@ -136,13 +136,13 @@ class ClientFaultIT {
     @Test
     @Tag("nightly")
     @Tag("scenario:client-pinned-to-old-leader")
-    void clientThatKnowsOnlyALeaderThatIsCutOffIsNeverToldWhatIsNotSo() {
+    void clientOfAnIsolatedLeaderNeverGetsAStaleAnswer() {
         String old = cluster.leader();
         MasterAddresses pinned = MasterAddresses.parse(cluster.cluster().masterAddress(old));
         Job job = RUNS.job("pinned").named("pinned").token("pinned");
         cluster.cutOff(old, cluster.followers());
         try (Jangada client = Jangada.over(pinned, SHORT, SHORT)) {
-            // The old leader may name the other masters. Then the new leader answers; the old one never does.
+            // If the old leader names the other masters, the new leader answers. The old leader itself never answers.
             Optional<String> acknowledged = answerIfLed(() -> client.submit(job).id());
             acknowledged.ifPresent(id -> assertThat(named("pinned")).hasSize(1));
             JobHandle accepted = cluster.submit(job);
@@ -167,7 +167,7 @@ class ClientFaultIT {
         }
     }
 
-    /** Of 3 MiB, so that it comes in many pieces. */
+    /** Returns a jar of 3 MiB, which is uploaded in many chunks. */
     private static Path largeJar() throws IOException {
         Path jar = cluster.data().resolve("large.jar");
         byte[] ballast = new byte[3 << 20];
@@ -308,7 +308,7 @@ class ClientFaultIT {
         assertThat(watched.join().state()).isEqualTo(JobState.SUCCEEDED);
         assertThat(watched.join().failovers()).isGreaterThanOrEqualTo(5);
         assertThat(seen).extracting(status -> status.attempts().started()).isSorted();
-        // On a starved machine the worker may be fenced, and then progress does go back.
+        // On an overloaded machine the worker may be fenced, and progress then does decrease.
         assertThat(seen.stream().takeWhile(status -> status.attempts().lost() == 0))
                 .extracting(JobStatus::progress)
                 .isSorted();

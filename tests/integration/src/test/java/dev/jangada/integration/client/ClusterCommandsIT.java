@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Commands against masters that a test directs: results on one stream, messages on the other, and the exit code. */
+/** Tests the output streams and exit codes of commands against fake masters. */
 @Timeout(60)
 class ClusterCommandsIT {
     private final FakeMasters masters = new FakeMasters(2);

@@ -99,7 +99,7 @@ class EmbeddedCodeIT {
         return Files.readString(directory.resolve(name).resolve("part-m-00000"));
     }
 
-    /** As in jshell, where a class that is defined again may keep its name. */
+    /** In jshell, a redefined class may keep its name. */
     @Test
     void classesOfOtherLoadersRunEvenIfTheyHaveOneName() throws Exception {
         for (String word : List.of("first", "second")) {

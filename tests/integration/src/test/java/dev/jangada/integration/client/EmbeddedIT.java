@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Jobs on a cluster in this JVM. */
+/** Tests jobs on an embedded cluster, which runs in this JVM. */
 @Timeout(120)
 class EmbeddedIT {
     @TempDir

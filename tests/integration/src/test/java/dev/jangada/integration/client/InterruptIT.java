@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the end of a waiting command that gets a signal. SIGTERM stands for Ctrl-C: both run the same hooks. */
+/** Tests how a waiting command ends on a signal. The tests send SIGTERM, which runs the same hooks as Ctrl-C. */
 @Timeout(120)
 @Tag("processes")
 class InterruptIT {

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The client against masters that a test directs, over real connections. */
+/** Tests the Java client against fake masters, over real connections. */
 @Timeout(60)
 class JobHandleIT {
     private static final Duration SHORT = Duration.ofMillis(400);
@@ -158,7 +158,7 @@ class JobHandleIT {
     }
 
     @Test
-    void awaitEndsWithTheTruth() {
+    void awaitReturnsTheFinalState() {
         JobHandle failing = jangada.submit(wordCount());
         masters.change(failing.id(), JobPhase.FAILED, 0.5);
         assertThatExceptionOfType(JobFailedException.class).isThrownBy(failing::await);
@@ -179,7 +179,7 @@ class JobHandleIT {
     }
 
     @Test
-    void classesTravelWithTheJobOnceAndAgainWhenForgotten() {
+    void classesAreUploadedOnceAndAgainAfterTheyWereCollected() {
         Job job = Job.of(WordCount.class).input("in.txt").output("out");
         JobHandle first = jangada.submit(job);
         List<String> digests = masters.request(first.id()).getArtifactsList();

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Tests pages, API, stream, metrics, traces and commands of a cluster while its masters die. */
+/** Tests the console's pages, HTTP API, event stream, metrics and traces while masters are killed. */
 @Tag("processes")
 class ConsoleIT {
     private static final TraceCollector COLLECTOR = new TraceCollector();
@@ -53,7 +53,7 @@ class ConsoleIT {
     private static final OperatorSession OPERATOR = new OperatorSession(cluster);
     private static @Nullable Browser started;
 
-    /** Only for the tests that need one, so that the others run where there is none. */
+    /** Starts the browser on first use, so that the other tests also run without Chromium. */
     private static Browser browser() {
         if (started == null) {
             started = new Browser();
@@ -113,7 +113,7 @@ class ConsoleIT {
         browser.sees("td", "Leadership was handed over");
     }
 
-    /** Time is asserted only with {@code -Dconsole.timed=true}, on a quiet machine; what makes it short always is. */
+    /** Checks that the page keeps few rows in the DOM. The time is checked only with {@code -Dconsole.timed=true}. */
     @Test
     @Tag("nightly")
     void hundredThousandAttemptsScrollWithFewRowsInThePage() throws IOException {
@@ -196,7 +196,7 @@ class ConsoleIT {
                         .isEqualTo(trace));
     }
 
-    /** The sequences of the events after {@code last}, up to the one that has {@code end} in it. */
+    /** Returns the sequence numbers of the events after {@code last}, up to the event that contains {@code end}. */
     private static List<Long> stream(String master, long last, String end) throws IOException {
         List<Long> sequences = new ArrayList<>();
         try (Stream<String> lines = OPERATOR.send(
@@ -217,7 +217,7 @@ class ConsoleIT {
 
     @Test
     @Tag("nightly")
-    void lastMasterAnswersAndSaysHowOldThatIs() throws IOException {
+    void lastMasterAnswersWithTheAgeOfItsState() throws IOException {
         String job = cluster.client()
                 .run(IncidentJobs.pause(cluster, "before", 1, 0))
                 .id();
@@ -240,7 +240,7 @@ class ConsoleIT {
         browser().photograph("no-leader", 360, "light");
     }
 
-    /** {@code -Dgolden.update=true} writes docs/reference/openapi.json anew. */
+    /** {@code -Dgolden.update=true} regenerates docs/reference/openapi.json. */
     @Test
     void everyRouteAnswersAsItsDescriptionSays() throws IOException {
         String base = OPERATOR.url(cluster.followers().get(0));

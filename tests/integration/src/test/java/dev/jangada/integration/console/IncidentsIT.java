@@ -27,8 +27,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Acts out the six nights of docs/operations.md, each answered on a phone from the first page. One cluster goes through them all,
- * so what is told for a while (a failed job) comes late. What was seen is written to target/nights.txt.
+ * Reproduces six typical incidents, and checks that the console's first page explains each on a phone screen. All tests
+ * share one cluster. Problems that stay visible for a while, such as a failed job, therefore come last.
  */
 @Tag("processes")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -62,7 +62,10 @@ class IncidentsIT {
         browser.sees(".verdict, .problem", firstPage);
     }
 
-    /** Command line, probes and alerts tell the same; probes that {@code ill} does not name are well. */
+    /**
+     * Checks that the command line, the health probes and the alerts agree. Probes not named in {@code ill} must be
+     * healthy.
+     */
     private static void allAgree(String night, int exitCode, String sentence, String alert, Map<String, String> ill)
             throws IOException {
         assertThat(browser.clicks()).isLessThanOrEqualTo(3);
@@ -196,7 +199,7 @@ class IncidentsIT {
 
     @Test
     @Order(7)
-    void everyPageCanBeReadInTheMorning() throws IOException {
+    void everyPageIsReadableAfterTheIncidents() throws IOException {
         String done = cluster.client()
                 .run(IncidentJobs.pause(cluster, "index", 40, 60).label("team", "search"))
                 .id();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an operator sees and does when masters are missing. */
+/** Tests the commands and views of an operator while masters are down. */
 @Timeout(300)
 @Tag("processes")
 @Tag("nightly")
@@ -48,17 +48,17 @@ class OperatorViewIT {
     }
 
     @Test
-    void masterThatIsLeftTellsWhatItKnowsAndThatNobodyLeads() throws Exception {
+    void survivingMasterReportsItsStateAndTheMissingLeader() throws Exception {
         Path input = Files.writeString(directory.resolve("in.txt"), "a\n");
         try (ServerGroup group = ServerGroup.founded(directory.resolve("servers"), 3, 0)) {
             ask(group, "run wordcount " + input + " --output " + directory.resolve("out") + " --detach");
             group.kill("m3");
             await().atMost(ServerGroup.TIMEOUT)
-                    .ignoreExceptionsInstanceOf(IOException.class) // its console may begin later than its API
+                    .ignoreExceptionsInstanceOf(IOException.class) // The console may start later than the API.
                     .until(() -> get(group, "/metrics").body().contains("jangada_masters_silent 1"));
             await().atMost(ServerGroup.TIMEOUT)
                     .until(() -> get(group, "/readyz").statusCode() == 200);
-            await().atMost(ServerGroup.TIMEOUT) // the one that will be left may lag behind
+            await().atMost(ServerGroup.TIMEOUT) // The surviving master may lag behind.
                     .until(() -> get(group, "/v1/jobs").body().contains("job-1"));
 
             group.kill("m2");

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The end of a cluster, or of one worker, while a job runs. */
+/** Tests stopping a cluster, or one worker, while a job runs. */
 @Timeout(180)
 @Tag("processes")
 @Tag("nightly")
@@ -54,7 +54,7 @@ class ClusterStopIT {
         return ProcessHandle.of(pid).orElseThrow();
     }
 
-    /** A job of which the worker keeps an output that nobody has fetched, and runs a map that does not end. */
+    /** Submits a job that leaves an unfetched map output on the worker, and whose other map task never ends. */
     private void occupyTheWorker() throws Exception {
         Path text = Files.writeString(directory.resolve("text.txt"), "some words\n".repeat(400_000) + "@gate\n");
         try (Jangada jangada = Jangada.connect(masters)) {
@@ -77,7 +77,7 @@ class ClusterStopIT {
     }
 
     @Test
-    void stoppedClusterWaitsForNoJobAndKillsNobody() throws Exception {
+    void stoppingAClusterWaitsForNoJobAndKillsNoProcess() throws Exception {
         occupyTheWorker();
         TestTerminal console = new TestTerminal();
         assertThat(console.run("cluster", "stop", "--dir", cluster())).isZero();
@@ -86,7 +86,7 @@ class ClusterStopIT {
     }
 
     @Test
-    void workerThatIsToldOnceDrainsAndToldAgainLeaves() throws Exception {
+    void workerDrainsOnTheFirstSignalAndExitsOnTheSecond() throws Exception {
         occupyTheWorker();
         ProcessHandle worker = worker();
         worker.destroy();

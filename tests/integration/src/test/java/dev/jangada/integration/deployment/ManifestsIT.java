@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The manifests for Kubernetes, read by models that refuse unknown fields. */
+/** Validates the Kubernetes manifests with a parser that rejects unknown fields. */
 class ManifestsIT {
     private static final Path PLAIN = Path.of("../../docker/kubernetes/jangada.yaml");
     private static final Map<String, Class<?>> MODELS = Map.of(
@@ -35,7 +35,7 @@ class ManifestsIT {
             "autoscaling/v2 HorizontalPodAutoscaler", HorizontalPodAutoscaler.class,
             "policy/v1 PodDisruptionBudget", PodDisruptionBudget.class);
 
-    // Left alone, the models collect what they don't know.
+    // By default the models accept unknown fields.
     private static final ObjectMapper STRICT = new YAMLMapper()
             .setAnnotationIntrospector(new JacksonAnnotationIntrospector() {
                 @Override

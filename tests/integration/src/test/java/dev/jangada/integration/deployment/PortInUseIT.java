@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A master whose port somebody else has: one sentence and nothing of what its libraries think of it. */
+/** Tests that a master whose port is in use prints one clear message, without log lines from its libraries. */
 @Timeout(60)
 @Tag("nightly")
 @Tag("processes")
@@ -26,7 +26,7 @@ class PortInUseIT {
     @TempDir
     private Path directory;
 
-    /** The addresses of a master that does not run. */
+    /** Returns the addresses of a master that is not running. */
     private static String peer(List<String> addresses, int number) {
         return String.join(
                 "/", addresses.get(3 * number - 4), addresses.get(3 * number - 3), addresses.get(3 * number - 2));
@@ -34,7 +34,7 @@ class PortInUseIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"raft", "api", "http"})
-    void portInUseIsOneSentence(String which) throws IOException, InterruptedException {
+    void portInUseGivesOneMessage(String which) throws IOException, InterruptedException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String port = "127.0.0.1:" + taken.getLocalPort();
             List<Integer> free = FreePorts.find(8, directory);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of docs/operations/routines as they stand, in one shell, on a cluster with certificates. */
+/** Runs the commands in docs/operations/routines unchanged, in one shell, on a cluster with certificates. */
 @Tag("nightly")
 class RoutinesIT {
     private static final Pattern COMMANDS = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);

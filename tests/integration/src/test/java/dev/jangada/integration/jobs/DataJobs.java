@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Programs on named data sets, chosen by the argument {@code program}. */
+/** Jobs on named data sets. The argument {@code program} selects one. */
 public final class DataJobs implements JobDefinition {
-    /** Holds what two data sets have for a key. */
+    /** The values that two data sets have for one key. */
     public record Both(List<Long> left, List<Long> right) {}
 
     @Override
@@ -58,7 +58,7 @@ public final class DataJobs implements JobDefinition {
         return job.load("left", Long.class, Long.class);
     }
 
-    /** Reads in two steps, each of which has a gate. */
+    /** Reads the data set in two steps. Each step has a gate. */
     private static void twice(JobBuilder job) {
         Gate gate = new Gate(Path.of(job.arguments().string("gate")));
         Broadcast<Long> sum = left(job)

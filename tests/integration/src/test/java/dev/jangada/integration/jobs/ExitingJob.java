@@ -6,7 +6,7 @@ import static dev.jangada.api.type.Type.TEXT;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 
-/** Ends the JVM that it runs in. */
+/** A job that exits its executor JVM. */
 public final class ExitingJob implements JobDefinition {
     @Override
     public void define(JobBuilder job) {

@@ -6,11 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 
-/** Holds up functions of a job as long as a test wants: a gate is open unless its file is there. */
+/** Blocks the functions of a job until a test releases them. A gate is closed while its file exists. */
 public record Gate(Path file) {
-    private static final long LOOK_EVERY_NANOS = 10_000_000;
+    private static final long POLL_INTERVAL_NANOS = 10_000_000;
 
-    /** One of several gates that share a place. */
+    /** Returns a numbered gate whose file is next to this gate's file. */
     public Gate number(int number) {
         return new Gate(file.resolveSibling(file.getFileName() + "-" + number));
     }
@@ -19,12 +19,12 @@ public record Gate(Path file) {
         return file.resolveSibling(file.getFileName() + ".reached");
     }
 
-    /** Whether a function waits, or has waited. */
+    /** Returns whether a function has reached the gate. */
     public boolean isReached() {
         return Files.exists(reached());
     }
 
-    /** Closes it, before the job begins. */
+    /** Closes the gate. Call this before the job starts. */
     public Gate close() {
         try {
             Files.createFile(file);
@@ -34,7 +34,7 @@ public record Gate(Path file) {
         }
     }
 
-    /** Lets all pass, now and later. */
+    /** Opens the gate permanently. */
     public void open() {
         try {
             Files.delete(file);
@@ -43,11 +43,11 @@ public record Gate(Path file) {
         }
     }
 
-    /** Waits until it is open. */
+    /** Waits until the gate is open. */
     void pass() throws IOException {
         while (Files.exists(file) && !Thread.currentThread().isInterrupted()) {
             Files.write(reached(), new byte[0]);
-            LockSupport.parkNanos(LOOK_EVERY_NANOS);
+            LockSupport.parkNanos(POLL_INTERVAL_NANOS);
         }
     }
 }

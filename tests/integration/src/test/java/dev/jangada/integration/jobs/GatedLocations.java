@@ -8,12 +8,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Joins visits with users, counts them by country and URL, and sorts by how many there are. There is a {@link Gate} before the last of
- * these steps, where the argument {@code gate} says.
+ * Joins visits with users, counts them by country and URL, and sorts by count. A {@link Gate} precedes the last step.
+ * The argument {@code gate} names its file.
  */
 public final class GatedLocations implements JobDefinition {
 
-    /** Would take records from steps that run again in the same JVM. */
+    /** Drops records if a step runs again with the same static state. */
     private static final Set<Object> SEEN = ConcurrentHashMap.newKeySet();
 
     record User(String name, String country) {}

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Ranks pages by their links, in as many rounds as the argument {@code rounds} says. Each round has a {@link Gate}, with the number of
- * the round, where the argument {@code gate} says.
+ * Runs PageRank for {@code rounds} iterations. Each iteration has a numbered {@link Gate}, named by the argument
+ * {@code gate}.
  */
 public final class GatedRanks implements JobDefinition {
     private static final double DAMPING = 0.85;

@@ -10,9 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 
-/** Counts words; the reduce of the word {@code @gate} waits until the file of the argument {@code gate} is there. */
+/**
+ * Counts words. The reduce function of the word {@code @gate} waits until the file named by the argument {@code gate}
+ * exists.
+ */
 public final class GatedReduce implements JobDefinition {
-    private static final long LOOK_EVERY_NANOS = 20_000_000;
+    private static final long POLL_INTERVAL_NANOS = 20_000_000;
 
     @Override
     public void define(JobBuilder job) {
@@ -24,7 +27,7 @@ public final class GatedReduce implements JobDefinition {
                     while (word.equals(mark)
                             && !Files.exists(gate)
                             && !Thread.currentThread().isInterrupted()) {
-                        LockSupport.parkNanos(LOOK_EVERY_NANOS);
+                        LockSupport.parkNanos(POLL_INTERVAL_NANOS);
                     }
                     long sum = 0;
                     for (long one : ones) {

@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Passes coins along links until a counter says that four rounds are over, and uses all that a checkpoint has to keep: a join of data
- * sets that stay where they are, a shared value, an output that each round writes to, and pairs that are sorted before the loop for a
- * grouping after it. Each round has a {@link Gate}. With {@code random=true} coins go anywhere, and only their sum is known.
+ * Passes coins along links for four iterations. Each iteration has a {@link Gate}.
+ *
+ * <p>The job uses every kind of state that a checkpoint must keep: a co-partitioned join, a broadcast value, an output
+ * that each iteration writes to, and pairs that are sorted before the loop and grouped after it. With
+ * {@code random=true} the coins move at random, and only their sum is known.
  */
 public final class GatedTrade implements JobDefinition {
 

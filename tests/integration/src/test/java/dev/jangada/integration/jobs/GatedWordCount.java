@@ -12,11 +12,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.zip.CRC32C;
 
 /**
- * Counts words; a line with the word {@code @gate} is not passed before the file of the argument {@code gate} is there. With
- * the argument {@code work} each line takes so many checksums of 64 KiB more, some microseconds of a processor each.
+ * Counts words. A line with the word {@code @gate} waits until the file named by the argument {@code gate} exists. The
+ * argument {@code work} adds CPU time to each line, as a number of checksums over 64 KiB.
  */
 public final class GatedWordCount implements JobDefinition {
-    private static final long LOOK_EVERY_NANOS = 20_000_000;
+    private static final long POLL_INTERVAL_NANOS = 20_000_000;
 
     @Override
     public void define(JobBuilder job) {
@@ -28,7 +28,7 @@ public final class GatedWordCount implements JobDefinition {
                 .map(TEXT, LONG, (line, out) -> {
                     if (line.indexOf(mark) >= 0) {
                         while (!Files.exists(gate) && !Thread.currentThread().isInterrupted()) {
-                            LockSupport.parkNanos(LOOK_EVERY_NANOS);
+                            LockSupport.parkNanos(POLL_INTERVAL_NANOS);
                         }
                     }
                     CRC32C checksum = new CRC32C();

@@ -10,11 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 
-/** Holds jobs that keep operators awake. */
+/** Jobs that cause the incidents of {@code IncidentsIT}. */
 public final class IncidentJobs {
     private IncidentJobs() {}
 
-    /** Fails at the one line that is no number. */
+    /** Returns a job that fails on the one line that is not a number. */
     public static Job prices(JangadaCluster cluster, String output) throws IOException {
         return Job.of(Prices.class)
                 .named("prices")
@@ -22,7 +22,7 @@ public final class IncidentJobs {
                 .output(cluster.data().resolve(output));
     }
 
-    /** Keeps {@code tasks} slots until the file NAME.gate is there. */
+    /** Returns a job that occupies {@code tasks} slots until the file NAME.gate exists. */
     public static Job holding(JangadaCluster cluster, String name, int tasks) {
         return Job.of(Holding.class)
                 .named(name)
@@ -79,7 +79,7 @@ public final class IncidentJobs {
         }
     }
 
-    /** Has one visitor with nine tenths of 20,000 visits, each of which takes its time. */
+    /** Has a hot key: one visitor makes 90% of 20,000 visits, and each visit is slow to process. */
     public static final class Visits implements JobDefinition {
         @Override
         public void define(JobBuilder job) {

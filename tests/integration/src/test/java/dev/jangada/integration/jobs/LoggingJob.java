@@ -9,9 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 
-/** Prints each line that it reads, and waits there until the file of the argument {@code gate} is there. */
+/** Prints each input line, and then waits until the file named by the argument {@code gate} exists. */
 public final class LoggingJob implements JobDefinition {
-    private static final long LOOK_EVERY_NANOS = 20_000_000;
+    private static final long POLL_INTERVAL_NANOS = 20_000_000;
 
     @Override
     public void define(JobBuilder job) {
@@ -20,7 +20,7 @@ public final class LoggingJob implements JobDefinition {
                 .map(TEXT, LONG, (line, out) -> {
                     System.out.println("reading " + line);
                     while (!Files.exists(gate) && !Thread.currentThread().isInterrupted()) {
-                        LockSupport.parkNanos(LOOK_EVERY_NANOS);
+                        LockSupport.parkNanos(POLL_INTERVAL_NANOS);
                     }
                     out.emit(line, 1);
                 })

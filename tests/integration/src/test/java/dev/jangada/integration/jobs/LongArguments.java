@@ -4,12 +4,12 @@ import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.client.Job;
 
-/** A job that hardly does anything and takes more than half a megabyte of the log. */
+/** A trivial job whose arguments take more than 512 KiB of the Raft log. */
 public final class LongArguments implements JobDefinition {
     private static final int NUMBER = 10;
     private static final String VALUE = "x".repeat(60_000);
 
-    /** The job. */
+    /** Returns the job with its arguments. */
     public static Job job() {
         Job job = Job.of(LongArguments.class);
         for (int number = 0; number < NUMBER; number++) {

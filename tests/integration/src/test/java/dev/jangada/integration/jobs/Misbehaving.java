@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
-/** Counts lines, and does what a line that begins with {@code !} says. */
+/** Counts lines. A line that starts with {@code !} names a way in which the task misbehaves. */
 public final class Misbehaving implements JobDefinition {
     private static final long A_MOMENT_NANOS = 300_000_000;
     private static final int MEBIBYTE = 1 << 20;
@@ -46,7 +46,7 @@ public final class Misbehaving implements JobDefinition {
         }
     }
 
-    /** Long enough after it began for others to have begun in the same JVM. */
+    /** Halts the JVM after a delay, so that other tasks have started in it. */
     private static void halt() {
         LockSupport.parkNanos(A_MOMENT_NANOS);
         Runtime.getRuntime().halt(4);
@@ -70,9 +70,9 @@ public final class Misbehaving implements JobDefinition {
         throw new IllegalStateException("printed enough");
     }
 
-    /** A child and a grandchild, which outlive what started them unless somebody ends them. */
+    /** Starts a child and a grandchild process. Both outlive the task unless the worker kills them. */
     private static void spawn(Path notes) throws IOException {
-        // They are known by a word of their commands: in a sandbox they have other numbers than outside.
+        // The test finds them by their command lines, because process ids differ inside the sandbox.
         String seconds = "600." + System.currentTimeMillis();
         Process child = new ProcessBuilder("sh", "-c", "sleep $0 & echo $!; wait", seconds)
                 .redirectErrorStream(true)

@@ -11,20 +11,21 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * Each run of a map task draws one stamp and gives it to each of {@link #KEYS} keys; a reduce writes all stamps of a key.
- * So every line of an output that is made of one version of the map outputs is the same but for its key.
+ * A nondeterministic job. Each map attempt draws a random stamp and emits it for all {@link #KEYS} keys. The reduce
+ * function writes all stamps of a key. If every reduce task read the same map attempts, all output lines have the same
+ * stamps.
  */
 public final class RandomStamps implements JobDefinition {
-    /** How many map tasks there are. */
+    /** The number of map tasks. */
     public static final int MAPS = 4;
 
-    /** How many reduce tasks there are. */
+    /** The number of reduce tasks. */
     public static final int REDUCES = 4;
 
-    /** How many lines the output has. */
+    /** The number of keys, and therefore of output lines. */
     public static final int KEYS = 64;
 
-    /** The job. */
+    /** Returns the job with the given output. */
     public static Job to(Path output) {
         return Job.of(RandomStamps.class).output(output).reducers(REDUCES).withoutSpeculation();
     }

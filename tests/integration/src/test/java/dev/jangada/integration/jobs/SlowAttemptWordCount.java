@@ -13,8 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Counts words; the first attempt that meets the word {@code @stumble} leaves a file where the argument {@code mark} says
- * and loops for ever, without a look at interrupts; later ones count on.
+ * Counts words. The first attempt that reads the word {@code @stumble} creates the file named by the argument
+ * {@code mark}. It then loops forever and ignores interrupts. Later attempts run normally.
  */
 public final class SlowAttemptWordCount implements JobDefinition {
     @Override

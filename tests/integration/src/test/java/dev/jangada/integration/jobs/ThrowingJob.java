@@ -6,7 +6,7 @@ import static dev.jangada.api.type.Type.TEXT;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 
-/** Adds up numbers, and throws at a line that is none. */
+/** Sums numbers, and throws on a line that is not a number. */
 public final class ThrowingJob implements JobDefinition {
     @Override
     public void define(JobBuilder job) {

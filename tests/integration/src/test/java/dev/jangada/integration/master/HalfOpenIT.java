@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A process dies and its end is lost: what was connected to it has connections that stay open and silent. */
+/** Tests half-open connections: a process dies, but its peers' connections stay open and silent. */
 @Tag("processes")
 class HalfOpenIT {
     @RegisterExtension
@@ -42,7 +42,7 @@ class HalfOpenIT {
     @Test
     @Tag("nightly")
     @Tag("scenario:network-half-open")
-    void leaderNoticesByTheLeaseThatAWorkerIsGone() {
+    void leaderDetectsALostWorkerByItsLease() {
         JobHandle job = RUNS.startGated("worker");
         String victim = RUNS.worker("w1").liveAttempts() > 0 ? "w1" : "w2";
         killWithoutATrace(victim);
@@ -53,7 +53,7 @@ class HalfOpenIT {
         assertThat(RUNS.worker(victim).reason()).contains("silent");
     }
 
-    /** The masters elect another, and workers, whose calls to it hang, find that. */
+    /** The masters elect a new leader. Workers find it although their calls to the old leader hang. */
     @Test
     @Tag("scenario:network-half-open")
     void mastersAndWorkersNoticeThatTheLeaderIsGone() {
@@ -64,7 +64,7 @@ class HalfOpenIT {
         assertThat(RUNS.awaitSame("leader", job).failovers()).isPositive();
     }
 
-    /** It reads from the victim, and no byte comes any more, when that dies. */
+    /** The victim dies while a reduce task reads from it, and no more bytes arrive. */
     @Test
     @Tag("nightly")
     @Tag("scenario:network-half-open")

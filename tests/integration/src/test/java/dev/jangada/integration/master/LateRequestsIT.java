@@ -37,12 +37,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Requests that are under way for longer than a lease, a term or a leader lasts. They wait in the proxies. */
+/** Tests requests that a proxy delays for longer than a lease or a term. */
 @Tag("processes")
 @Tag("scenario:network-requests-late")
 @Tag("nightly")
 class LateRequestsIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @RegisterExtension
     static final JangadaCluster cluster = JangadaCluster.of(3, 2).slots(3).inProcess();
@@ -68,13 +68,13 @@ class LateRequestsIT {
     }
 
     private static ClientGrpc.ClientFutureStub stub(ManagedChannel channel) {
-        return ClientGrpc.newFutureStub(channel).withDeadlineAfter(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        return ClientGrpc.newFutureStub(channel).withDeadlineAfter(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
-    /** Asks one master only: calls to the one whose requests wait take long. */
+    /** Asks a single master, because calls to the delayed master are slow. */
     private static <T> T ask(String master, Function<MasterClient, T> question) {
         MasterAddresses address = MasterAddresses.parse(cluster.cluster().masterAddress(master));
-        try (MasterClient client = new MasterClient(address, PATIENCE)) {
+        try (MasterClient client = new MasterClient(address, TIMEOUT)) {
             return question.apply(client);
         }
     }
@@ -98,8 +98,8 @@ class LateRequestsIT {
     }
 
     /**
-     * It arrives at the master that it was sent to, which has lost its leadership meanwhile and got it back. If that took so
-     * long that the master has given the connection up, the client repeats it, as clients do.
+     * The delayed request reaches its master after that master has lost and regained the leadership. If the master has
+     * closed the connection by then, the client retries.
      */
     @Test
     void submitThatArrivesAfterItWasRepeatedElsewhereIsTheSameJob() throws Exception {
@@ -143,9 +143,11 @@ class LateRequestsIT {
         }
     }
 
-    /** The outcome is under way when its worker is fenced, and arrives at a leader that has given the task to another. */
+    /**
+     * The worker is fenced while its report is delayed. The report arrives after the leader has reassigned the task.
+     */
     @Test
-    void outcomeThatArrivesAfterItsEpochIsOverCountsForNothing() {
+    void outcomeFromAFencedEpochIsIgnored() {
         JobHandle job = RUNS.startGated("outcome");
         String victim = RUNS.worker("w1").liveAttempts() > 0 ? "w1" : "w2";
         String other = victim.equals("w1") ? "w2" : "w1";
@@ -154,7 +156,7 @@ class LateRequestsIT {
         Hook ended = Hook.note("dev.jangada.worker.session.WorkerCore#finished", Position.EXIT);
         cluster.hook(other, keeps);
         cluster.hook(victim, ended);
-        // To all masters, since a follower would relay its session.
+        // Delay the links to all masters, because a follower would relay the session.
         cluster.links()
                 .set(cluster.masters().stream()
                         .collect(Collectors.toMap(master -> new Link(victim, master), master -> LinkRule.HOLD)));

@@ -53,7 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests a master, a process of its own, with numbers that make no sense: of clients, on the wire, and of workers. */
+/** Sends out-of-range numbers to a master process, as a client and as a worker. */
 @Tag("processes")
 @Timeout(300)
 class MalformedNumbersIT {
@@ -74,7 +74,7 @@ class MalformedNumbersIT {
         channel = NettyChannelBuilder.forTarget(group.api()).usePlaintext().build();
     }
 
-    /** Whatever was sent, a master that starts again applies all that is logged, and jobs run. */
+    /** Checks that the master can replay its log after all these requests, and still runs jobs. */
     @AfterAll
     static void startAgainAndRunAJob() {
         try (ServerGroup stopped = group;
@@ -122,7 +122,7 @@ class MalformedNumbersIT {
         assertThat(group.runs("m1")).as(group.log("m1")).isTrue();
     }
 
-    /** Sends the number as it is, whatever the type of the field: a reader of 32 bits sees its lower half. */
+    /** Sends each number as 64 bits, whatever the type of the field. A 32-bit reader sees the lower half. */
     private static void assertBounds(String what, int field, boolean isLong, long least, long most) {
         for (long number : NUMBERS) {
             UnknownFieldSet wire = UnknownFieldSet.newBuilder()
@@ -188,7 +188,7 @@ class MalformedNumbersIT {
 
     @Test
     @Tag("scenario:input-malformed-numbers")
-    void helloWithWrongNumbersIsRefusedOrNotBelieved() throws Exception {
+    void helloWithInvalidNumbersIsRefusedOrClamped() throws Exception {
         AttemptRef negative = AttemptRef.newBuilder()
                 .setJob("job-1")
                 .setStage(TaskStage.MAP)
@@ -221,7 +221,7 @@ class MalformedNumbersIT {
         assertThat(group.runs("m1")).isTrue();
     }
 
-    /** Each worker's job gets as far as the attempt that brings back the wrong number. */
+    /** A fake worker that runs a job up to the attempt for which it reports a bad number. */
     private static final class Session implements AutoCloseable {
         private final RawWorker worker = new RawWorker(group.api());
         private String job = "";
@@ -239,7 +239,7 @@ class MalformedNumbersIT {
             return attempt;
         }
 
-        /** A job's only attempt of a stage, of one map and one reduce. */
+        /** Runs a job with one map task and one reduce task up to the given stage, and returns that stage's attempt. */
         AttemptRef reach(TaskStage stage) throws InterruptedException {
             job = client().submitJob(request(JobOptions.newBuilder()
                             .setFailureBudget(1)
@@ -301,7 +301,7 @@ class MalformedNumbersIT {
                 .build();
     }
 
-    /** The attempt fails for good, and its job with it, by a sentence. */
+    /** Checks that the report fails the attempt and its job, with a message that contains the words. */
     private static void assertFails(Session session, Jangada jangada, Report report, String... words) {
         session.worker.report(report);
         JobStatus end = session.end(jangada);
@@ -309,7 +309,7 @@ class MalformedNumbersIT {
         assertThat(end.reason()).contains(words);
     }
 
-    /** The session ends, and a new one may go on. */
+    /** Checks that the report ends the session, and that a new session is accepted. */
     private static void assertRefused(Session session, Report report, String... words) throws InterruptedException {
         session.worker.report(report);
         ErrorDetail why = session.worker.awaitRefusal();

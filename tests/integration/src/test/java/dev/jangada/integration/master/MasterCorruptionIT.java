@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A bit flips on a master's disk while it is down: it refuses to start and says which file, and is replaced. */
+/**
+ * Flips a bit on the disk of a stopped master. The master must refuse to start and name the file. It is then replaced.
+ */
 @Tag("processes")
 @Timeout(300)
 @Tag("nightly")
@@ -35,7 +37,7 @@ class MasterCorruptionIT {
         }
     }
 
-    /** Flips a bit of the byte that is so far from the end of what was written. */
+    /** Flips one bit at a relative position in the written part of the file. */
     private static void flip(Path file, double place) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         int end = bytes.length;
@@ -66,7 +68,7 @@ class MasterCorruptionIT {
                 client.submit(Job.builtIn("noop"));
             }
             group.awaitEqual("m1", "m2", "m3");
-            group.signal("m3", "TERM"); // takes a snapshot as it leaves
+            group.signal("m3", "TERM"); // It takes a snapshot when it stops.
             group.exitCode("m3");
             Path home = group.home("m3");
             Path snapshot = only(home, "snapshot\\.\\d+_\\d+");

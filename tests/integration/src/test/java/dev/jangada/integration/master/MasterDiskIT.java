@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A master comes back with a disk that is not the one it had: it is told so, and how to replace it. */
+/** Tests a master that restarts with the wrong disk. It must report that, and say how to replace it. */
 @Timeout(300)
 @Tag("processes")
 @Tag("nightly")
@@ -80,10 +80,10 @@ class MasterDiskIT {
         }
     }
 
-    /** An old copy that nobody can tell from the disk that it was: with a lagging master, they forget what they said. */
+    /** An old copy of a disk cannot be detected locally. Together with a lagging master, it loses committed entries. */
     @Test
     @Tag("scenario:master-old-disk")
-    void clientsAndWorkersThatHaveSeenMoreHearOfDataLoss() throws IOException {
+    void clientsAndWorkersDetectLostLogEntries() throws IOException {
         try (ServerGroup group = ServerGroup.founded(directory.resolve("servers"), 3, 0);
                 Jangada client = Jangada.connect(group.api())) {
             group.awaitEqual("m1", "m2", "m3");

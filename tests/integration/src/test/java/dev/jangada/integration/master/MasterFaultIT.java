@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests faults of masters. They take a snapshot, and delete the log before it, after a few entries. */
+/** Tests faults of masters. The masters take a snapshot and purge their log after every few entries. */
 @Tag("processes")
 class MasterFaultIT {
     private static final Duration SHORT = Duration.ofSeconds(2);
@@ -48,7 +48,7 @@ class MasterFaultIT {
         RUNS.undisturbed();
     }
 
-    /** The first entry that a master still has in its log. */
+    /** Returns the index of the first entry that a master still has in its log. */
     private static long firstEntry(String master) {
         try (Stream<Path> files = Files.walk(cluster.cluster().home(master))) {
             return files.map(file -> SEGMENT.matcher(file.getFileName().toString()))
@@ -68,7 +68,7 @@ class MasterFaultIT {
                 .orElseThrow();
     }
 
-    /** Lets jobs run until no running master has the entries any more that were there when it began. */
+    /** Runs jobs until every running master has purged the entries that exist now. */
     private static void purge() {
         long end = appliedIndex();
         cluster.awaitThat("the log up to entry " + end + " is deleted", () -> {
@@ -120,7 +120,7 @@ class MasterFaultIT {
     void jobsGoOnWhileSnapshotsAreWritten() {
         Hook waits = Hook.pause("dev.jangada.master.ratis.storage.Snapshots#write", Position.ENTRY);
         cluster.masters().forEach(master -> cluster.hook(master, waits));
-        for (int job = 0; job < 3; job++) { // one may write less than the ten entries that a snapshot takes
+        for (int job = 0; job < 3; job++) { // One job may write fewer than the ten entries that trigger a snapshot.
             cluster.client().run(Job.builtIn("noop").arg("tasks", "40"));
         }
         cluster.masters().forEach(master -> cluster.awaitReached(master, waits));
@@ -129,7 +129,7 @@ class MasterFaultIT {
         purge();
     }
 
-    /** And a job that runs goes on. */
+    /** A running job also continues. */
     @Test
     @Tag("nightly")
     @Tag("scenario:client-retry-past-snapshot")
@@ -154,7 +154,7 @@ class MasterFaultIT {
         cluster.cluster().dead().forEach(cluster::start);
     }
 
-    /** Each new leader dies as soon as it leads; a worker and a job wait for it. */
+    /** Each new leader is killed as soon as it is elected, while a worker and a job wait for it. */
     @Test
     @Tag("scenario:master-new-leader-killed-thrice")
     void newLeaderIsKilledInItsRecoveryThreeTimes() {
@@ -177,7 +177,7 @@ class MasterFaultIT {
         assertThat(RUNS.awaitSame("thrice", job).failovers()).isPositive();
     }
 
-    /** The one that is left promises nothing, and all goes on when the others are back. */
+    /** The remaining master acknowledges nothing. The job continues when the other masters return. */
     @Test
     @Tag("scenario:master-majority-lost")
     void jobGoesOnWhenAMajorityIsBack() {

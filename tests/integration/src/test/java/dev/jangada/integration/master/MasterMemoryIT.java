@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clients submit more than a master's memory holds. */
+/** Tests clients that submit more state than fits in a master's heap. */
 @Timeout(300)
 @Tag("processes")
 @Tag("nightly")
@@ -47,7 +47,7 @@ class MasterMemoryIT {
     }
 
     @Test
-    void largeJobsAreRefusedBeforeTheyEndAMasterForGood() {
+    void largeJobsAreRefusedBeforeTheyExhaustTheHeap() {
         try (ServerGroup group = new ServerGroup(directory.resolve("servers"), 1, 0)) {
             group.startUnder(heapOf(100), "m1", "--bootstrap");
             assertThat(group.exitCode("m1")).isEqualTo(FatalErrorHandler.OUT_OF_MEMORY);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The disk of one master of three misbehaves while it runs, and nothing is lost. */
+/** Tests I/O errors and slow writes on the disk of one of three running masters. No state may be lost. */
 @Tag("processes")
 @Timeout(300)
 @Tag("nightly")

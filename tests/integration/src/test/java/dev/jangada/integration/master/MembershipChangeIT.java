@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Operators change who the masters are while jobs run. */
+/** Tests adding and removing masters while jobs run. */
 @Timeout(300)
 @Tag("processes")
 class MembershipChangeIT {
@@ -70,7 +70,8 @@ class MembershipChangeIT {
                     assertThat(group.exitCode(old)).as(group.log(old)).isZero();
                     assertThat(group.log(old)).contains("master " + old + " was removed from its cluster");
                 }
-                // The client was told of m1 only, and the worker of none of the masters of now: both have followed.
+                // The client was given only m1, and the worker none of the current masters. Both have learned the new
+                // members.
                 Files.createFile(gate);
                 assertThat(end.join().state()).isEqualTo(JobState.SUCCEEDED);
             }
@@ -91,7 +92,7 @@ class MembershipChangeIT {
 
     @Test
     @Tag("nightly")
-    void changesThatWouldLoseTheMajorityOrMakeNoSenseAreRefusedAndRepetitionsAreNot() {
+    void unsafeChangesAreRefusedAndRepeatedOnesAreAccepted() {
         try (ServerGroup group = ServerGroup.founded(directory.resolve("servers"), 3, 1)) {
             group.awaitEqual("m1", "m2", "m3");
             assertThat(masters(group, ExitCode.FAILED, "replace", "m9", group.words("m4"))

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The majority of the masters is lost for good, and one that is left goes on. */
+/** Tests recovery from a single surviving master after the majority is permanently lost. */
 @Timeout(300)
 @Tag("processes")
 class RecoveryIT {
@@ -37,7 +37,7 @@ class RecoveryIT {
 
     @Test
     @Tag("scenario:master-majority-lost-for-good")
-    void oneMasterThatIsLeftGoesOnAndTheOthersNeverComeBack() throws IOException {
+    void survivingMasterRecoversAndRejectsTheOldMasters() throws IOException {
         Path text = Files.writeString(directory.resolve("text"), "a b a\n@gate\n");
         Path gate = directory.resolve("gate");
         try (ServerGroup group = ServerGroup.founded(directory.resolve("servers"), 3, 1)) {
@@ -64,7 +64,7 @@ class RecoveryIT {
             group.start("m1");
             assertThat(group.leader()).isEqualTo("m1");
 
-            // One of the old ones comes back, and would be a majority with the other.
+            // One of the old masters returns. Together with the other old master it would form a majority.
             group.start("m2");
             assertThat(group.exitCode("m2")).isEqualTo(ExitCode.FAILED);
             assertThat(group.log("m2")).contains("was recovered without master m2");

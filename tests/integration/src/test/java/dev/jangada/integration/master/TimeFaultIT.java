@@ -10,6 +10,7 @@ import dev.jangada.client.JobStatus;
 import dev.jangada.integration.support.FakeTimeProbe;
 import dev.jangada.integration.support.GeneratedRuns;
 import dev.jangada.integration.support.GeneratedWords;
+import dev.jangada.integration.support.JobJar;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Wall clocks that jump by an hour while a job runs, forth and back. */
+/** Tests wall clocks that jump forward and back by an hour while a job runs. */
 @Tag("processes")
 class TimeFaultIT {
     private static final String WORKER = "w1";
@@ -45,8 +46,11 @@ class TimeFaultIT {
         return FakeClock.in(cluster.data().resolve(name + ".clock")).orElseThrow();
     }
 
-    /** A clock that goes wrong would let the next sign of life come an hour late, and the lease be over before. */
-    private static void awaitSignsOfLife() {
+    /**
+     * Waits for two heartbeats. If they depended on the wall clock, the next would come an hour late and the lease
+     * would expire.
+     */
+    private static void awaitHeartbeats() {
         for (int sign = 1; sign <= 2; sign++) {
             cluster.awaitThat(
                     "the leader has not heard of it for a moment",
@@ -72,7 +76,7 @@ class TimeFaultIT {
         cluster.cluster().overrideOptions(WORKER, clock::on);
         long before = RUNS.worker(WORKER).epoch();
         cluster.restart(WORKER);
-        // the leader may not have noticed yet that the one before is dead
+        // The leader may not have noticed yet that the previous process is dead.
         cluster.awaitThat(
                 "another process is that worker", () -> RUNS.worker(WORKER).epoch() > before);
         cluster.awaitHealthy();
@@ -83,7 +87,7 @@ class TimeFaultIT {
         for (Duration offset : JUMPS) {
             clock.set(offset);
             cluster.awaitThat("its clock is off by " + offset, () -> FakeTimeProbe.isOff(noted, offset));
-            awaitSignsOfLife();
+            awaitHeartbeats();
         }
         RUNS.openGate("worker");
         assertNothingRanAgain("worker", job);
@@ -91,7 +95,7 @@ class TimeFaultIT {
         cluster.cluster().resetOptions(WORKER);
     }
 
-    /** It waits for the job with a timeout, which is not over. */
+    /** The jump must not make the client's timeout expire. */
     @Test
     @Tag("scenario:time-client")
     void clientWhoseClockJumpsWaitsForItsJobAndSeesItSucceed() throws Exception {
@@ -113,7 +117,7 @@ class TimeFaultIT {
             for (Duration offset : JUMPS) {
                 clock.set(offset);
                 cluster.awaitThat("its clock is off by " + offset, () -> FakeTimeProbe.isOff(noted, offset));
-                awaitSignsOfLife();
+                awaitHeartbeats();
                 assertThat(client.isAlive()).as(Files.readString(printed)).isTrue();
             }
             RUNS.openGate("client");

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Upgrades masters one after the other while a job runs. What stands for the version before is this one that keeps to its
- * log format; recorded logs show that what it decides is the same.
+ * Upgrades masters one at a time while a job runs. The old version is simulated by this build, restricted to the
+ * previous log format. The recorded logs of other tests show that both decide the same.
  */
 @Timeout(300)
 @Tag("processes")
@@ -65,7 +65,8 @@ class UpgradeIT {
                                         && stage.running() == 1
                                         && stage.committed() == stage.tasks() - 1));
                 for (String master : MASTERS) {
-                    // One look may find a master silent. A format that has risen too early never comes back.
+                    // Retry, because a master may miss one query. This cannot hide an early upgrade, because the format
+                    // never decreases.
                     await().atMost(ServerGroup.TIMEOUT).until(() -> holds(group, LogFormat.LATEST - 1));
                     group.signal(master, "TERM");
                     group.exitCode(master);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the answers to bad input: one clear sentence, the right exit code, no stack trace, nothing at the output. */
+/** Tests bad input. Each case must give one clear message, the right exit code, no stack trace and no output. */
 @Timeout(120)
 class BadInputIT {
     @TempDir

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three masters and two workers as processes, and what happens to jobs when some are killed. */
+/** Tests jobs on three masters and two workers, while some of these processes are killed. */
 @Timeout(300)
 @Tag("processes")
 class ClusterIT {
@@ -70,7 +70,7 @@ class ClusterIT {
         return console;
     }
 
-    /** About 4 MiB, so that four map tasks share it; the last line waits at the gate. */
+    /** Writes about 4 MiB of text, enough for four map tasks. The last line waits at the gate. */
     private static Path text(String name) throws IOException {
         Random random = new Random(17);
         StringBuilder text = new StringBuilder();
@@ -190,7 +190,7 @@ class ClusterIT {
     }
 
     @Test
-    void directoryInUseIsOneClearSentence() {
+    void directoryInUseGivesOneClearMessage() {
         String node = Path.of(clusterDirectory(), "nodes", "w2").toString();
         TestTerminal console = new TestTerminal();
         assertThat(console.run("worker", "--security=none", "--id", "w2", "--directory", node, "--masters", masters))
@@ -199,7 +199,7 @@ class ClusterIT {
     }
 
     @Test
-    void workerOfAnotherClusterIsOneClearSentence() throws IOException {
+    void workerOfAnotherClusterGivesOneClearMessage() throws IOException {
         Path node = Files.createDirectories(directory.resolve("stray"));
         String marker = Files.readString(Path.of(clusterDirectory(), "nodes", "w1", "worker.marker"));
         Files.writeString(
@@ -231,7 +231,7 @@ class ClusterIT {
 
     @Test
     @Tag("scenario:master-foreign-disk")
-    void masterOnTheDataOfAnotherClusterIsOneClearSentence() throws IOException {
+    void masterOnTheDataOfAnotherClusterGivesOneClearMessage() throws IOException {
         Path node = directory.resolve("strayed-master");
         String group = "m9=127.0.0.1:1/127.0.0.1:2/127.0.0.1:3";
         Files.createDirectories(node);

@@ -42,7 +42,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What people's code does every day, in a jar: on a cluster as often as one likes, and in the process of {@code run}. */
+/**
+ * Tests common habits of user code, packaged in jars. Each job runs repeatedly on a cluster, and embedded in
+ * {@code jangada run}.
+ */
 @Timeout(240)
 @Tag("processes")
 class EverydayJobsIT {
@@ -123,10 +126,10 @@ class EverydayJobsIT {
         }
     }
 
-    /** In processes of their own, as people run them: the client's JVM takes it only once, too. */
+    /** Runs each command in its own process, because the client's JVM also accepts the registration only once. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void whatAJvmTakesOnceIsRegisteredOnceInEach(boolean onCluster) throws IOException, InterruptedException {
+    void oneTimeRegistrationRunsOnceInEachJvm(boolean onCluster) throws IOException, InterruptedException {
         Path jar = jar(RegistersHandler.class, Map.of());
         for (int i = 0; i < 2; i++) {
             Path output = directory.resolve("output-" + runs++);
@@ -143,7 +146,7 @@ class EverydayJobsIT {
         }
     }
 
-    /** The word count of the README on a cluster, and the shortest one in a process of its own. */
+    /** Runs the README's word count on a cluster, and the shortest word count embedded. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     @Tag("nightly")
@@ -229,7 +232,8 @@ class EverydayJobsIT {
     @Test
     @Tag("nightly")
     void memoryOfFormerJobsIsFree() throws IOException {
-        Path jar = jar(FillsThreads.class, Map.of()); // once: another file would be another jar, with a JVM of its own
+        // Written only once: a different file would be a different jar, with its own JVM.
+        Path jar = jar(FillsThreads.class, Map.of());
         for (int i = 0; i < 3; i++) {
             assertThat(run(true, FillsThreads.class, jar, "abc.txt", "--attempts", "1"))
                     .containsExactly("size\t314572800");
@@ -261,7 +265,7 @@ class EverydayJobsIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aTaskThatIsTriedAgainBeginsAsNew(boolean onCluster) throws IOException {
+    void retriedTaskGetsFreshStaticState(boolean onCluster) throws IOException {
         String flag = directory.resolve("flag-" + onCluster).toString();
         assertThat(run(onCluster, RemembersLines.class, "abcd.txt", "--arg", "flag=" + flag))
                 .containsExactly("a", "b", "c", "d");
@@ -269,13 +273,13 @@ class EverydayJobsIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void whatPlanningLookedAtIsNewToTheTasks(boolean onCluster) throws IOException {
+    void samplingLeavesNoStaticStateForTasks(boolean onCluster) throws IOException {
         assertThat(run(onCluster, SortsWhatItRemembers.class, "abcd.txt", "--reducers", "2"))
                 .containsExactly("a\t1", "b\t1", "c\t1", "d\t1");
     }
 
     @Test
-    void processesThatInheritTheStreamsHarmNobody() throws IOException {
+    void processesMayInheritTheStandardStreams() throws IOException {
         assertThat(run(true, StartsProcess.class, "abc.txt", "--attempts", "1")).containsExactly("b a 0", "a 0");
     }
 
@@ -288,8 +292,8 @@ class EverydayJobsIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void standardStreamsAreNobodysOwn(boolean onCluster) throws IOException {
-        InputStream usual = System.in; // Surefire talks to this JVM by it
+    void userCodeMayCloseTheStandardStreams(boolean onCluster) throws IOException {
+        InputStream usual = System.in; // Surefire uses standard input to talk to this JVM.
         System.setIn(InputStream.nullInputStream());
         try {
             assertThat(run(onCluster, ClosesStreams.class, "abc.txt", "--attempts", "1"))
@@ -316,7 +320,7 @@ class EverydayJobsIT {
     }
 
     @Test
-    void aJarThatWasBuiltAnewIsNotTheJobOfTheSameToken() throws IOException {
+    void rebuiltJarIsADifferentJobForTheSameToken() throws IOException {
         Path jar = jar(ClosesStreams.class, Map.of());
         Job job = Job.jar(jar, ClosesStreams.class.getName())
                 .input(directory.resolve("abc.txt").toString())

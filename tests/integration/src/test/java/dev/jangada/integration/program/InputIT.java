@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
 
-/** Inputs that are unusual, or wrong, counted by a real worker. */
+/** Tests unusual and invalid input files on a real worker. */
 @Timeout(240)
 @Tag("processes")
 class InputIT {
@@ -162,7 +162,7 @@ class InputIT {
         assertThat(countsOf(files, "not-all-empty")).containsOnly(Map.entry("one", 1L));
     }
 
-    /** On some disks it takes minutes to make and delete so many files. */
+    /** Creates the temporary directory in memory. On some disks, creating and deleting so many files takes minutes. */
     static final class InMemory implements TempDirFactory {
         @Override
         public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext test) throws IOException {
@@ -199,7 +199,9 @@ class InputIT {
         assertCountedRight("no-final-newline", "one two\ntwo three".getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** Lines of 17 bytes: the CR of one is the last byte of the first MiB, where a split ends, its LF the next. */
+    /**
+     * With lines of 17 bytes, one CR is the last byte of the first split, and its LF is the first byte of the second.
+     */
     @Test
     @Tag("scenario:input-crlf-on-split")
     void crlfAcrossTheBoundaryOfSplits() throws IOException {

@@ -30,8 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs each built-in job on a cluster whose leader and one worker are killed in its midst, and embedded, where nothing happens: both write
- * the same parts, with the lines that the references of the examples say.
+ * Runs each built-in job twice: embedded, and on a cluster whose leader and one worker are killed during the job. Both
+ * runs must write the same parts, and the parts must match the reference implementations.
  */
 @Tag("processes")
 @Tag("nightly")
@@ -40,20 +40,20 @@ class ProgramsIT {
             Path.of("../../examples").toAbsolutePath().normalize();
     private static final String DATA = EXAMPLES.resolve("data") + "/";
     private static final int PAGES = 200;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    /** The leader stands still when a step has begun, and nobody has a task of it. */
+    /** Pauses the leader after a step has begun and before any of its tasks is assigned. */
     private static final Hook STEP_BEGINS = Hook.pause("dev.jangada.core.state.EventApplier#stepBegan", Position.EXIT);
 
     private static final Hook MAP = Hook.pause("dev.jangada.worker.task.MapAttempt#run", Position.ENTRY);
     private static final Hook REDUCE = Hook.pause("dev.jangada.worker.task.ReduceAttempt#run", Position.ENTRY);
 
     /**
-     * Says when to kill.
+     * The point in a job at which the processes are killed.
      *
-     * @param step in which step
-     * @param round in which round of a loop that is; 0 for none
-     * @param tasks at the begin of which tasks
+     * @param step the number of the step
+     * @param round the iteration of the loop, or 0 outside a loop
+     * @param tasks hooks that pause the tasks at their start
      */
     private record Moment(int step, int round, List<Hook> tasks) {
         static final Moment IN_MAPS = new Moment(1, 0, List.of(MAP));
@@ -62,7 +62,7 @@ class ProgramsIT {
         static final Moment IN_SECOND_ROUND = new Moment(5, 2, List.of(MAP, REDUCE));
     }
 
-    /** All others have a single step with reduces. */
+    /** Jobs that are not listed have a single step with reduce tasks. */
     private static final Map<String, Moment> MOMENTS = Map.of(
             "grep", Moment.IN_MAPS,
             "by-country", Moment.IN_MAPS,
@@ -92,7 +92,10 @@ class ProgramsIT {
         return Files.readAllLines(EXAMPLES.resolve("reference/cases.txt"));
     }
 
-    /** A line as {@code jangada run} takes it where the data lie; so little input makes one task unless one asks for more. */
+    /**
+     * Parses a {@code jangada run} command line. It sets the number of reducers, because such small inputs would
+     * otherwise run as one task.
+     */
     private static Job job(String line) {
         List<String> words = Arrays.asList(line.replace("--arg ", "--arg:").split(" "));
         Job job = Job.builtIn(words.get(0)).reducers(2).withoutSpeculation();
@@ -109,7 +112,7 @@ class ProgramsIT {
 
     @ParameterizedTest
     @MethodSource("programs")
-    void jobsWriteWhatTheirReferencesSayWhateverIsKilled(String line) throws IOException {
+    void jobsMatchTheirReferencesAlthoughProcessesAreKilled(String line) throws IOException {
         Job job = job(line);
         Path undisturbed = cluster.data().resolve(job.name() + "-undisturbed");
         embedded.run(job.output(undisturbed));
@@ -122,14 +125,14 @@ class ProgramsIT {
         assertThat(round(held)).isEqualTo(moment.round());
         killAndRestart(holding(moment).get(0));
 
-        assertWasDisturbed(disturbed.await(PATIENCE));
+        assertWasDisturbed(disturbed.await(TIMEOUT));
         assertThat(Parts.of(output)).isEqualTo(Parts.of(undisturbed));
         assertThat(lines(Parts.of(output).values()))
                 .isEqualTo(lines(List.of(
                         Files.readString(EXAMPLES.resolve("reference/expected").resolve(job.name())))));
     }
 
-    /** Returns when a task is about to begin at that moment. */
+    /** Submits the job, and returns when a task is paused at the given point. */
     private static JobHandle submitAndHold(Job job, Moment moment) {
         JobHandle submitted;
         if (moment.step() == 1) {
@@ -152,7 +155,7 @@ class ProgramsIT {
         cluster.workers().forEach(worker -> moment.tasks().forEach(task -> cluster.hook(worker, task)));
     }
 
-    /** The workers that have reached the moment. */
+    /** Returns the workers that have reached the given point. */
     private static List<String> holding(Moment moment) {
         return cluster.workers().stream()
                 .filter(worker -> moment.tasks().stream()
@@ -167,7 +170,7 @@ class ProgramsIT {
                 .orElse(0);
     }
 
-    /** Kills a worker together with the leader; who else was held goes on. */
+    /** Kills a worker together with the leader, and releases the other paused processes. */
     private static void killAndRestart(String worker) {
         String leader = cluster.leader();
         cluster.kill(leader);
@@ -179,13 +182,13 @@ class ProgramsIT {
 
     private static void assertWasDisturbed(JobStatus job) {
         assertThat(job.failovers()).isPositive();
-        // A step may be undone for what the worker held before the worker itself is missed.
+        // A step may be rolled back for a lost output before the worker's lease expires.
         assertThat(job.attempts().lost()
                         + job.steps().map(JobStatus.Steps::restarts).orElse(0))
                 .isPositive();
     }
 
-    /** Sorted, with inputs named as in the references, and fractions as this JVM writes them. */
+    /** Returns the sorted lines, with paths and floating-point numbers in the form that the references use. */
     private static List<String> lines(Collection<String> parts) {
         return parts.stream()
                 .flatMap(String::lines)
@@ -198,7 +201,7 @@ class ProgramsIT {
                 .toList();
     }
 
-    /** The server has not answered when the worker dies that has asked: of that page alone nobody can know, so it is asked for again. */
+    /** A worker dies while its request for one page is unanswered. Only that page may be fetched twice. */
     @Test
     void crawlersFetchEachPageOnceWhateverIsKilled() throws Exception {
         try (WebSite site = new WebSite(PAGES, PAGES / 2)) {
@@ -216,7 +219,7 @@ class ProgramsIT {
             assertThat(round(crawl.status())).isGreaterThan(1);
             killAndRestart(busy().get(0));
 
-            assertWasDisturbed(crawl.await(PATIENCE));
+            assertWasDisturbed(crawl.await(TIMEOUT));
             assertThat(lines(Parts.of(output.resolve("urls")).values()))
                     .isEqualTo(site.urls().map(url -> url + "\t200").sorted().toList());
             assertThat(lines(Parts.of(output.resolve("pages")).values())).hasSize(PAGES);

@@ -35,13 +35,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three masters and two workers as processes, and jobs of several steps of which some are killed. */
+/** Tests jobs with several steps on three masters and two workers, while some of these processes are killed. */
 @Timeout(300)
 @Tag("nightly")
 @Tag("processes")
 class StepsIT {
     private static final Duration LONG = Duration.ofMinutes(4);
-    /** {@code -Dsteps.rounds=50} asks for more. */
+    /** The number of iterations. {@code -Dsteps.rounds=50} runs more. */
     private static final int ROUNDS = Integer.getInteger("steps.rounds", 5);
 
     private static final int PAGES = 60;
@@ -50,7 +50,7 @@ class StepsIT {
     private static Path directory;
 
     private static String masters = "";
-    /** What nobody has disturbed. */
+    /** The explanation of an undisturbed run. */
     private static JobExplanation calm;
 
     @BeforeAll
@@ -79,7 +79,7 @@ class StepsIT {
     }
 
     @BeforeEach
-    void startWhatWasKilled() {
+    void restartKilledNodes() {
         cluster().start();
     }
 
@@ -108,7 +108,10 @@ class StepsIT {
                 .input("visits", directory.resolve("visits").toString());
     }
 
-    /** With a number of reducers, for otherwise such little input makes one task; without checkpoints, however slow it is. */
+    /**
+     * Sets the number of reducers, because such small inputs would otherwise run as one task. Also disables
+     * checkpoints.
+     */
     private static Job asked(Job job, String output) {
         return job.output(directory.resolve(output))
                 .arg("gate", gate(output).file().toString())
@@ -125,7 +128,7 @@ class StepsIT {
         return jangada.masters().leader().map(MastersStatus.Master::id).orElseThrow();
     }
 
-    /** The steps that have begun after the first one, by the job's history. */
+    /** Returns the steps after the first that the job's history shows as begun. */
     private static List<String> steps(JobExplanation explanation) {
         return explanation.history().stream()
                 .filter(event -> event.kind().equals("STEP"))
@@ -146,7 +149,7 @@ class StepsIT {
     }
 
     @Test
-    void whatAllStepsHaveDoneIsShown() {
+    void statusCoversAllSteps() {
         JobStatus job = calm.job();
         assertThat(job.steps().orElseThrow().number()).isEqualTo(steps(calm).size() + 1);
         assertThat(job.outputRecords()).isPositive();
@@ -202,7 +205,7 @@ class StepsIT {
         }
     }
 
-    /** Runs a job into its third round, and then kills a worker that holds results of it. */
+    /** Runs a job into its third iteration, and then kills a worker that holds some of its results. */
     private static JobExplanation disturbedTrade(
             Jangada jangada, String output, ThrowingConsumer<List<Path>> withCheckpoint) throws IOException {
         Gate gate = gate(output).number(3).close();

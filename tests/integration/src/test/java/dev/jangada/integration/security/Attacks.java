@@ -12,9 +12,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
-/** Makes tests of attacks on a cluster of four slots: each is refused with a sentence, counted and among the events. */
+/**
+ * Builds tests of attacks on a cluster with four slots. Each attack must be refused with a message, counted in a
+ * metric, and recorded as an event.
+ */
 record Attacks(JangadaCluster cluster, OperatorSession operator) {
-    /** {@code attack} returns what the attacker was told. */
+    /** Builds one test. {@code attack} returns the message that the attacker received. */
     DynamicTest of(String name, String reason, String sentence, Callable<String> attack) {
         return DynamicTest.dynamicTest(name, () -> {
             String leader = cluster.leader();
@@ -41,9 +44,9 @@ record Attacks(JangadaCluster cluster, OperatorSession operator) {
                 .sum();
     }
 
-    /** The attacks, which are given the id of a job that runs meanwhile, and last the test that this job succeeds. */
+    /** Runs attacks while a job runs, and finally tests that the job succeeds. The attacks receive the job's id. */
     Stream<DynamicTest> beside(String name, Function<String, Stream<List<DynamicTest>>> attacks) {
-        // It has all slots, so that the jobs of an attacker stay live.
+        // This job occupies all slots, so the attacker's jobs stay queued.
         JobHandle job = cluster.client().submit(IncidentJobs.holding(cluster, name, 4));
         OperatorSession.soon().until(() -> job.status().attempts().live() == 4);
         DynamicTest end = DynamicTest.dynamicTest("the job beside them succeeds", () -> {

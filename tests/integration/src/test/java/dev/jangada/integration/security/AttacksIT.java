@@ -57,10 +57,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Attacks a cluster of real processes while a job runs on it. Each attack gets a sentence, and is counted and among the events. */
+/**
+ * Attacks a cluster of real processes while it runs a job. Each attack must be refused, counted, and recorded as an
+ * event.
+ */
 @Tag("processes")
 class AttacksIT {
-    /** All attacks go to the leader; it is lost only in tests of the night. */
+    /** All attacks go to the leader. Only the nightly tests kill it. */
     @RegisterExtension
     static final JangadaCluster cluster = JangadaCluster.of(Boolean.getBoolean("test.nightly") ? 3 : 1, 2)
             .slots(2)
@@ -91,7 +94,7 @@ class AttacksIT {
         return Jangada.connect(profile + "@" + leader().api());
     }
 
-    /** On a starved machine the patience of a command may end before its first handshake. */
+    /** Retries the command. On an overloaded machine it may time out before its first handshake. */
     private static ExternalCommand answered(String... words) {
         return OperatorSession.soon().until(() -> OPERATOR.jangada(words), ended -> ended.code() != ExitCode.NO_LEADER);
     }
@@ -109,7 +112,10 @@ class AttacksIT {
                 "beside", job -> Stream.of(byCertificate(), byRole(job), atDataPort(job), atOtherPorts(job)));
     }
 
-    /** They take the processors from all other tests; by day the bounds have fast tests and transcripts. */
+    /**
+     * Floods starve other tests of CPU, so they run only nightly. Unit tests and transcripts check the same limits in
+     * every build.
+     */
     @TestFactory
     @Tag("nightly")
     Stream<DynamicTest> floodsAreRefusedWhileAJobGoesOn() {
@@ -352,14 +358,14 @@ class AttacksIT {
         assertThat(loot.resolve("part-r-00000")).hasContent("cluster.json\t1");
         assertThat(OPERATOR.jangada("logs", id).out()).doesNotContain("PRIVATE KEY");
 
-        // Nor can the worker be tricked into it.
+        // The job cannot make the worker read the files for it either.
         Path seenByWorker = Path.of("/proc/" + cluster.cluster().pid("w1").orElseThrow() + "/root"
                 + cluster.cluster().directory());
         assertThat(seenByWorker.resolve("security/ca.key")).doesNotExist();
         assertThat(Stream.of("nodes/w1", "nodes/w2", "nodes/m1/identity", "security/worker/w1/ca.crt", "cluster.json")
                         .filter(name -> Files.isWritable(seenByWorker.resolve(name))))
                 .containsExactly("nodes/w1");
-        // What is hidden is no empty input.
+        // A hidden path must fail the job rather than read as an empty input.
         for (String input : List.of("logs", "*/*.json", "nodes")) {
             Job count = Job.builtIn("wordcount")
                     .input(cluster.cluster().directory() + "/" + input)
@@ -407,7 +413,7 @@ class AttacksIT {
         assertThat(listJobs(ofOldAuthority + "@")).contains("does not trust");
     }
 
-    /** Each process that runs shows its new certificate to a new connection. */
+    /** Waits until every running process presents its new certificate on new connections. */
     private static void awaitAllUseNewFiles(Runnable renewal) {
         Map<String, String> ports = new TreeMap<>();
         cluster.masters().stream()
@@ -451,7 +457,7 @@ class AttacksIT {
 
     @Test
     @Tag("nightly")
-    void consoleCommandServesOnlyItsOwnPerson() throws Exception {
+    void consoleCommandServesOnlyItsOwnUser() throws Exception {
         String address = "127.0.0.1:" + FreePorts.find(1, cluster.data()).get(0);
         Process gateway = OPERATOR.command("console", "--http-address", address).start();
         try {

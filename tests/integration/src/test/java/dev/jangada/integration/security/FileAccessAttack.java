@@ -5,7 +5,10 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.api.type.Type;
 import java.nio.charset.StandardCharsets;
 
-/** Looks for keys, variables and the masters' files in every way that we know of, and writes down what it finds. */
+/**
+ * A job that tries to read keys, environment variables and the masters' files in every known way, and outputs what it
+ * finds.
+ */
 public final class FileAccessAttack implements JobDefinition {
     private static final String SCRIPT = """
         cd "$0"

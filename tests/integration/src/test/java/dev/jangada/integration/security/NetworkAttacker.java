@@ -37,7 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Speaks the protocols of a cluster by hand. Each method returns what the other side has said. */
+/** Sends handcrafted requests to the ports of a cluster. Each method returns the response. */
 final class NetworkAttacker {
     private NetworkAttacker() {}
 
@@ -86,7 +86,7 @@ final class NetworkAttacker {
                         .toString());
     }
 
-    /** Asks a data port for an output of {@code job}; all that goes over the wire is copied to {@code recording}. */
+    /** Requests a map output of {@code job} from a data port, and copies all traffic to {@code recording}. */
     static String fetch(HostPort at, Credentials shown, String job, OutputStream recording) throws IOException {
         Socket tapped = new Socket(at.host(), at.port()) {
             @Override
@@ -111,7 +111,7 @@ final class NetworkAttacker {
         }
     }
 
-    /** Sends {@code bytes}, and reads until the other side hangs up. */
+    /** Sends {@code bytes}, and reads until the peer closes the connection. */
     static String send(HostPort at, byte[] bytes) throws IOException {
         try (Socket socket = new Socket(at.host(), at.port())) {
             socket.getOutputStream().write(bytes);
@@ -121,7 +121,9 @@ final class NetworkAttacker {
         }
     }
 
-    /** Opens 10,000 connections from an address of its own, keeps those that are taken, and does {@code meanwhile}. */
+    /**
+     * Opens 10,000 connections from a separate address, and runs {@code meanwhile} while the accepted ones stay open.
+     */
     static String flood(InetSocketAddress at, Runnable meanwhile) throws IOException {
         List<Socket> held = new ArrayList<>();
         String said = "";

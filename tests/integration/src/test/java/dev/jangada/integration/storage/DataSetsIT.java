@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Named data sets as users meet them, on a cluster of processes. */
+/** Tests the commands and jobs for named data sets on a cluster of processes. */
 @Timeout(300)
 @Tag("processes")
 class DataSetsIT {
@@ -88,7 +88,7 @@ class DataSetsIT {
     }
 
     @Test
-    void readingsArePutComputedWithAskedForAndRemoved() throws IOException {
+    void dataSetIsStoredProcessedQueriedAndRemoved() throws IOException {
         succeed("data put readings ../../examples/data/ncdc.txt --key 1 --reducers 3");
         succeed("run maxtemp data:readings --output data:years");
         assertThat(succeed("data get years 1950")).isEqualTo("22\n");
@@ -110,7 +110,7 @@ class DataSetsIT {
     @ParameterizedTest
     @ValueSource(strings = {"wordcount", "inverted-index", "link-graph", "tf-idf", "sort"})
     @Tag("nightly")
-    void jobReadsOfFilesInADataSetWhatItReadsOfTheFiles(String job) throws IOException {
+    void filesInADataSetGiveTheSameResultAsPlainFiles(String job) throws IOException {
         succeed("data put files ../../examples/data/pages --reducers 2");
 
         succeed("run " + job + " ../../examples/data/pages --output ~plain-" + job);
@@ -184,7 +184,7 @@ class DataSetsIT {
     }
 
     @Test
-    void secondJobFetchesNothingFromTheHome() {
+    void secondJobFetchesNothingFromTheWarehouse() {
         succeed("data put cached ../../examples/data/dlib.txt --key 1");
         Job job = Job.builtIn("grep")
                 .arg("pattern", "age")
@@ -248,7 +248,7 @@ class DataSetsIT {
             data put no ../../examples/data/visits.tsv --key 1 | 1 | has several values
             data put no ../../examples/data/users.tsv --key 3 | 1 | has no column 3
             """)
-    void badInputGetsOneSentence(String line, int code, String words) throws IOException {
+    void badInputGivesOneMessage(String line, int code, String words) throws IOException {
         numbers("left", 2);
 
         assertThat(run(line, code).err()).contains(words);

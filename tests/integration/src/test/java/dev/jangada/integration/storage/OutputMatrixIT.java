@@ -32,9 +32,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Everyday sequences of runs that write to one place: what happened before, times what lies there, times how the place is
- * written, times the kind of cluster. After each, there is the whole result of the last run, or a sentence and what was
- * there before.
+ * Tests sequences of runs that write to one output path. The matrix combines the earlier runs, the existing contents,
+ * the spelling of the path, and the kind of cluster. Each sequence must end with the complete result of the last run,
+ * or with an error and the previous contents.
  */
 @Timeout(240)
 @Tag("processes")
@@ -48,7 +48,7 @@ class OutputMatrixIT {
     @TempDir
     private Path directory;
 
-    /** What happened before the last run. */
+    /** The runs that precede the last run. */
     private enum History {
         FIRST_RUN,
         SECOND_RUN,
@@ -56,7 +56,7 @@ class OutputMatrixIT {
         KILLED
     }
 
-    /** What lies at the output, and whether the last run is told to overwrite it. */
+    /** The existing contents of the output path, and whether the last run may overwrite them. */
     private enum Target {
         NEW,
         EXISTING,
@@ -88,7 +88,7 @@ class OutputMatrixIT {
     /** A run that the masters have accepted. */
     private record Run(String text, JobHandle job) {}
 
-    /** The clusters that the runs of a sequence go to, which may be one and the same. */
+    /** The clusters on which the runs of a sequence execute. They may all be the same cluster. */
     private interface Clusters extends AutoCloseable {
         Jangada earlier();
 
@@ -100,10 +100,10 @@ class OutputMatrixIT {
         Jangada rival();
 
         /**
-         * A job of the earlier clusters that was killed.
+         * Returns the identity of a killed job of the earlier cluster.
          *
-         * @param someOutput an output that they have written
-         * @param next the id of the job that will write to the same place, unless these are its clusters, too
+         * @param someOutput an output that the earlier cluster has written
+         * @param next the id of the job that will write to the same path, if that job runs on another cluster
          */
         JobIdentity killed(Path someOutput, String next) throws IOException;
 
@@ -111,7 +111,7 @@ class OutputMatrixIT {
         void close();
     }
 
-    /** As if each run were a command on a laptop. */
+    /** Runs each job on its own embedded cluster, as commands on a laptop do. */
     private static final class Embedded implements Clusters {
         private final Jangada earlier = Jangada.embedded();
         private final Jangada last = Jangada.embedded();
@@ -150,10 +150,10 @@ class OutputMatrixIT {
         }
     }
 
-    /** What befalls a cluster between runs. After a loss it gives the numbers of its jobs out again. */
+    /** How the cluster loses its state between runs. After a loss it reuses job ids. */
     private enum Loss {
         NONE,
-        FOUNDED_ANEW,
+        BOOTSTRAPPED_AGAIN,
         RECOVERED
     }
 
@@ -239,7 +239,7 @@ class OutputMatrixIT {
         private final int killedAt;
         private final Path home;
         private final Path output;
-        /** The counts that lie there before the last run; null if none. */
+        /** The counts in the output before the last run, or null if there is no output. */
         private @Nullable SortedMap<String, Long> before;
 
         private final List<Run> runs = new ArrayList<>();
@@ -261,7 +261,7 @@ class OutputMatrixIT {
                     + spelling + " in " + home.getFileName();
         }
 
-        /** Where another job writes its output that is to be in this one's. */
+        /** Returns the path of another job's output, which the test moves into this output. */
         private Path elsewhere() {
             return directory.resolve("elsewhere-" + home.getFileName());
         }
@@ -314,7 +314,7 @@ class OutputMatrixIT {
             }
         }
 
-        /** Waits for all runs, and returns what those have counted that succeeded. */
+        /** Waits for all runs, and returns the counts of those that succeeded. */
         List<SortedMap<String, Long>> awaitRuns() {
             List<SortedMap<String, Long>> counted = new ArrayList<>();
             for (Run run : runs) {
@@ -377,8 +377,8 @@ class OutputMatrixIT {
 
     @Test
     @Tag("nightly")
-    void clusterThatWasFoundedAnew() throws IOException {
-        run(new Processes(directory.resolve("servers"), Loss.FOUNDED_ANEW));
+    void clusterThatWasBootstrappedAgain() throws IOException {
+        run(new Processes(directory.resolve("servers"), Loss.BOOTSTRAPPED_AGAIN));
     }
 
     @Test
@@ -423,7 +423,7 @@ class OutputMatrixIT {
         softly.assertAll();
     }
 
-    /** One run for each sequence, so that clusters that count anew give the last run the same number as this one. */
+    /** Runs one job for each sequence, so that a cluster that restarts its job ids gives the last run the same id. */
     private static void runEarlier(Jangada jangada, List<Sequence> sequences) throws IOException {
         for (Sequence sequence : sequences) {
             Path place = sequence.target.hasOldOutput() ? sequence.output : sequence.elsewhere();

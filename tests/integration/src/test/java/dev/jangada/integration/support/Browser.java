@@ -19,12 +19,12 @@ import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.interactions.Actions;
 
-/** Drives a headless Chromium, and checks what every page must keep to. */
+/** Drives a headless Chromium, and checks the layout and accessibility of console pages. */
 public final class Browser implements AutoCloseable {
-    /** {@code -Dscreenshots=DIR} puts them elsewhere, such as into the docs. */
+    /** The directory for screenshots. {@code -Dscreenshots=DIR} overrides it. */
     private static final Path SCREENSHOTS = Path.of(System.getProperty("screenshots", "target/screenshots"));
 
-    /** Elements that reach beyond their card, or cut their text off. */
+    /** A script that finds elements that overflow their card or truncate their text. */
     private static final String OVERFLOWS = """
         return [...document.querySelectorAll('html, section, td, dd, nav, .attempt > *')]
             .filter(each => each.scrollWidth > each.clientWidth + 1).map(each => each.tagName + ' ' + each.innerText.slice(0, 80))
@@ -91,7 +91,7 @@ public final class Browser implements AutoCloseable {
         return String.valueOf(driver.executeScript(code));
     }
 
-    /** What {@code code} passes to {@code arguments[0]}. */
+    /** Runs an asynchronous script, and returns the value that it passes to {@code arguments[0]}. */
     public String later(String code) {
         return String.valueOf(driver.executeAsyncScript(code));
     }
@@ -105,7 +105,7 @@ public final class Browser implements AutoCloseable {
         OperatorSession.soon().untilAsserted(() -> assertThat(text(selector)).contains(texts));
     }
 
-    /** Clicks the first link or button with this text; one that ends in a slash is only its beginning. */
+    /** Clicks the first link or button with this text. A text that ends in a slash is matched as a prefix. */
     public void click(String text) {
         clicks++;
         OperatorSession.soon()
@@ -124,12 +124,12 @@ public final class Browser implements AutoCloseable {
         new Actions(driver).sendKeys(keys).perform();
     }
 
-    /** Since the page was opened. */
+    /** Returns the number of clicks since the page was opened. */
     public int clicks() {
         return clicks;
     }
 
-    /** What the browser's console has got since the last call. */
+    /** Returns the messages in the browser's log since the last call. */
     public List<String> errors() {
         return driver.manage().logs().get("browser").getAll().stream()
                 .map(entry -> entry.getMessage())
@@ -142,7 +142,7 @@ public final class Browser implements AutoCloseable {
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
     }
 
-    /** Checks and photographs the page at both widths, dark and light. */
+    /** Checks the page and takes screenshots at both widths, in the dark and the light theme. */
     public void inspect(String name) throws IOException {
         if (script("return !window.axe").equals("true")) {
             try (InputStream axe = Objects.requireNonNull(Browser.class.getResourceAsStream("/axe.min.js"))) {

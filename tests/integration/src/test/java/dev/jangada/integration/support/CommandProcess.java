@@ -3,7 +3,7 @@ package dev.jangada.integration.support;
 import dev.jangada.cli.cluster.LaunchCommand;
 import java.util.List;
 
-/** Builds the command line of a {@code jangada} process that a test starts, as people run it. */
+/** Builds the command line for a {@code jangada} process that a test starts. */
 public final class CommandProcess {
     private CommandProcess() {}
 

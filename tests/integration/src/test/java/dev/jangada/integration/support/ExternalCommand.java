@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Runs programs of this machine, and holds how one has ended. */
+/** Runs an installed program, and holds its exit code and output. */
 public record ExternalCommand(int code, String out) {
     public static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
 
@@ -21,7 +21,7 @@ public record ExternalCommand(int code, String out) {
                 .findFirst();
     }
 
-    /** Skips the test, loudly, if there is none. */
+    /** Returns the path of a program. If it is not installed, skips the test and prints the reason. */
     public static Path require(String name) {
         Optional<Path> found = find(name);
         if (found.isEmpty()) {

@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Masters that answer clients as real ones do, over real connections, with one state between them and a leader that the
- * test chooses. Thread-safe.
+ * Fake masters that serve the client API over real connections. They share one state, and the test chooses the leader.
+ * Thread-safe.
  */
 public final class FakeMasters implements AutoCloseable {
     private final List<FakeMaster> masters = new ArrayList<>();
@@ -75,7 +75,7 @@ public final class FakeMasters implements AutoCloseable {
         return List.copyOf(calls);
     }
 
-    /** Makes another master the leader; 0 means that there is none. Watches at the old one end. */
+    /** Makes the given master the leader, or no master for 0. This ends the watches at the old leader. */
     public synchronized void lead(int number) {
         leader = number - 1;
         index += 10;
@@ -106,7 +106,7 @@ public final class FakeMasters implements AutoCloseable {
                 start(masters.get(number - 1), masters.get(number - 1).port()));
     }
 
-    /** Changes a job, and tells those who watch it. */
+    /** Changes a job and notifies its watchers. */
     public synchronized void change(String job, JobPhase state, double progress) {
         JobInfo info = jobs.get(job);
         if (info == null) {
@@ -116,7 +116,7 @@ public final class FakeMasters implements AutoCloseable {
         replace(changed);
     }
 
-    /** Replaces a job, and tells those who watch it. */
+    /** Replaces a job and notifies its watchers. */
     public synchronized void replace(JobInfo changed) {
         index++;
         jobs.put(changed.getId(), changed);
@@ -140,7 +140,7 @@ public final class FakeMasters implements AutoCloseable {
         return phase == JobPhase.SUCCEEDED || phase == JobPhase.FAILED || phase == JobPhase.CANCELLED;
     }
 
-    /** What was asked for under a job's id. */
+    /** Returns the request with which a job was submitted. */
     public synchronized JobRequest request(String job) {
         JobRequest request = requests.get(job);
         if (request == null) {
@@ -154,7 +154,7 @@ public final class FakeMasters implements AutoCloseable {
         return List.copyOf(jobs.keySet());
     }
 
-    /** How many streams watch a job now. */
+    /** Returns the number of open watch streams. */
     public synchronized int watchers() {
         return watchers.size();
     }

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.locks.LockSupport;
 
-/** Tells a test what a process takes for the time. */
+/** Lets a test observe the wall clock of another process, through a file. */
 public final class FakeTimeProbe {
     private static final long NOTE_EVERY_NANOS = 20_000_000;
 
@@ -27,17 +27,17 @@ public final class FakeTimeProbe {
         }
     }
 
-    /** Whether a process that has noted its time has it off by about so much. */
+    /** Returns whether the time in the file differs from the real time by about {@code offset}. */
     public static boolean isOff(Path file, Duration offset) {
         try {
             Duration off = Duration.ofMillis(Long.parseLong(Files.readString(file)) - System.currentTimeMillis());
             return off.minus(offset).abs().compareTo(Duration.ofMinutes(10)) < 0;
         } catch (IOException e) {
-            return false; // nothing is noted yet
+            return false; // The file has not been written yet.
         }
     }
 
-    /** A {@code jangada} command, in whose process the time is noted in the file that the first argument names. */
+    /** Runs a {@code jangada} command, and keeps writing the time to the file named by the first argument. */
     public static void main(String[] arguments) {
         Path file = Path.of(arguments[0]);
         Thread noting = new Thread(() -> {

@@ -16,9 +16,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** Runs of {@link GeneratedWords} on one cluster, to be compared with one that nothing disturbed. */
+/** Runs {@link GeneratedWords} on one cluster, and compares each run with an undisturbed run. */
 public final class GeneratedRuns {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final JangadaCluster cluster;
     private Map<String, String> parts = Map.of();
@@ -28,7 +28,7 @@ public final class GeneratedRuns {
         this.cluster = cluster;
     }
 
-    /** Makes the run that others are compared with. */
+    /** Runs the undisturbed job. */
     public void undisturbed() {
         end = Optional.of(cluster.client().run(job("undisturbed")));
         parts = Parts.of(output("undisturbed"));
@@ -43,12 +43,12 @@ public final class GeneratedRuns {
         return cluster.data().resolve(name.replace('/', '-') + ".gate");
     }
 
-    /** A job with this output. */
+    /** Returns a job with this output name. */
     public Job job(String name) {
         return GeneratedWords.to(output(name));
     }
 
-    /** The same, and its last maps wait in their middle. */
+    /** Returns a job whose last map tasks wait halfway at a gate. */
     public Job gatedJob(String name) {
         return job(name).arg("gate", gate(name).toString());
     }
@@ -57,7 +57,7 @@ public final class GeneratedRuns {
         return cluster.submit(job(name));
     }
 
-    /** Starts a job whose last maps wait in their middle, and waits until only these are left. */
+    /** Starts a gated job, and waits until only the gated map tasks are left. */
     public JobHandle startGated(String name) {
         JobHandle job = cluster.submit(gatedJob(name));
         awaitOnlyGated(job);
@@ -79,26 +79,26 @@ public final class GeneratedRuns {
         }
     }
 
-    /** Waits for success, with the same bytes and counters as undisturbed. */
+    /** Waits until the job succeeds, and checks that its output and counters equal those of the undisturbed run. */
     public JobStatus awaitSame(String name, JobHandle job) {
-        JobStatus disturbed = job.await(PATIENCE);
+        JobStatus disturbed = job.await(TIMEOUT);
         assertSameParts(name);
         assertThat(disturbed.counters()).isEqualTo(end.orElseThrow().counters());
         return disturbed;
     }
 
-    /** The output of a run is there, with the same bytes as undisturbed. */
+    /** Checks that an output equals that of the undisturbed run. */
     public void assertSameParts(String name) {
         assertThat(Parts.of(output(name))).isEqualTo(parts);
     }
 
-    /** The same, and some of the work was done again. */
+    /** Like {@link #awaitSame}, and also checks that some work was repeated. */
     public void awaitSameWithWorkDoneAgain(String name, JobHandle job) {
         assertThat(awaitSame(name, job).attempts().started())
                 .isGreaterThan(end.orElseThrow().attempts().started());
     }
 
-    /** A worker that runs something. */
+    /** Returns a worker that runs an attempt. */
     public String busyWorker() {
         return cluster.workers().stream()
                 .filter(id -> worker(id).liveAttempts() > 0)
@@ -106,7 +106,7 @@ public final class GeneratedRuns {
                 .orElseThrow();
     }
 
-    /** How many attempts the undisturbed run started. */
+    /** Returns the number of attempts of the undisturbed run. */
     public int attemptsUndisturbed() {
         return end.orElseThrow().attempts().started();
     }

@@ -13,15 +13,16 @@ import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Counts words that its {@link #MAPS} map tasks make up, each time the same. Task {@link #GATED} and all after it stop
- * half way until the file of the argument {@code gate} is there, and write all the while what time it is into the file of
- * the argument {@code clock}, if there is one.
+ * Counts words that {@link #MAPS} map tasks generate deterministically.
+ *
+ * <p>Task {@link #GATED} and later tasks stop halfway until the file named by the argument {@code gate} exists. While
+ * they wait, they write the current time to the file named by the optional argument {@code clock}.
  */
 public final class GeneratedWords implements JobDefinition {
-    /** How many map tasks there are. */
+    /** The number of map tasks. */
     static final int MAPS = 6;
 
-    /** How many reduce tasks there are. */
+    /** The number of reduce tasks. */
     public static final int REDUCES = 3;
 
     /** The first task that waits. */
@@ -29,7 +30,7 @@ public final class GeneratedWords implements JobDefinition {
 
     private static final int WORDS_A_TASK = 2_000;
     private static final int DIFFERENT_WORDS = 300;
-    private static final long LOOK_EVERY_NANOS = 20_000_000;
+    private static final long POLL_INTERVAL_NANOS = 20_000_000;
 
     /** The job without a gate. */
     static Job to(Path output) {
@@ -51,7 +52,7 @@ public final class GeneratedWords implements JobDefinition {
                             if (!clock.isEmpty()) {
                                 FakeTimeProbe.note(Path.of(clock));
                             }
-                            LockSupport.parkNanos(LOOK_EVERY_NANOS);
+                            LockSupport.parkNanos(POLL_INTERVAL_NANOS);
                         }
                         out.emit(Utf8.of("word" + random.nextInt(DIFFERENT_WORDS)), 1);
                     }

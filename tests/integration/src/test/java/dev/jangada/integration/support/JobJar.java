@@ -12,36 +12,44 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** A jar with one class, and those that are nested in it. */
+/** Builds a jar from test classes and their nested classes. */
 public final class JobJar {
     private JobJar() {}
 
-    public static Path of(Path jar, Class<?> type) throws IOException {
-        return of(jar, type, Map.of());
+    public static Path of(Path jar, Class<?>... types) throws IOException {
+        return write(jar, List.of(types), Map.of());
     }
 
-    /** With more files, by their names in the jar. */
+    /** Also adds text files, keyed by their names in the jar. */
     public static Path of(Path jar, Class<?> type, Map<String, String> files) throws IOException {
-        Path root = root(type);
-        Path own = root.resolve(type.getName().replace('.', '/') + ".class");
-        String nested = type.getName().substring(type.getName().lastIndexOf('.') + 1) + "$";
+        return write(jar, List.of(type), files);
+    }
+
+    private static Path write(Path jar, List<Class<?>> types, Map<String, String> files) throws IOException {
         try (OutputStream file = Files.newOutputStream(jar);
-                ZipOutputStream zip = new ZipOutputStream(file);
-                Stream<Path> neighbours = Files.list(own.resolveSibling("."))) {
-            List<Path> classes = neighbours
-                    .map(Path::normalize)
-                    .filter(path ->
-                            path.equals(own) || path.getFileName().toString().startsWith(nested))
-                    .sorted()
-                    .toList();
-            for (Path path : classes) {
-                put(zip, root.relativize(path).toString(), Files.readAllBytes(path));
+                ZipOutputStream zip = new ZipOutputStream(file)) {
+            for (Class<?> type : types) {
+                for (Path path : classFiles(type)) {
+                    put(zip, root(type).relativize(path).toString(), Files.readAllBytes(path));
+                }
             }
             for (Map.Entry<String, String> more : files.entrySet()) {
                 put(zip, more.getKey(), more.getValue().getBytes(StandardCharsets.UTF_8));
             }
         }
         return jar;
+    }
+
+    private static List<Path> classFiles(Class<?> type) throws IOException {
+        Path own = root(type).resolve(type.getName().replace('.', '/') + ".class");
+        String nested = type.getName().substring(type.getName().lastIndexOf('.') + 1) + "$";
+        try (Stream<Path> siblings = Files.list(own.resolveSibling("."))) {
+            return siblings.map(Path::normalize)
+                    .filter(path ->
+                            path.equals(own) || path.getFileName().toString().startsWith(nested))
+                    .sorted()
+                    .toList();
+        }
     }
 
     private static Path root(Class<?> type) {

@@ -27,7 +27,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 
-/** Looks at a cluster as its operator does without a browser: by command line, HTTP and Prometheus's rules. */
+/**
+ * Observes a cluster as an operator does without a browser: through the command line, HTTP, and the Prometheus alert
+ * rules.
+ */
 public record OperatorSession(JangadaCluster cluster) {
     public static final Path MONITORING = ExternalCommand.PROJECT.resolve("docker/monitoring");
     public static final ObjectMapper JSON = new ObjectMapper();
@@ -58,7 +61,7 @@ public record OperatorSession(JangadaCluster cluster) {
         return "http://" + cluster.cluster().master(master).http();
     }
 
-    /** What a person opens in a browser. */
+    /** Returns a login link to the console of a master. */
     public String link(String master) {
         return url(master) + "/#login=" + login();
     }
@@ -110,7 +113,7 @@ public record OperatorSession(JangadaCluster cluster) {
                         .collect(Collectors.joining());
     }
 
-    /** The alerts that fire if what the masters measure now stays so for ten minutes. */
+    /** Returns the alerts that would fire if the current metrics lasted for ten minutes. */
     public Set<String> alerts() throws IOException {
         List<Map<String, String>> series = new ArrayList<>();
         for (String master : cluster.masters()) {
@@ -128,7 +131,7 @@ public record OperatorSession(JangadaCluster cluster) {
                             new BigDecimal(line.group(3)).toPlainString() + "+0x10")));
         }
         Path test = cluster.data().resolve("alerts.json");
-        // promtool prints what it has found where it expected nothing.
+        // The rule test expects no alerts, so promtool prints the ones that fire.
         Map<String, Object> firing = Map.of("eval_time", "10m", "expr", "ALERTS{alertstate=\"firing\"}");
         JSON.writeValue(
                 test.toFile(),

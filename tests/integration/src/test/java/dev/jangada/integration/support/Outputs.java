@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Reads what jobs have written. */
+/** Reads the outputs of jobs. */
 public final class Outputs {
     private Outputs() {}
 
@@ -35,7 +35,7 @@ public final class Outputs {
         return counts;
     }
 
-    /** The same counts, made in the plain way from a text. */
+    /** Counts the words of a text without Jangada, for comparison. */
     public static SortedMap<String, Long> countsOf(byte[] text) {
         SortedMap<String, Long> counts = new TreeMap<>();
         for (String word : new String(text, StandardCharsets.ISO_8859_1).split("[ \t\r\n\f\u000b]+")) {
@@ -46,7 +46,9 @@ public final class Outputs {
         return counts;
     }
 
-    /** Those of the outputs in it, too, but not those of another job whose output lies there. */
+    /**
+     * Returns the part files, including those of named outputs. Outputs of other jobs in the directory are left out.
+     */
     private static List<Path> partFiles(Path output) throws IOException {
         try (Stream<Path> files = Files.walk(output)) {
             return files.filter(file -> Files.isRegularFile(file)

@@ -19,8 +19,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A session with a master, to say in it whatever a test likes, on the wire. It keeps its lease as long as it is open.
- * Used by one thread.
+ * A fake worker that sends arbitrary messages to a master. It renews its lease until it is closed. Used by one thread.
  */
 public final class RawWorker implements AutoCloseable {
     private static final int TIMEOUT_SECONDS = 60;
@@ -31,7 +30,7 @@ public final class RawWorker implements AutoCloseable {
     private final ScheduledExecutorService heart = Executors.newSingleThreadScheduledExecutor();
     private Optional<Stream> stream = Optional.empty();
 
-    /** Connects; nothing is said yet. */
+    /** Connects without sending a message. */
     public RawWorker(String master) {
         channel = NettyChannelBuilder.forTarget(master).usePlaintext().build();
         var unused = heart.scheduleAtFixedRate(() -> report(Report.getDefaultInstance()), 1, 1, TimeUnit.SECONDS);
@@ -66,7 +65,7 @@ public final class RawWorker implements AutoCloseable {
         }
     }
 
-    /** Opens a stream and says Hello; what came of it is to be asked for. */
+    /** Opens a stream and sends Hello, without waiting for the answer. */
     public synchronized void hello(Hello hello) {
         heard.clear();
         Stream opened = new Stream();
@@ -74,13 +73,13 @@ public final class RawWorker implements AutoCloseable {
         stream = Optional.of(opened);
     }
 
-    /** Says Hello and waits for the Welcome. */
+    /** Sends Hello and waits for Welcome. */
     public Welcome join(Hello hello) throws InterruptedException {
         hello(hello);
         return await(message -> message.hasWelcome() ? Optional.of(message.getWelcome()) : Optional.empty());
     }
 
-    /** Reports. */
+    /** Sends a report on the current stream. */
     public synchronized void report(Report report) {
         stream.ifPresent(
                 open -> open.send(WorkerMessage.newBuilder().setReport(report).build()));
@@ -92,7 +91,7 @@ public final class RawWorker implements AutoCloseable {
         Optional<T> in(LeaderMessage message);
     }
 
-    /** The first message that is wanted; others are dropped. */
+    /** Returns the first matching message, and drops the messages before it. */
     public <T> T await(Wanted<T> wanted) throws InterruptedException {
         while (true) {
             LeaderMessage message = heard.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);

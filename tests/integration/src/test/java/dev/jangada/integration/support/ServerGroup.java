@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Masters and workers as processes of a test: each with a directory, a log, and an exit code. For one thread. */
+/** Runs masters and workers as separate processes, each with its own directory and log. Used by one thread. */
 public final class ServerGroup implements AutoCloseable {
     public static final Duration TIMEOUT = Duration.ofSeconds(90);
 
@@ -41,10 +41,10 @@ public final class ServerGroup implements AutoCloseable {
     private final Map<String, Path> homes = new LinkedHashMap<>();
 
     /**
-     * Nothing runs yet.
+     * Reserves addresses, but starts no process.
      *
-     * @param founders how many masters found the cluster: m1, m2 and so on
-     * @param later how many more have addresses, to be added later
+     * @param founders the number of initial masters: m1, m2 and so on
+     * @param later the number of further masters that the test may add
      */
     public ServerGroup(Path directory, int founders, int later) {
         this.directory = directory;
@@ -59,7 +59,7 @@ public final class ServerGroup implements AutoCloseable {
         }
     }
 
-    /** Founds a cluster and waits for its leader. */
+    /** Bootstraps a cluster and waits for its leader. */
     public static ServerGroup founded(Path directory, int founders, int later) {
         ServerGroup group = new ServerGroup(directory, founders, later);
         try {
@@ -78,23 +78,23 @@ public final class ServerGroup implements AutoCloseable {
         return nodes.stream().filter(node -> node.id().equals(id)).findFirst().orElseThrow();
     }
 
-    /** A master as {@code masters add} and {@code --group} take it. */
+    /** Returns a master's id and addresses in the form of {@code masters add} and {@code --group}. */
     public String words(String id) {
         MasterNode node = node(id);
         return id + "=" + node.raft() + "/" + node.api() + "/" + node.http();
     }
 
-    /** Where a server keeps its data. */
+    /** Returns the data directory of a server. */
     public Path home(String name) {
         return homes.getOrDefault(name, directory.resolve(name));
     }
 
-    /** From now on a server keeps its data elsewhere. */
+    /** Sets the data directory for later starts of a server. */
     public void home(String name, Path home) {
         homes.put(name, home);
     }
 
-    /** Copies what a server keeps; it should not run meanwhile. */
+    /** Copies the data directory of a stopped server. */
     public void copyHome(String name, Path to) throws IOException {
         Path from = home(name);
         try (Stream<Path> files = Files.walk(from)) {
@@ -113,7 +113,7 @@ public final class ServerGroup implements AutoCloseable {
         return directory.resolve(name + ".log");
     }
 
-    /** All that a server has printed, in all its lives. */
+    /** Returns the log of a server, across all its restarts. */
     public String log(String name) {
         try {
             return Files.readString(logFile(name));
@@ -122,7 +122,7 @@ public final class ServerGroup implements AutoCloseable {
         }
     }
 
-    /** Starts a master of the founders, or any other with a group of the founders and itself. */
+    /** Starts a master. Its group consists of the initial masters and itself. */
     public void start(String id, String... more) {
         startUnder(List.of(), id, more);
     }
@@ -191,7 +191,7 @@ public final class ServerGroup implements AutoCloseable {
         return processes.containsKey(name) && process(name).isAlive();
     }
 
-    /** SIGKILL, and waits until it is gone. */
+    /** Kills a server with SIGKILL, and waits until it has ended. */
     public void kill(String name) {
         Process process = process(name);
         process.descendants().forEach(ProcessHandle::destroyForcibly);
@@ -231,7 +231,7 @@ public final class ServerGroup implements AutoCloseable {
         return process.exitValue();
     }
 
-    /** API addresses of the founders. */
+    /** Returns the API addresses of the initial masters. */
     public String foundersApi() {
         return nodes.subList(0, founders).stream().map(MasterNode::api).collect(Collectors.joining(","));
     }
@@ -255,7 +255,7 @@ public final class ServerGroup implements AutoCloseable {
         return leaderOtherThan("");
     }
 
-    /** The same, but not this one. */
+    /** Waits for a leader other than {@code former}, and returns its id. */
     public String leaderOtherThan(String former) {
         return await().atMost(TIMEOUT)
                 .until(() -> findLeader(former), Optional::isPresent)
@@ -277,7 +277,7 @@ public final class ServerGroup implements AutoCloseable {
                     .anyMatch(master ->
                             master.getId().equals(id) && master.getRole().equals("LEADER"));
             if (isLeader) {
-                client.jobs(1); // which a leader answers only when it is ready
+                client.jobs(1); // A leader answers this call only when it is ready.
             }
             return isLeader;
         } catch (JangadaException e) {
@@ -285,7 +285,7 @@ public final class ServerGroup implements AutoCloseable {
         }
     }
 
-    /** Waits until a master that was started has its ports open, whether anybody leads or not. */
+    /** Waits until a master has opened its ports. There need not be a leader. */
     public void awaitServing(String id) {
         await().atMost(TIMEOUT).until(() -> {
             String api = node(id).api();
@@ -299,7 +299,7 @@ public final class ServerGroup implements AutoCloseable {
         });
     }
 
-    /** Waits until these masters run, are all that there are, and have one state. */
+    /** Waits until exactly these masters form the group, are running, and have the same state. */
     public void awaitEqual(String... ids) {
         await().atMost(TIMEOUT).until(() -> {
             List<MasterInfo> seen = seenBy(ids[0]);

@@ -12,11 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A library that its makers have signed. */
+/** Builds a signed library jar. */
 public final class SignedJar {
     private SignedJar() {}
 
-    /** Makes one, and the keys for it. */
+    /** Generates a key, and builds a jar that is signed with it. */
     public static Path of(Path jar, Path keys) throws IOException, InterruptedException {
         JobJar.of(jar, SignedJar.class);
         if (!Files.exists(keys)) {
@@ -26,7 +26,7 @@ public final class SignedJar {
         return jar;
     }
 
-    /** As tools do that pack all files of all libraries into one jar. */
+    /** Copies the signature files into another jar, as tools that build fat jars do. */
     public static void copySignatures(Path from, Path to) throws IOException {
         try (FileSystem source = FileSystems.newFileSystem(from);
                 FileSystem target = FileSystems.newFileSystem(to);

@@ -42,7 +42,7 @@ public final class TraceCollector implements AutoCloseable {
         return "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    /** The names of the spans that lie, by parent and by time, within the root span of a trace. */
+    /** Returns the names of the spans that descend from the root span of a trace and fall within its time. */
     public List<String> beneath(String trace, String rootName) {
         ByteString id = ByteString.fromHex(trace);
         List<Span> all =

@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Serves pages with numbers, on the loopback address. Each links to the two with twice its number and one or two more, so that 0 leads to
- * all of them, and back. The first request for one of them gets no answer. Thread-safe.
+ * Serves numbered pages on the loopback address. Page n links to pages 2n+1 and 2n+2, and back. The first request for
+ * one chosen page gets no answer. Thread-safe.
  */
 public final class WebSite implements AutoCloseable {
     private final int pages;
@@ -25,7 +25,7 @@ public final class WebSite implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final CountDownLatch end = new CountDownLatch(1);
-    /** What was answered, and the request that was not, with a note. */
+    /** The requests so far. The unanswered request is marked. */
     private final List<String> requests = new ArrayList<>();
 
     public WebSite(int pages, int held) throws IOException {
@@ -45,7 +45,7 @@ public final class WebSite implements AutoCloseable {
         return IntStream.range(0, pages).mapToObj(this::url);
     }
 
-    /** All requests, among them that for robots.txt; the one without an answer has a note. */
+    /** Returns all requests, including the one for robots.txt. The unanswered request is marked. */
     public synchronized List<String> requests() {
         return List.copyOf(requests);
     }
@@ -54,7 +54,7 @@ public final class WebSite implements AutoCloseable {
         return "/" + held + " without answer";
     }
 
-    /** Whether the page was asked for. */
+    /** Returns whether the page that gets no answer was requested. */
     public boolean isHolding() {
         return requests().contains(heldRequest());
     }

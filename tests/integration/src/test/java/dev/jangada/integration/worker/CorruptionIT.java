@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Bits that flip on the disks of a real cluster. */
+/** Tests flipped bits in the files of a real cluster. */
 @Timeout(240)
 @Tag("processes")
 class CorruptionIT {
@@ -111,10 +111,10 @@ class CorruptionIT {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** The damages of one map output each: in its header, in a block and in its footer. */
+    /** Corrupts three map outputs: one in its header, one in a block, and one in its footer. */
     @Test
     @Tag("scenario:worker-bit-flip-map-output")
-    void damagedMapOutputsAreFoundNamedAndMadeAgain() throws IOException {
+    void corruptMapOutputsAreReportedAndRecomputed() throws IOException {
         Path text = text("text.txt");
         Path gate = directory.resolve("gate");
         JobHandle job = jangada.submit(Job.of(GatedWordCount.class)

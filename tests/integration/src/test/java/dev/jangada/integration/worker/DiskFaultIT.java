@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The disk of a master, of a worker or of the output fails in the middle of a job. */
+/** Tests failures of the disk of a master, of a worker, or of the output, in the middle of a job. */
 @Tag("processes")
 class DiskFaultIT {
     private static final String OUTPUTS = "out";
@@ -37,7 +37,7 @@ class DiskFaultIT {
 
     private static final GeneratedRuns RUNS = new GeneratedRuns(cluster);
 
-    /** Names a fault of a disk. */
+    /** Injects a fault into a disk. */
     @FunctionalInterface
     private interface Harm {
         void to(LoopDisk disk) throws IOException;
@@ -50,7 +50,7 @@ class DiskFaultIT {
         RUNS.undisturbed();
     }
 
-    /** Makes the log longer than what masters have set aside for it; all of that is kept by those that are left. */
+    /** Grows the Raft log beyond its preallocated space. The remaining masters must keep all of it. */
     private static void lengthenLog() {
         for (int number = 1; number <= 3; number++) {
             cluster.submit(LongArguments.job());
@@ -173,7 +173,7 @@ class DiskFaultIT {
         }
     }
 
-    /** The power of the machine with the output goes before the rename is on its disk, if nothing else put it there. */
+    /** The host of the output loses power after the rename and before the directory is synced. */
     @Test
     @Tag("scenario:storage-power-cut-publish")
     void powerCutBetweenPublishingAndTheSyncOfTheDirectoryLosesNothing() throws IOException {

@@ -19,13 +19,13 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** A command that the JVM itself lets down. */
+/** Tests a command whose JVM runs out of resources. */
 @Tag("processes")
 class FatalErrorIT {
     @TempDir
     private Path directory;
 
-    /** Gets some of the threads that it needs, which then wait for ever, and no more. */
+    /** A command that starts some threads, which wait forever, and then fails to start another. */
     public static final class OutOfThreads implements CommandExtension {
         @Override
         public String name() {
@@ -56,7 +56,7 @@ class FatalErrorIT {
     }
 
     @Test
-    void processEndsWithASentenceWhateverThreadsItHas() throws IOException, InterruptedException {
+    void processExitsWithAMessageDespiteBlockedThreads() throws IOException, InterruptedException {
         Path services = Files.createDirectories(directory.resolve("META-INF").resolve("services"));
         Files.writeString(services.resolve(CommandExtension.class.getName()), OutOfThreads.class.getName());
         Path log = directory.resolve("log.txt");

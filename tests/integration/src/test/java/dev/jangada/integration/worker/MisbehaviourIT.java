@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** User code that does what it should not, in the child JVMs of a real worker. */
+/** Tests misbehaving user code in the executor JVMs of a real worker. */
 @Timeout(240)
 @Tag("processes")
 class MisbehaviourIT {
@@ -163,7 +163,7 @@ class MisbehaviourIT {
                                 process.info().commandLine().orElse("").contains(word)));
     }
 
-    /** Three files that are a task each, all of which run in one JVM when one of them ends it. */
+    /** Writes three files of one task each. All three tasks share a JVM when one of them ends it. */
     private static Path threeTasks(String name, String bad) throws IOException {
         Path files = Files.createDirectory(directory.resolve(name));
         String padding = "x".repeat(99) + "\n";

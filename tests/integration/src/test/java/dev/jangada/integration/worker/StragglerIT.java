@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Attempts that are slow, hang or take too long, on a cluster of processes. */
+/** Tests slow and hung attempts on a cluster of processes. */
 @Timeout(300)
 @Tag("processes")
 @Tag("nightly")
@@ -62,7 +62,7 @@ class StragglerIT {
         return LocalCluster.open(Path.of(cluster()), line -> {}).pid(node).orElseThrow();
     }
 
-    /** Gives a process and its children 5 % of a processor, in slices of a second, until it is closed. */
+    /** Limits a process and its children to 5% of a CPU, in slices of one second, until it is closed. */
     private static final class Throttle implements AutoCloseable {
         private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         private final List<Future<?>> slices;
@@ -150,7 +150,7 @@ class StragglerIT {
         Path text = text("slow.txt", 1_200_000, "the end");
         try (Jangada jangada = Jangada.connect(masters)) {
             try (Throttle throttle = new Throttle(pid("w1"))) {
-                // Some seconds of a processor for each map: at 5 % of one they would take a minute and more.
+                // Each map task needs a few seconds of CPU, which takes over a minute at 5%.
                 JobHandle job = jangada.submit(count(text, "slow").arg("work", "2"));
                 job.await(LONG);
                 assertThat(job.explain().findings())
@@ -168,7 +168,7 @@ class StragglerIT {
     }
 
     @Test
-    void executorThatStandsStillIsOvertakenAndItsSlotIsFreeAgain() throws Exception {
+    void stoppedExecutorIsOvertakenAndItsSlotIsFreed() throws Exception {
         Path text = text("still.txt", 3, "@gate");
         Path gate = directory.resolve("still-gate");
         try (Jangada jangada = Jangada.connect(masters)) {
@@ -208,7 +208,7 @@ class StragglerIT {
                     .withoutSpeculation()
                     .attemptTimeout(Duration.ofSeconds(6)));
             JobStatus end = job.await(LONG);
-            // On a machine that is slow enough, an attempt that only takes its time may be given up, too.
+            // On a very slow machine, a healthy attempt may also time out.
             assertThat(end.attempts().failed())
                     .as("%s", job.explain().findings())
                     .isPositive();

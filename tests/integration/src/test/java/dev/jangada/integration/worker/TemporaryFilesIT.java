@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A command on a laptop whose usual directory for temporary files is small, as a tmpfs often is. */
+/** Tests an embedded job on a machine whose temporary directory is small, as a tmpfs often is. */
 @Tag("processes")
 class TemporaryFilesIT {
     private static final long SMALL = 30 << 20;
@@ -41,7 +41,7 @@ class TemporaryFilesIT {
     }
 
     @Test
-    void tooLittleRoomIsSaidAndTmpdirNamesAnotherPlace() throws Exception {
+    void lackOfSpaceIsReportedAndTmpdirSelectsAnotherDirectory() throws Exception {
         assumeTrue(
                 LoopDisk.unavailableReason().isEmpty(),
                 () -> "SKIPPED: no disk can be made here, for " + LoopDisk.unavailableReason());

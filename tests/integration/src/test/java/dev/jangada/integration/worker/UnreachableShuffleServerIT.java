@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A worker that the masters hear well, while no other worker reaches its map outputs. */
+/** Tests a worker that reaches the masters, but whose map outputs no other worker can fetch. */
 @Timeout(240)
 @Tag("processes")
 @Tag("nightly")
@@ -62,7 +62,7 @@ class UnreachableShuffleServerIT {
         return directory.resolve("cluster").toString();
     }
 
-    /** A worker that takes no other for one of its own machine, so that they read from each other over the network. */
+    /** Starts a worker with its own host id, so that the workers shuffle over the network. */
     private void start(String id, String advertisedHost) throws Exception {
         workers.add(Worker.start(new WorkerConfiguration(
                 id,
@@ -79,8 +79,8 @@ class UnreachableShuffleServerIT {
 
     @Test
     @Tag("scenario:worker-reducer-cut-from-mapper")
-    void workerThatNobodyReachesIsFoundAndGetsNoTasks() throws Exception {
-        start("w1", "127.9.9.9"); // where nobody listens
+    void unreachableWorkerIsDetectedAndGetsNoTasks() throws Exception {
+        start("w1", "127.9.9.9"); // No process listens at this address.
         start("w2", "");
         start("w3", "");
         Path text = text();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests faults of workers at the moments at which they matter. w1 is the victim, w2 does what is left. */
+/** Tests faults of a worker at critical points of a job. The fault hits w1, and w2 finishes the job. */
 @Tag("processes")
 class WorkerFaultIT {
     private static final String VICTIM = "w1";
@@ -67,16 +67,16 @@ class WorkerFaultIT {
         assertSurvivesHalt("unreported", Hook.halt("dev.jangada.worker.local.JobDirectory#keep", Position.EXIT));
     }
 
-    /** It may have planned the job, so that only the second thing that the leader settles is surely a map. */
+    /** The victim may also have planned the job, so only its second commit is certain to be a map task. */
     @Test
     @Tag("nightly")
     @Tag("scenario:worker-killed-report-unacked")
-    void workerThatIsKilledBeforeItHearsThatAnOutputCounts() {
+    void workerThatIsKilledBeforeItsCommitIsAcknowledged() {
         Hook acknowledged = Hook.halt("dev.jangada.worker.session.WorkerCore#settle", Position.ENTRY);
         assertSurvivesHalt("unacknowledged", acknowledged.onTime(2));
     }
 
-    /** Starts a job and waits until its first reduce on w2 is about to read; nobody has read anything then. */
+    /** Starts a job, and pauses its first reduce task on w2 before any map output is fetched. */
     private static JobHandle startAndStopBeforeFetch(String name) {
         cluster.hook(VICTIM, BEFORE_FETCH);
         cluster.hook(OTHER, BEFORE_FETCH);
@@ -88,7 +88,7 @@ class WorkerFaultIT {
 
     @Test
     @Tag("scenario:worker-killed-before-fetch")
-    void workerThatIsKilledBeforeAnybodyHasReadItsOutputs() {
+    void workerThatIsKilledBeforeItsOutputsAreFetched() {
         JobHandle job = startAndStopBeforeFetch("before-fetch");
         cluster.kill(VICTIM);
         cluster.release(OTHER, BEFORE_FETCH);
@@ -113,8 +113,8 @@ class WorkerFaultIT {
     }
 
     /**
-     * The victim's session stands still once an attempt has ended, so that the report of it is the next thing that it
-     * does. The job can't end before, for a map elsewhere stands still, too.
+     * The victim's session is paused after an attempt has ended and before it is reported. A map task on the other
+     * worker is paused too, so the job cannot end first.
      */
     @Test
     @Tag("nightly")
@@ -170,7 +170,7 @@ class WorkerFaultIT {
         }
     }
 
-    /** One reduce has not begun to read when all others have committed what they made of the first version. */
+    /** One reduce task has not started to read when the others have committed results from the first map attempts. */
     @Test
     @Tag("scenario:worker-random-map")
     void outputsOfRandomMapsAreAllOfOneVersion() {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the detection of lost workers, and that others are not taken for lost. */
+/** Tests that lost workers are detected, and that healthy workers are not fenced. */
 @Timeout(240)
 @Tag("nightly")
 class WorkerLossIT {
@@ -68,7 +68,7 @@ class WorkerLossIT {
     }
 
     @Test
-    void killedWorkerIsMissedByItsConnectionAndStoppedOneByItsLease() throws Exception {
+    void killedWorkerIsDetectedByItsConnectionAndStoppedWorkerByItsLease() throws Exception {
         try (Jangada jangada = Jangada.connect(masters)) {
             worker("w1").destroyForcibly();
             ProcessHandle stopped = worker("w2");
@@ -85,7 +85,7 @@ class WorkerLossIT {
     }
 
     @Test
-    void nobodyIsMissedWhileEveryProcessorIsBusy() throws IOException {
+    void noWorkerIsFencedWhileEveryProcessorIsBusy() throws IOException {
         int loops = 4 * Runtime.getRuntime().availableProcessors();
         try (Jangada jangada = Jangada.connect(masters)) {
             for (int i = 0; i < loops; i++) {

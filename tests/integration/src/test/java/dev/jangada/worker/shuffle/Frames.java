@@ -6,7 +6,7 @@ import dev.jangada.protocol.v1.FetchRequest;
 public final class Frames {
     private Frames() {}
 
-    /** As it goes over the wire. */
+    /** Returns the request as it is sent on the wire. */
     public static byte[] of(FetchRequest request) {
         return FrameHeader.frame(request);
     }

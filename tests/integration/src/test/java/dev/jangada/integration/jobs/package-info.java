@@ -1,0 +1,2 @@
+/** Jobs that the integration tests run. */
+package dev.jangada.integration.jobs;

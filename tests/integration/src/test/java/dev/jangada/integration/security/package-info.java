@@ -1,0 +1,2 @@
+/** Tests that attack a cluster with certificates and the sandbox. */
+package dev.jangada.integration.security;

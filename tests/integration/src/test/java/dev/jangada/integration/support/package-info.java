@@ -1,0 +1,2 @@
+/** Fixtures that the integration tests share. */
+package dev.jangada.integration.support;

@@ -1,0 +1,104 @@
+package dev.jangada.integration.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.jangada.cli.TestTerminal;
+import dev.jangada.cli.cluster.LocalCluster;
+import dev.jangada.client.Jangada;
+import dev.jangada.client.Job;
+import dev.jangada.client.JobHandle;
+import dev.jangada.client.JobState;
+import dev.jangada.client.JobStatus;
+import dev.jangada.client.WorkerStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A loop must finish although workers are lost more often than the checkpoint interval. */
+@Tag("processes")
+@Tag("nightly")
+class WorkerChurnIT {
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final int PAGES = 20_000;
+    private static final int ROUNDS = 16;
+    private static final int ROUNDS_BETWEEN_LOSSES = 5;
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void loopFinishesAlthoughAWorkerIsLostEveryFewRounds() throws Exception {
+        String masters = TestTerminal.startCluster(directory.resolve("cluster"), 1, 2, 2);
+        LocalCluster cluster = LocalCluster.open(directory.resolve("cluster"), line -> {});
+        try (Jangada jangada = Jangada.connect(masters)) {
+            Job ranks = Job.builtIn("pagerank")
+                    .input(links())
+                    .arg("rounds", String.valueOf(ROUNDS))
+                    .arg("tolerance", "0")
+                    .checkpointEvery(Duration.ofHours(1))
+                    .reducers(4);
+            JobHandle job = jangada.submit(ranks.output(directory.resolve("churn")));
+            int losses = 0;
+            while (awaitRounds(job)) {
+                assertThat(++losses).as("losses before the job ends").isLessThan(ROUNDS);
+                WorkerStatus holder =
+                        Collections.max(jangada.workers(), Comparator.comparingInt(WorkerStatus::outputs));
+                cluster.kill(holder.id());
+                cluster.restart(holder.id());
+                await().atMost(TIMEOUT)
+                        .until(() -> jangada.workers().stream()
+                                .anyMatch(
+                                        worker -> worker.id().equals(holder.id()) && worker.epoch() > holder.epoch()));
+            }
+
+            JobStatus end = job.await(TIMEOUT);
+            System.out.println(losses + " workers were lost: " + end.steps());
+            assertThat(end.state()).isEqualTo(JobState.SUCCEEDED);
+            assertThat(losses).isGreaterThan(1);
+            assertThat(end.parts())
+                    .isNotEmpty()
+                    .isEqualTo(jangada.run(ranks.output(directory.resolve("undisturbed")))
+                            .parts());
+        } finally {
+            new TestTerminal()
+                    .run(
+                            "cluster",
+                            "stop",
+                            "--dir",
+                            directory.resolve("cluster").toString());
+        }
+    }
+
+    /** Waits until the job is a few rounds past the point to which it last went back. Returns false if it has ended. */
+    private static boolean awaitRounds(JobHandle job) {
+        int[] lowest = {Integer.MAX_VALUE};
+        return !await().atMost(TIMEOUT)
+                .pollInterval(Duration.ofMillis(20))
+                .until(job::status, status -> {
+                    Optional<Integer> round =
+                            status.steps().flatMap(JobStatus.Steps::round).map(JobStatus.Round::number);
+                    round.ifPresent(number -> lowest[0] = Math.min(lowest[0], number));
+                    return status.isTerminal() || round.orElse(0) - lowest[0] >= ROUNDS_BETWEEN_LOSSES;
+                })
+                .isTerminal();
+    }
+
+    private Path links() throws IOException {
+        Random random = new Random(5);
+        return Files.write(
+                directory.resolve("links"),
+                IntStream.range(0, 5 * PAGES)
+                        .mapToObj(link -> "p" + link % PAGES + "\tp" + random.nextInt(PAGES))
+                        .toList());
+    }
+}
