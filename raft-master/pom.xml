@@ -10,10 +10,10 @@
 
   <artifactId>jangada-raft-master</artifactId>
   <name>Jangada Raft master</name>
-  <description>The replicated coordinator process</description>
+  <description>The master: runs the coordinator core, replicates it with Raft, and serves it over gRPC and HTTP</description>
 
   <properties>
-    <!-- They wait for elections more than those of other modules. -->
+    <!-- These tests spend most of their time waiting for elections. -->
     <test.processes>3</test.processes>
   </properties>
 

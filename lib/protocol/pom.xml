@@ -11,7 +11,7 @@
 
   <artifactId>jangada-protocol</artifactId>
   <name>Jangada Protocol</name>
-  <description>Messages and services, and their codecs</description>
+  <description>The protobuf messages and gRPC services, with shared transport code</description>
 
   <dependencies>
     <dependency>

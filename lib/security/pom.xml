@@ -11,5 +11,5 @@
 
   <artifactId>jangada-security</artifactId>
   <name>Jangada Security</name>
-  <description>Identities, certificates, TLS and the table of roles</description>
+  <description>Identities, certificates, TLS and access control</description>
 </project>

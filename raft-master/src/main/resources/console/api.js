@@ -1,14 +1,14 @@
-// The connection to the cluster: calls, the stream of its status, and the turn to another master when one is gone.
+// The connection to the cluster: API calls, the status stream, and failover to another master.
 import { useEffect, useRef, useState } from './preact.js';
 
 const SILENCE_MILLIS = 12000;
 const CALL_MILLIS = 15000;
 const listeners = new Set();
 
-/** `base` is the origin of the master that is asked, empty for the one that served the page. */
+/** `base` is the origin of the current master, or empty for the one that served the page. */
 export const live = { base: '', status: null, isLost: false, refusal: null, heardAt: 0, changes: 0 };
 
-/** The time by the masters' clock: a phone's own may be wrong. */
+/** Returns the time on the masters' clock, because the browser's clock may be wrong. */
 export const now = () => (live.status ? live.status.nowMillis + Date.now() - live.heardAt : Date.now());
 export const pause = (millis) => new Promise((done) => setTimeout(done, millis));
 
@@ -41,7 +41,7 @@ export async function post(path, parameters = {}) {
 
 const heard = (status) => update({ status, isLost: false, refusal: null, heardAt: Date.now() });
 
-/** Reads the stream until the tab is hidden: a browser has six connections to a host for all its tabs. */
+/** Reads the stream until the tab is hidden, because all tabs share a limit of six connections per host. */
 async function listen() {
   const abort = new AbortController();
   heard(await get('status'));
@@ -68,7 +68,7 @@ function nextMaster() {
   return bases[(bases.indexOf(live.base) + 1) % bases.length];
 }
 
-/** A login comes behind the # of a link, which is sent nowhere, and leaves the address at once: that may be passed on. */
+/** Takes the login token from the URL fragment, which is never sent to a server, and removes it so that the URL is safe to share. */
 function takeLogin() {
   const token = /^#login=([\w.-]+)$/.exec(location.hash)?.[1];
   if (!token) return;
@@ -96,7 +96,7 @@ export async function connect() {
   }
 }
 
-/** Renders the caller again with each status. */
+/** Re-renders the calling component on each status update. */
 export function useLive() {
   const [, changed] = useState({});
   useEffect(() => {
@@ -108,8 +108,8 @@ export function useLive() {
 }
 
 /**
- * The result of `load(dataBefore)`, as `{data, error}`. It is loaded anew when `key` is another one; and again, one call at a
- * time, when `version` changes (by default with each entry of the masters' log), or each `seconds`. At rest nothing is asked.
+ * Returns the result of `load(dataBefore)` as `{data, error}`. A new `key` discards the data. The data is refreshed, one call at a
+ * time, when `version` changes (by default on each log entry) or every `seconds`. An idle cluster causes no calls.
  */
 export function useLoaded(key, load, { seconds = 0, version = live.status.header.index } = {}) {
   const [, changed] = useState({});

@@ -1,19 +1,19 @@
-// The frame of the console. All pages are loaded at once: the master that served them may be the next to die.
+// The console's layout and routing. All pages load up front, because the master that serves them may fail.
 import { html, render, useEffect, useState } from './preact.js';
 import { here, to } from './address.js';
 import { connect, live, useLive } from './api.js';
 import { duration, time, words, zone } from './format.js';
 import { Pending, Verdict } from './parts.js';
 import { Cluster } from './pages/cluster.js';
+import { Events } from './pages/events.js';
 import { Job } from './pages/job.js';
 import { Jobs } from './pages/jobs.js';
 import { Logs } from './pages/logs.js';
 import { Masters } from './pages/masters.js';
-import { Night } from './pages/night.js';
-import { Use } from './pages/use.js';
+import { Usage } from './pages/usage.js';
 import { Workers } from './pages/workers.js';
 
-const PAGES = new Map([['', Cluster], ['jobs', Jobs], ['night', Night], ['workers', Workers], ['masters', Masters], ['use', Use]]);
+const PAGES = new Map([['', Cluster], ['jobs', Jobs], ['events', Events], ['workers', Workers], ['masters', Masters], ['usage', Usage]]);
 
 function Page({ path, filters }) {
   const [, job, logs] = /^jobs\/([\w-]+)(\/logs)?$/.exec(path) ?? [];
@@ -23,19 +23,19 @@ function Page({ path, filters }) {
     : html`<${Verdict} of=${{ severity: 'DEGRADED', sentence: 'There is no such page.' }} />`;
 }
 
-/** Says so whenever what is shown is not the leader's word of this moment. */
+/** Shows a notice whenever the page does not display current data from the leader. */
 function Freshness() {
   const header = live.status?.header;
   const notice = (tone, text) => html`<section class="verdict ${tone}" role="status"><p>${text}</p></section>`;
   if (live.isLost) {
-    return notice('DOWN', `No master answers this page; it keeps trying.${header ? ` What it shows is of ${time(live.status.nowMillis)}.` : ''}`);
+    return notice('DOWN', `No master is responding; retrying.${header ? ` The data shown is from ${time(live.status.nowMillis)}.` : ''}`);
   }
   if (header?.stale) {
-    const age = header.asOfMillis ? `: its last change is of ${time(header.asOfMillis)}, ${duration(live.status.nowMillis - header.asOfMillis)} ago` : '';
-    return notice('DOWN', `No leader answers. This is what ${header.master} knows, and it may be old${age}.`);
+    const age = header.asOfMillis ? `: its last change was at ${time(header.asOfMillis)}, ${duration(live.status.nowMillis - header.asOfMillis)} ago` : '';
+    return notice('DOWN', `No leader is responding. This is the local state of ${header.master}, which may be stale${age}.`);
   }
   return live.base && notice('NOTICE', html`
-    The master that served this page stopped answering. It goes on with <a href="${live.base}/${location.hash}">${live.base}</a>.`);
+    The master that served this page stopped responding. The page now uses <a href="${live.base}/${location.hash}">${live.base}</a>.`);
 }
 
 function logOut() {
@@ -67,13 +67,14 @@ function App() {
   const [, moved] = useState({});
   const { path, filters } = here();
   const health = isLost ? 'NO_ANSWER' : (status?.verdict.severity ?? (refusal ? 'LOGGED_OUT' : 'LOADING'));
+  const healthLabel = health === 'WELL' ? 'healthy' : words(health);
   useEffect(() => {
     addEventListener('hashchange', () => moved({}));
-    matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => moved({})); // for what is drawn
+    matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => moved({})); // redraws the timeline
     moved({});
   }, []);
   useEffect(() => {
-    document.title = `${words(health)} · ${path || 'cluster'} · Jangada`;
+    document.title = `${healthLabel} · ${path || 'cluster'} · Jangada`;
   }, [health, path]);
   useEffect(() => {
     document.querySelector('main').focus();
@@ -83,7 +84,7 @@ function App() {
     <header>
       <strong>Jangada</strong>
       <nav>${[...PAGES].map(([at, page]) => html`<a href=${to(at)} aria-current=${at === path.split('/')[0] ? 'page' : null}>${page.name}</a>`)}</nav>
-      <a class="pulse tone ${isLost ? 'DOWN' : health}" href=${to('')} aria-live="polite">${words(health)}</a>
+      <a class="pulse tone ${isLost ? 'DOWN' : health}" href=${to('')} aria-live="polite">${healthLabel}</a>
       <button onClick=${switchTheme}>Theme</button>
     </header>
     <main tabindex="-1">

@@ -1,4 +1,4 @@
-// Numbers and times for people, as the command line writes them.
+// Formats numbers and times in the same way as the command line.
 const two = (value) => String(value).padStart(2, '0');
 const NUMBER = new Intl.NumberFormat('en-US');
 
@@ -21,7 +21,7 @@ export function bytes(value) {
   return `${scaled.toFixed(power && scaled < 10 ? 1 : 0)} ${['bytes', 'kB', 'MB', 'GB', 'TB', 'PB'][power]}`;
 }
 
-/** In the reader's zone, with its offset. */
+/** Formats a time in the browser's time zone, with its UTC offset. */
 export function time(millis) {
   const east = -new Date(millis).getTimezoneOffset();
   const local = new Date(millis + east * 60000).toISOString().slice(0, 19).replace('T', ' ');

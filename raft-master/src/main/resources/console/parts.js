@@ -1,4 +1,4 @@
-// What pages are made of. Preact changes only the nodes that differ, so selection, focus and scrolling stay.
+// Shared components. Preact updates only the nodes that changed, which preserves selection, focus and scroll position.
 import { html, useEffect, useRef, useState } from './preact.js';
 import { filter, here, to, toLog, toSubject, withFilters } from './address.js';
 import { live, now, useGet } from './api.js';
@@ -20,7 +20,7 @@ export const Gaps = ({ of }) => of.map((gap) => html`<p class="quiet">${gap}</p>
 export const disk = (use) => (use?.diskBytes ? `${bytes(use.diskFreeBytes)} of ${bytes(use.diskBytes)}` : null);
 export const heap = (use) => (use?.heapBytes ? `${bytes(use.heapUsedBytes)} of ${bytes(use.heapBytes)}` : null);
 
-/** A sentence in which jobs and attempts are links. */
+/** Renders text with job and attempt ids as links. */
 export const Linked = ({ text }) =>
   text.split(/((?<![\w/.-])job-\d+(?:(?:-\d+)?\/[a-z]+\/\d+\/\d+)?(?![\w/-]))/).map((part, index) => {
     const target = index % 2 && (part.includes('/') ? toLog(part) : to(`jobs/${part}`));
@@ -31,50 +31,50 @@ export function Command({ text }) {
   const [copied, setCopied] = useState('');
   const copy = (event) => {
     getSelection().selectAllChildren(event.target.previousSibling);
-    if (document.execCommand('copy')) setCopied(text); // the newer way works over HTTPS only
+    if (document.execCommand('copy')) setCopied(text); // navigator.clipboard requires HTTPS
   };
   return html`<div class="command"><code>${text}</code><button onClick=${copy}>${copied === text ? 'Copied' : 'Copy'}</button></div>`;
 }
 
-function Remedy({ of }) {
+function Fix({ of }) {
   const id = /^(worker|master)\/(.*)/.exec(of.subject)?.[2];
   return html`
     ${of.remedy && html`<p>${of.remedy}</p>`}
     ${of.command && html`<${Command} text=${of.command} />`}
-    ${id && here().filters.id !== id && html`<p><a href=${toSubject(of.subject)}>What happened to ${id}</a></p>`}`;
+    ${id && here().filters.id !== id && html`<p><a href=${toSubject(of.subject)}>Details of ${id}</a></p>`}`;
 }
 
-/** Of a long sentence only the beginning is loud. */
+/** Emphasizes only the first clause of a long sentence. */
 function Headline({ text }) {
   const end = text.length > 110 ? text.search(/[:.] |$/) + 1 : text.length;
   return html`<${Linked} text=${text.slice(0, end)} /><span class="rest"><${Linked} text=${text.slice(end)} /></span>`;
 }
 
-/** The beginning of each page. */
+/** The summary at the top of each page. */
 export const Verdict = ({ of, children }) => html`
-  <section class="verdict ${toneOf(of) ?? ''}"><h1><${Headline} text=${of.sentence} /></h1><${Remedy} of=${of} />${children}</section>`;
+  <section class="verdict ${toneOf(of) ?? ''}"><h1><${Headline} text=${of.sentence} /></h1><${Fix} of=${of} />${children}</section>`;
 
 export const Problems = ({ of }) => of.length > 0 && html`
-  <${Card} title="Needs a look">
+  <${Card} title="Needs attention">
     ${of.map((problem) => html`
       <div class="stack problem ${toneOf(problem)}" key=${problem.kind + problem.subject}>
-        <p><strong><${Headline} text=${problem.sentence} /></strong></p><${Remedy} of=${problem} />
+        <p><strong><${Headline} text=${problem.sentence} /></strong></p><${Fix} of=${problem} />
       </div>`)}
   <//>`;
 
-/** The worst problem of a subject, such as `worker` or `worker/w1`, and its others; or `otherwise`. */
+/** Shows the problems of a subject such as `worker` or `worker/w1`, most severe first, or `otherwise` if it has none. */
 export function VerdictOn({ subject, otherwise }) {
   const [worst, ...others] = live.status.problems.filter((problem) =>
     [problem.subject, ...(problem.otherSubjects ?? [])].some((each) => `${each}/`.startsWith(`${subject}/`)));
   return html`<${Verdict} of=${worst ?? { severity: 'WELL', sentence: otherwise }} /><${Problems} of=${others} />`;
 }
 
-/** In place of a page that has no data. */
+/** The placeholder for a page that is loading or failed to load. */
 export const Pending = ({ error, children }) => error
-  ? html`<${Verdict} of=${{ severity: 'DEGRADED', sentence: `This can't be shown: ${error.message}.`, remedy: error.remedy }}>${children}<//>`
+  ? html`<${Verdict} of=${{ severity: 'DEGRADED', sentence: `This page cannot be shown: ${error.message}.`, remedy: error.remedy }}>${children}<//>`
   : html`<p class="quiet" aria-busy="true">Loading…</p>`;
 
-/** `columns` are [heading, cell, classes]: `long` text wraps, `plain` needs no heading on a phone. A `note` stands below its row. */
+/** `columns` are [heading, cell, classes]: `long` text wraps, `plain` needs no heading on a phone. A `note` appears below its row. */
 export const Table = ({ rows, columns, id = (row) => row.id, note = () => null, none = 'None.' }) => !rows?.length
   ? html`<p class="quiet" aria-busy=${!rows}>${rows ? none : 'Loading…'}</p>`
   : html`
@@ -91,10 +91,10 @@ export const Table = ({ rows, columns, id = (row) => row.id, note = () => null, 
 export const Facts = ({ of }) => html`
   <dl>${of.filter(([, value]) => value).flatMap(([name, value]) => [html`<dt key=${name}>${name}</dt>`, html`<dd key="${name}:">${value}</dd>`])}</dl>`;
 
-/** A button that asks before it changes the cluster, and says if that was refused. */
+/** A button that asks for confirmation, runs an action, and shows any error. */
 export function Action({ label, question, act }) {
   const [said, say] = useState('');
-  const click = () => confirm(question) && act(say).then(() => say(''), (error) => say(`Not done: ${error.message}.`));
+  const click = () => confirm(question) && act(say).then(() => say(''), (error) => say(`Failed: ${error.message}.`));
   return html`<span><button onClick=${click}>${label}</button> <span role="status">${said}</span></span>`;
 }
 
@@ -105,7 +105,7 @@ export const Choice = ({ label, name, options }) => html`
     </select>
   </label>`;
 
-/** What is being typed is left alone, whatever `value` does meanwhile. */
+/** A text field that ignores changes to `value` while it has the focus. */
 export function Field({ label, value = '', change, ...attributes }) {
   const input = useRef();
   useEffect(() => {
@@ -114,7 +114,7 @@ export function Field({ label, value = '', change, ...attributes }) {
   return html`<label>${label}<input ref=${input} onChange=${(event) => change(event.target.value)} ...${attributes} /></label>`;
 }
 
-/** The times that the address means: `from` and `to`, or the `last` hours or days. */
+/** Returns the time range in the URL: `from` and `to`, or the `last` hours or days. */
 export function period(filters, usual) {
   const last = filters.last in SPANS ? filters.last : usual;
   const toMillis = Date.parse(filters.to) || 0;
@@ -132,20 +132,20 @@ export function Period({ of, children }) {
       <div class="row">${field('From', 'from', of.fromMillis)}${field('To (empty: now)', 'to', of.toMillis)}${children}</div>
       <div class="row">
         ${Object.entries(SPANS).map(([last, text]) => html`<a href=${withFilters({ last, from: '', to: '', before: '' })}>${text}</a>`)}
-        <a href=${withFilters(fixed)}>link to exactly this time</a>
+        <a href=${withFilters(fixed)}>link to this exact period</a>
       </div>
     </section>`;
 }
 
-export const Events = ({ of }) => html`
-  <${Table} rows=${of} id=${(event) => event.sequence} none="No such event in this time." columns=${[
-    ['when', (event) => time(event.atMillis), 'plain quiet'],
-    ['what', (event) => html`<span class="tone ${event.severity === 'WELL' ? '' : toneOf(event)}">${words(event.kind)}${event.over && ': over'}</span>`, 'plain'],
-    ['of', (event) => event.subject.includes('/') && html`<a href=${toSubject(event.subject)}>${event.subject.split('/')[1]}</a>`, 'plain'],
-    ['why', (event) => html`<${Linked} text=${event.text} />`, 'plain long'],
+export const EventTable = ({ of }) => html`
+  <${Table} rows=${of} id=${(event) => event.sequence} none="No matching events in this period." columns=${[
+    ['time', (event) => time(event.atMillis), 'plain quiet'],
+    ['event', (event) => html`<span class="tone ${event.severity === 'WELL' ? '' : toneOf(event)}">${words(event.kind)}${event.over && ': ended'}</span>`, 'plain'],
+    ['subject', (event) => event.subject.includes('/') && html`<a href=${toSubject(event.subject)}>${event.subject.split('/')[1]}</a>`, 'plain'],
+    ['details', (event) => html`<${Linked} text=${event.text} />`, 'plain long'],
   ]} />`;
 
 export function LatestEvents({ title, limit = 10, ...filters }) {
   const { data } = useGet('events', { limit, ...filters }, { version: live.status.lastEvent });
-  return html`<${Card} title=${title}><${Events} of=${data?.events} /><p><a href=${to('night', { last: '7d', ...filters })}>All of the last week</a></p><//>`;
+  return html`<${Card} title=${title}><${EventTable} of=${data?.events} /><p><a href=${to('events', { last: '7d', ...filters })}>All from the last 7 days</a></p><//>`;
 }

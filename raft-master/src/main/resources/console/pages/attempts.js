@@ -1,4 +1,4 @@
-// The attempts of a job, be they 100,000: loaded in pages, then only those that changed; only the rows in sight are in the page.
+// The attempts of a job. To handle 100,000 of them, it loads in pages, then fetches only changes, and renders only visible rows.
 import { html, useMemo, useState } from '../preact.js';
 import { filter, to, toLog } from '../address.js';
 import { get, now, useGet, useLoaded } from '../api.js';
@@ -8,12 +8,12 @@ import { Timeline } from './timeline.js';
 
 const ROW_PIXELS = 32;
 const ROWS_IN_PAGE = 30;
-const MOST = 250000;
+const MAX_ROWS = 250000;
 const NONE = [];
 
 const length = (attempt) => (attempt.startedAtMillis ? (attempt.endedAtMillis || now()) - attempt.startedAtMillis : 0);
-const isTrouble = (attempt) => attempt.endedAtMillis > 0 && attempt.state !== 'COMMITTED';
-const SHOWN = new Map([['troubles', isTrouble], ['live', (attempt) => !attempt.endedAtMillis], ['committed', (attempt) => attempt.state === 'COMMITTED']]);
+const isUnsuccessful = (attempt) => attempt.endedAtMillis > 0 && attempt.state !== 'COMMITTED';
+const SHOWN = new Map([['troubles', isUnsuccessful], ['live', (attempt) => !attempt.endedAtMillis], ['committed', (attempt) => attempt.state === 'COMMITTED']]);
 const ORDERS = new Map([['longest', length], ['records', (attempt) => attempt.records]]);
 
 async function load(job, before) {
@@ -29,8 +29,8 @@ async function load(job, before) {
     }
     atMillis ??= answer.atMillis;
     page = answer.next;
-  } while (page && byId.size < MOST);
-  unconfirmed.forEach((id) => byId.delete(id)); // their step is over, and how they ended is not kept
+  } while (page && byId.size < MAX_ROWS);
+  unconfirmed.forEach((id) => byId.delete(id)); // their step has ended, and their outcome is no longer kept
   return { byId, atMillis, rows: [...byId.values()] };
 }
 
@@ -38,7 +38,7 @@ function choose(rows, { show, order, search }) {
   const isShown = SHOWN.get(show) ?? (() => true);
   const chosen = rows.filter((row) => isShown(row) && (!search || row.worker === search || row.id.includes(search)));
   const measure = ORDERS.get(order);
-  return measure ? chosen.sort((one, other) => measure(other) - measure(one)) : chosen.filter(isTrouble).concat(chosen.filter((row) => !isTrouble(row)));
+  return measure ? chosen.sort((one, other) => measure(other) - measure(one)) : chosen.filter(isUnsuccessful).concat(chosen.filter((row) => !isUnsuccessful(row)));
 }
 
 function List({ rows, job }) {
@@ -47,8 +47,8 @@ function List({ rows, job }) {
   return html`
     <div>
       <div class="attempt quiet">
-        <span>attempt and log</span><span>state</span><span class="wide">worker</span><span class="wide">began</span>
-        <span class="number">took</span><span class="wide number">records</span>
+        <span>attempt and log</span><span>state</span><span class="wide">worker</span><span class="wide">started</span>
+        <span class="number">duration</span><span class="wide number">records</span>
       </div>
       <div id="attempts" class="scroller" tabindex="0" role="region" aria-label="attempts" onScroll=${(event) => setTop(Math.floor(event.target.scrollTop / ROW_PIXELS))}>
         <div style=${{ height: rows.length * ROW_PIXELS, paddingTop: first * ROW_PIXELS }}>
@@ -72,16 +72,16 @@ export function Attempts({ explained, filters }) {
   const workers = useGet('workers', {}, { version: job.finishedAtMillis || job.attemptsStarted }).data?.workers ?? NONE;
   const rows = data?.rows ?? NONE;
   const chosen = useMemo(() => choose(rows, filters), [rows, filters.show, filters.order, filters.search]);
-  const isCut = data && (job.steps || job.finishedAtMillis || rows.length >= MOST) && rows.length < job.attemptsStarted;
+  const isCut = data && (job.steps || job.finishedAtMillis || rows.length >= MAX_ROWS) && rows.length < job.attemptsStarted;
   return html`
-    <${Card} title="Where the time went"><${Timeline} rows=${rows} workers=${workers} explained=${explained} zoom=${filters.zoom} /><//>
+    <${Card} title="Timeline"><${Timeline} rows=${rows} workers=${workers} explained=${explained} zoom=${filters.zoom} /><//>
     <${Card} title="Attempts: ${number(chosen.length)}">
       <div class="row" aria-busy=${!data}>
         <${Field} label="Task or worker" type="search" value=${filters.search} change=${(search) => filter({ search })} />
-        <${Choice} label="Show" name="show" options=${{ '': 'all', troubles: 'without result', live: 'live', committed: 'committed' }} />
-        <${Choice} label="First" name="order" options=${{ '': 'troubles', longest: 'longest', records: 'most records' }} />
+        <${Choice} label="Show" name="show" options=${{ '': 'all', troubles: 'unsuccessful', live: 'live', committed: 'committed' }} />
+        <${Choice} label="Sort" name="order" options=${{ '': 'unsuccessful first', longest: 'longest first', records: 'most records first' }} />
       </div>
       <${List} rows=${chosen} job=${job.id} />
-      ${isCut ? html`<p class="quiet">${`It had ${number(job.attemptsStarted)}. The masters drop those of steps that are over, and keep 16 of a task; a page holds ${number(MOST)}. What they printed is under All logs.`}</p>` : null}
+      ${isCut ? html`<p class="quiet">${`The job had ${number(job.attemptsStarted)} attempts. The masters drop those of finished steps and keep 16 per task; this page shows at most ${number(MAX_ROWS)}. Their logs are under All logs.`}</p>` : null}
     <//>`;
 }

@@ -1,4 +1,4 @@
-// The first page: whether the cluster is well, what is stuck, and what mends it.
+// The start page: the cluster's health, its problems, and suggested fixes.
 import { html } from '../preact.js';
 import { to } from '../address.js';
 import { live, useGet } from '../api.js';
@@ -31,8 +31,8 @@ export function Cluster() {
       <//>
     </div>
     <${Card} title="Live jobs: ${status.liveJobs}">
-      <${JobTable} jobs=${running?.jobs} none="Nothing runs." />
+      <${JobTable} jobs=${running?.jobs} none="No jobs are running." />
       <p><a href=${to('jobs')}>All jobs</a></p>
     <//>
-    <${LatestEvents} title="Latest troubles" troubles=${true} limit=${5} />`;
+    <${LatestEvents} title="Recent problems" troubles=${true} limit=${5} />`;
 }

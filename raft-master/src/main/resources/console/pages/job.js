@@ -1,4 +1,4 @@
-// One job: the findings of `jangada jobs explain`, and all that they are drawn from.
+// One job: the findings of `jangada jobs explain`, and the data behind them.
 import { html, useRef } from '../preact.js';
 import { to, toLog } from '../address.js';
 import { now, post, useGet } from '../api.js';
@@ -22,13 +22,13 @@ const Stages = ({ job }) => html`
   <//>`;
 
 const Spreads = ({ of, hasSteps }) => html`
-  <${Card} title="Are its tasks alike?">
+  <${Card} title="Task skew">
     ${!of.length && html`<p class="quiet">No stage has two finished tasks to compare.</p>`}
-    ${hasSteps && html`<p class="quiet">Only of the steps whose attempts are still kept.</p>`}
+    ${hasSteps && html`<p class="quiet">Covers only the steps whose attempts are still kept.</p>`}
     ${of.map((spread) => html`
       <div class="stack problem ${spread.skewed ? 'DEGRADED' : 'WELL'}" key=${spread.step + spread.stage}>
-        <p>${spread.sentence} ${spread.skewed && html`<a href=${toLog(spread.attempt)}>Its log</a>`}</p>
-        <p class="quiet">${`Median ${duration(spread.medianMillis)} and ${count(spread.medianRecords, 'record')}; at most ${duration(spread.longestMillis)} and ${number(spread.mostRecords)}.`}</p>
+        <p>${spread.sentence} ${spread.skewed && html`<a href=${toLog(spread.attempt)}>View log</a>`}</p>
+        <p class="quiet">${`Median ${duration(spread.medianMillis)} and ${count(spread.medianRecords, 'record')}; maximum ${duration(spread.longestMillis)} and ${count(spread.mostRecords, 'record')}.`}</p>
       </div>`)}
   <//>`;
 
@@ -40,10 +40,10 @@ function Steps({ of, job }) {
       <div class="scroller" tabindex="0" role="region" aria-label="steps">
         <${Table} rows=${of} columns=${[
           ['step', (step) => html`<a href=${to(`jobs/${job}/logs`, { attempt: step.id })}>${step.id}</a>`, 'plain'],
-          ['computes', (step) => step.call || null, 'plain long'],
+          ['operator', (step) => step.call || null, 'plain long'],
           ['round', (step) => step.round || null, 'number'],
-          ['began', (step) => time(step.beganAtMillis)],
-          ['took', (step) => html`<progress value=${length(step) / longest} aria-label="share of the longest step" />${duration(length(step))}`],
+          ['started', (step) => time(step.beganAtMillis)],
+          ['duration', (step) => html`<progress value=${length(step) / longest} aria-label="share of the longest step" />${duration(length(step))}`],
         ]} />
       </div>
     <//>`;
@@ -70,7 +70,7 @@ const Definition = ({ job }) => html`
 export function Job({ job: id, filters }) {
   const hasEnded = useRef(false);
   const { data, error } = useGet(`jobs/${id}/explain`, { zone }, { version: 0, seconds: hasEnded.current ? 0 : 1 });
-  if (!data) return html`<${Pending} error=${error}><p><a href=${to('night', { subject: id, last: '30d' })}>Its events</a></p><//>`;
+  if (!data) return html`<${Pending} error=${error}><p><a href=${to('events', { subject: id, last: '30d' })}>Events of this job</a></p><//>`;
   const { job, findings, history } = data;
   hasEnded.current = job.finishedAtMillis > 0;
   return html`
@@ -78,18 +78,18 @@ export function Job({ job: id, filters }) {
       <div class="row">
         <${State} of=${job.state} /><span>${took(job)}</span><a href=${to(`jobs/${id}/logs`)}>All logs</a>
         ${['SUBMITTED', 'PLANNING', 'RUNNING'].includes(job.state) && html`
-          <${Action} label="Cancel" question="Cancel ${id} (${job.name})? Its work is lost." act=${() => post(`jobs/${id}/cancel`, { reason: 'in the console' })} />`}
+          <${Action} label="Cancel" question="Cancel ${id} (${job.name})? Its work will be lost." act=${() => post(`jobs/${id}/cancel`, { reason: 'in the console' })} />`}
       </div>
     <//>
-    <${Card} title="What happened">
+    <${Card} title="Findings">
       ${findings.length
         ? html`<ul>${findings.map((text) => html`<li><${Linked} text=${text} /></li>`)}</ul>`
-        : html`<p class="quiet">Nothing out of the ordinary.</p>`}
+        : html`<p class="quiet">Nothing unusual happened.</p>`}
       <details>
-        <summary>Its whole history</summary>
+        <summary>Full history</summary>
         <${Table} rows=${history} id=${(entry) => entry.index + entry.text} columns=${[
-          ['when', (entry) => time(entry.atMillis), 'plain quiet'],
-          ['what', (entry) => html`<${Linked} text=${entry.text} />`, 'plain long'],
+          ['time', (entry) => time(entry.atMillis), 'plain quiet'],
+          ['event', (entry) => html`<${Linked} text=${entry.text} />`, 'plain long'],
         ]} />
       </details>
     <//>

@@ -15,24 +15,24 @@ export const JobTable = ({ jobs, none }) => html`
     ['name', (job) => html`${job.name} <${Labels} of=${job.labels} />`, 'plain long'],
     ['state', (job) => html`<${State} of=${job.state} />`, 'plain'],
     ['progress', (job) => !job.finishedAtMillis && html`<${Progress} of=${job.progress} />${job.steps && ` of step ${job.steps.number}`}`, 'plain'],
-    ['by', (job) => job.submitter || null, 'long'],
+    ['submitter', (job) => job.submitter || null, 'long'],
     ['submitted', (job) => time(job.submittedAtMillis)],
-    ['took', took, 'number'],
+    ['duration', took, 'number'],
   ]} />`;
 
 export function Jobs({ filters: { state, search, before } }) {
   const { liveJobs, problems } = live.status;
   const { data, error } = useGet('jobs', { state, search, before, limit: 50 }, { seconds: liveJobs ? 1 : 0 });
-  const well = { severity: 'WELL', sentence: `${count(liveJobs, 'live job')}; none is stuck, and none has failed in the last hour.` };
+  const healthy = { severity: 'WELL', sentence: `${count(liveJobs, 'live job')}; none is stuck, and none has failed in the last hour.` };
   const worst = problems.find((problem) => problem.severity === 'DOWN' || problem.subject.startsWith('job/'));
   return html`
-    ${error && !data ? html`<${Pending} error=${error} />` : html`<${Verdict} of=${worst ?? well} />`}
+    ${error && !data ? html`<${Pending} error=${error} />` : html`<${Verdict} of=${worst ?? healthy} />`}
     <${Card} title="Jobs">
       <div class="row">
-        <${Field} label="Id, name, person or key=value" type="search" value=${search} change=${(text) => filter({ search: text, before: '' })} />
+        <${Field} label="Id, name, submitter or key=value" type="search" value=${search} change=${(text) => filter({ search: text, before: '' })} />
         <${Choice} label="State" name="state" options=${{ '': 'all', LIVE: 'live', SUCCEEDED: 'succeeded', FAILED: 'failed', CANCELLED: 'cancelled' }} />
       </div>
-      <${JobTable} jobs=${data?.jobs ?? (error && [])} none="The masters remember no such job." />
+      <${JobTable} jobs=${data?.jobs ?? (error && [])} none="No matching jobs." />
       ${data?.next && html`<p><a href=${withFilters({ before: data.next })}>Older jobs</a></p>`}
     <//>`;
 }

@@ -1,4 +1,4 @@
-// What the attempts of a job printed.
+// The logs of a job's attempts.
 import { html, useRef } from '../preact.js';
 import { to, toLog } from '../address.js';
 import { live, useGet } from '../api.js';
@@ -6,9 +6,9 @@ import { count, words } from '../format.js';
 import { Card, Gaps, Pending, State, Verdict } from '../parts.js';
 
 const name = ({ attempt }) => `${attempt.job}/${words(attempt.stage)}/${attempt.index}/${attempt.number}`;
-const ENDS = { COMMITTED: 'succeeded', FAILED: 'failed', LOST: 'was lost', STOPPED: 'was stopped', RUNNING: 'runs', ASSIGNED: 'waits' };
+const ENDS = { COMMITTED: 'succeeded', FAILED: 'failed', LOST: 'was lost', STOPPED: 'was stopped', RUNNING: 'is running', ASSIGNED: 'is waiting' };
 
-/** A log that grows gets new nodes at its end, so that a selection in it stays; while there is one, nothing is taken away. */
+/** Appends new log text as new nodes, to preserve the selection. Text is not replaced while some is selected. */
 function Text({ text }) {
   const shown = useRef([]);
   const known = shown.current.join('');
@@ -23,9 +23,9 @@ function verdict(job, attempt, { logs, gaps }) {
   const sentence = attempt && logs.length === 1
     ? `${name(log)} ${ENDS[log.state] ?? 'has ended'} on ${log.worker.worker}${log.message && `: ${log.message}`}.`
     : !logs.some((each) => each.text) && !gaps.length
-      ? `${attempt ?? job} has printed nothing that is still kept.`
-      : `Of ${attempt ?? job}, ${count(logs.filter((each) => each.text).length, 'log')} with output can be read.`;
-  // Only the masters' own words go into a command: the address may come from anybody.
+      ? `No log output is available for ${attempt ?? job}.`
+      : `${attempt ?? job} has ${count(logs.filter((each) => each.text).length, 'log')} with output.`;
+  // Build the command only from the masters' response, because the URL is untrusted.
   return { sentence, severity: logs.some((each) => each.state === 'FAILED') ? 'DOWN' : 'NOTICE', command: `jangada logs ${job} ${logs.length === 1 ? name(log) : ''}`.trim() };
 }
 
@@ -36,12 +36,12 @@ export function Logs({ job, filters: { attempt } }) {
   return html`
     <${Verdict} of=${verdict(job, attempt, data)}>
       <${Gaps} of=${data.gaps} />
-      <div class="row"><a href=${to(`jobs/${job}`)}>Back to ${job}</a>${attempt && html`<a href=${to(`jobs/${job}/logs`)}>All its logs</a>`}</div>
+      <div class="row"><a href=${to(`jobs/${job}`)}>Back to ${job}</a>${attempt && html`<a href=${to(`jobs/${job}/logs`)}>All logs of this job</a>`}</div>
     <//>
     ${data.logs.toSorted((one, other) => !one.message - !other.message || name(one).localeCompare(name(other), 'en', { numeric: true })).map((log) => html`
       <${Card} key=${name(log)} title=${html`<a href=${toLog(name(log))}>${name(log)}</a> on ${log.worker.worker} <${State} of=${log.state} />`}>
         ${data.logs.length > 1 && log.message && html`<p>${log.message}</p>`}
         ${log.text && html`<${Text} text=${log.text} />`}
-        <p class="quiet">${log.source}${log.text && log.file && `; the whole log: ${log.file}`}</p>
+        <p class="quiet">${log.source}${log.text && log.file && `; full log: ${log.file}`}</p>
       <//>`)}`;
 }

@@ -19,7 +19,7 @@ export function masterColumns() {
   ];
 }
 
-/** A change is asked for until it is done; the leader may change meanwhile. */
+/** Repeats a membership request until it is done. The leader may change in the meantime. */
 async function change(parameters, say) {
   for (let tries = 0; tries < CHANGE_TRIES; tries++) {
     const { done, state } = await post('masters', parameters).catch((error) => (error.status < 500 ? Promise.reject(error) : { state: error.message }));
@@ -27,7 +27,7 @@ async function change(parameters, say) {
     say(state);
     await pause(500);
   }
-  throw new Error('it has taken a minute; it can be asked for again');
+  throw new Error('the change did not finish within a minute; it is safe to try again');
 }
 
 function Replace({ old }) {
@@ -43,37 +43,37 @@ function Replace({ old }) {
   };
   return html`
     <${Card} title="Replace ${old}">
-      <p>Start a master with a new id, an empty directory and <code>--join</code>. It is added, and then ${old} is removed; jobs go on.</p>
+      <p>Start a master with a new id, an empty directory and <code>--join</code>. It is added, and then ${old} is removed; jobs keep running.</p>
       <div class="row">
-        <${Field} label="The new one: ID=RAFT/API/HTTP" name="successor" size="56" change=${setText} />
-        <${Action} label="Replace" question="Replace ${old}? It can never come back." act=${replace} />
+        <${Field} label="New master: ID=RAFT/API/HTTP" name="successor" size="56" change=${setText} />
+        <${Action} label="Replace" question="Replace ${old}? It cannot rejoin afterwards." act=${replace} />
       </div>
       <${Command} text="jangada masters replace ${old} ${id ? text : 'NEW=RAFT/API/HTTP'}" />
     <//>`;
 }
 
-const about = (master) => (master.alive ? `Version ${master.version}, log format ${master.agreedFormat}, started ${time(master.startedAtMillis)}, heap ${heap(master.resources) ?? 'not told'}. ` : '');
+const about = (master) => (master.alive ? `Version ${master.version}, log format ${master.agreedFormat}, started ${time(master.startedAtMillis)}, heap ${heap(master.resources) ?? 'unknown'}. ` : '');
 
 export function Masters({ filters: { id } }) {
   const { masters, margins, header } = live.status;
   const shown = masters.filter((master) => !id || master.id === id);
   if (id && !shown.length) return html`<${Pending} error=${{ message: `there is no master ${id}` }} />`;
   const subject = id ? `master/${id}` : 'master';
-  const lead = (master) => html`<${Action} label="Let it lead" question="Hand leadership to ${master.id}? Jobs go on." act=${() => post(`masters/${master.id}/lead`)} />`;
+  const lead = (master) => html`<${Action} label="Make leader" question="Transfer leadership to ${master.id}? Jobs keep running." act=${() => post(`masters/${master.id}/lead`)} />`;
   return html`
-    <${VerdictOn} subject=${subject} otherwise=${id ? `Master ${id} answers and keeps up.` : `${header.leaderId} leads, and every master keeps up.`} />
+    <${VerdictOn} subject=${subject} otherwise=${id ? `Master ${id} is responding and up to date.` : `${header.leaderId} is the leader, and all masters are up to date.`} />
     <${Card} title=${id ? `Master ${id}` : 'Masters'}>
-      <${Table} rows=${shown} note=${(master) => html`<p class="quiet">${about(master)}${master.certificate && `Certificate of ${time(master.certificate.issuedAtMillis)}, good until ${time(master.certificate.endsAtMillis)}. `}API ${master.apiAddress}, raft ${master.raftAddress}.</p>`} columns=${[
+      <${Table} rows=${shown} note=${(master) => html`<p class="quiet">${about(master)}${master.certificate && `Certificate issued ${time(master.certificate.issuedAtMillis)}, valid until ${time(master.certificate.endsAtMillis)}. `}API ${master.apiAddress}, Raft ${master.raftAddress}.</p>`} columns=${[
         ...masterColumns(),
         ['sync, median', known((master) => millis(master.syncP50Seconds)), 'number'],
-        ['sync, 99 %', known((master) => millis(master.syncP99Seconds)), 'number'],
+        ['sync, p99', known((master) => millis(master.syncP99Seconds)), 'number'],
         ['elections', known((master) => master.elections), 'number'],
         ['snapshot', known((master) => (master.snapshotIndex ? `at entry ${number(master.snapshotIndex)}` : 'none yet'))],
         ['disk free', (master) => disk(master.resources)],
         ['action', (master) => master.role === 'FOLLOWER' && lead(master), 'plain long'],
       ]} />
-      <p>${margins[0]} ${!id && 'To replace one, open it.'}</p>
+      <p>${margins[0]} ${!id && 'To replace a master, open its page.'}</p>
     <//>
-    <${LatestEvents} title="What happened" subject=${subject} />
+    <${LatestEvents} title="Recent events" subject=${subject} />
     ${id && html`<${Replace} key=${id} old=${id} />`}`;
 }

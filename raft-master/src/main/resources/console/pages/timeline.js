@@ -1,4 +1,4 @@
-// Where the time went: a line for each slot, on a canvas. What it costs to draw depends on its pixels, not on the attempts.
+// The timeline of a job, drawn on a canvas with one lane per slot. The number of bars drawn is bounded by the pixels, not the attempts.
 import { html, useEffect, useMemo, useRef, useState } from '../preact.js';
 import { filter, toLog, withFilters } from '../address.js';
 import { now } from '../api.js';
@@ -11,7 +11,7 @@ const HUES = { FAILED: 4, LOST: 4, OUTPUT_LOST: 3, VOIDED: 3, STOPPED: 5 };
 const hue = (attempt) => HUES[attempt.state] ?? (attempt.id.includes('/map/') ? 0 : attempt.id.includes('/reduce/') ? 1 : 2);
 const start = (attempt) => attempt.startedAtMillis || attempt.endedAtMillis;
 
-/** Workers don't number their slots: an attempt gets the first line that is free, or else the one that is free soonest. */
+/** Assigns attempts to lanes. Slots have no numbers, so an attempt gets the first free lane, or the one that is free soonest. */
 function pack(rows, workers) {
   const slots = new Map(workers.map((worker) => [worker.id, worker.details.slots]));
   const byWorker = new Map();
@@ -28,7 +28,7 @@ function pack(rows, workers) {
 }
 
 function drawLane(pen, lane, top, { x, to, width, laneHeight, colours }) {
-  const troubles = [];
+  const unsuccessful = [];
   const bar = (attempt) => {
     const left = Math.max(LEFT, Math.floor(x(start(attempt))));
     const length = Math.min(width, x(attempt.endedAtMillis || to)) - left;
@@ -39,13 +39,13 @@ function drawLane(pen, lane, top, { x, to, width, laneHeight, colours }) {
   for (const attempt of lane.attempts) {
     const right = x(attempt.endedAtMillis || to);
     if (right < LEFT || start(attempt) > to) continue;
-    if (attempt.state in HUES) troubles.push(attempt);
+    if (attempt.state in HUES) unsuccessful.push(attempt);
     else if (right >= drawn + 1) {
       bar(attempt);
       drawn = right;
     }
   }
-  troubles.forEach(bar);
+  unsuccessful.forEach(bar);
 }
 
 function draw(canvas, lanes, view, { job, history, steps }) {
@@ -83,7 +83,7 @@ function draw(canvas, lanes, view, { job, history, steps }) {
   history.filter((entry) => entry.kind === 'FAILOVER').forEach((entry) => mark(entry.atMillis, 2));
 }
 
-/** `zoom` is FROM-TO, in ms after the submit. */
+/** `zoom` is FROM-TO, in ms after submission. */
 export function Timeline({ rows, workers, explained, zoom }) {
   const { job } = explained;
   const canvas = useRef();
@@ -125,13 +125,13 @@ export function Timeline({ rows, workers, explained, zoom }) {
       onPointerMove=${(event) => point(at(event))} onPointerLeave=${() => point(null)} />
     <div class="row">
       ${Object.entries(LEGEND).map(([index, text]) => html`<span><span class="swatch hue-${index}" />${text}</span>`)}
-      ${explained.steps.length > 0 && html`<span>a thin line begins a step${dropped.length > 0 && '; of shaded steps the attempts are not kept'}</span>`}
+      ${explained.steps.length > 0 && html`<span>a thin line marks the start of a step${dropped.length > 0 && '; the attempts of shaded steps are no longer kept'}</span>`}
       ${job.failovers > 0 && html`<span><strong>|</strong> new leader</span>`}
       ${last && html`<a href=${withFilters({ zoom: '' })}>Whole job</a>`}
     </div>
     <p class="hint quiet">
       ${pointed
         ? `${pointed.id} on ${pointed.worker}: ${words(pointed.state)}, ${duration((pointed.endedAtMillis || end) - start(pointed))}`
-        : 'A line is a slot. Drag to zoom in; a click opens the log.'}
+        : 'Each row is a slot. Drag to zoom in; click an attempt to open its log.'}
     </p>`;
 }

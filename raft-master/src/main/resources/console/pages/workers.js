@@ -23,14 +23,14 @@ export function Slots({ of: worker }) {
 function trust(worker) {
   const losses = worker.recentLosses ? ` Lost ${count(worker.recentLosses, 'time')} in the last 15 minutes.` : '';
   const since = `since ${time(worker.sinceMillis)}`;
-  if (worker.state === 'ACTIVE') return `Trusted ${since}${worker.reason && `, but ${worker.reason}`}.${losses}`;
-  if (worker.state === 'DRAINING') return `Gets no new tasks ${since}; ${count(worker.outputs, 'output')} still needed.${losses}`;
-  return worker.reason ? `Not trusted, and all that it held is void: ${worker.reason}.${losses}` : `Drained ${since}: nothing needs it.${losses}`;
+  if (worker.state === 'ACTIVE') return `Active ${since}${worker.reason && `, but ${worker.reason}`}.${losses}`;
+  if (worker.state === 'DRAINING') return `Draining ${since}; ${count(worker.outputs, 'output')} still needed.${losses}`;
+  return worker.reason ? `Fenced, and its attempts and outputs are discarded: ${worker.reason}.${losses}` : `Drained ${since}: it is safe to stop.${losses}`;
 }
 
 function action({ id, state: now, resumable }) {
-  if (resumable) return html`<${Action} label="Resume" question="Give ${id} tasks again?" act=${() => post(`workers/${id}/resume`)} />`;
-  return now === 'ACTIVE' && html`<${Action} label="Drain" question="Give ${id} no new tasks? It finishes those that it has." act=${() => post(`workers/${id}/drain`)} />`;
+  if (resumable) return html`<${Action} label="Resume" question="Resume assigning tasks to ${id}?" act=${() => post(`workers/${id}/resume`)} />`;
+  return now === 'ACTIVE' && html`<${Action} label="Drain" question="Stop assigning tasks to ${id}? It will finish its current tasks." act=${() => post(`workers/${id}/drain`)} />`;
 }
 
 const Details = ({ of: { details, metrics, epoch, outputs } }) => html`
@@ -38,7 +38,7 @@ const Details = ({ of: { details, metrics, epoch, outputs } }) => html`
     <${Facts} of=${[
       ['epoch', epoch],
       ['version', details.version],
-      ['certificate', metrics?.certificate && `of ${time(metrics.certificate.issuedAtMillis)}, good until ${time(metrics.certificate.endsAtMillis)}`],
+      ['certificate', metrics?.certificate && `issued ${time(metrics.certificate.issuedAtMillis)}, valid until ${time(metrics.certificate.endsAtMillis)}`],
       ['data port', details.address],
       ['probes', metrics?.probeAddress && `http://${metrics.probeAddress}/readyz`],
       ['directory', details.directory],
@@ -56,9 +56,9 @@ export function Workers({ filters: { id } }) {
   if (id && !workers.length) return html`<${Pending} error=${{ message: `there is no worker ${id}` }} />`;
   const { status } = live;
   const subject = id ? `worker/${id}` : 'worker';
-  const well = id ? `Worker ${id} is ${state(workers[0]).toLowerCase()}.` : `${count(status.workers, 'worker')} at work, with ${status.busySlots} of ${count(status.slots, 'slot')} busy.`;
+  const healthy = id ? `Worker ${id} is ${state(workers[0]).toLowerCase()}.` : `${count(status.workers, 'worker')} active, with ${status.busySlots} of ${count(status.slots, 'slot')} busy.`;
   return html`
-    <${VerdictOn} subject=${subject} otherwise=${well} />
+    <${VerdictOn} subject=${subject} otherwise=${healthy} />
     <${Card} title=${id ? `Worker ${id}` : 'Workers'}>
       <${Table} rows=${workers} note=${(worker) => html`<p class="quiet">${trust(worker)}</p>${worker.running.length > 0 && html`<${Slots} of=${worker} />`}`} columns=${[
         ...workerColumns,
@@ -70,6 +70,6 @@ export function Workers({ filters: { id } }) {
         ['action', action, 'plain long'],
       ]} />
     <//>
-    <${LatestEvents} title="What happened" subject=${subject} />
+    <${LatestEvents} title="Recent events" subject=${subject} />
     ${id && html`<${Details} of=${workers[0]} />`}`;
 }

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds free ports on this machine. They are free when asked for; whoever takes one first has it. */
+/** Finds free ports on this machine. The ports are not reserved, so another process may take one first. */
 public final class FreePorts {
     private static final int FIRST = 7_100;
     private static final int LAST = 31_000;
@@ -18,12 +18,13 @@ public final class FreePorts {
     private FreePorts() {}
 
     /**
-     * So many free neighbouring ports on loopback, for servers that are to find them free again when they restart. They lie
-     * below the range from which systems take the ports of outgoing connections, so that no connection can take one while
-     * its server is down. Where the search begins depends on the directory: clusters that start at the same moment do not
+     * Returns {@code count} consecutive free loopback ports for servers that need the same ports after a restart.
+     *
+     * <p>The ports are below the ephemeral range, so an outgoing connection cannot take one while its server is down.
+     * The search starts at a position derived from {@code directory}, so that clusters that start concurrently do not
      * compete.
      *
-     * @throws IllegalStateException if there are none, with a sentence for people
+     * @throws IllegalStateException if no such range is free
      */
     public static List<Integer> find(int count, Path directory) {
         int step = Math.max(BLOCK, count);
@@ -39,8 +40,8 @@ public final class FreePorts {
                 return ports;
             }
         }
-        throw new IllegalStateException("no " + count + " neighbouring ports between " + FIRST + " and " + LAST
-                + " are free on 127.0.0.1: stop something that listens there");
+        throw new IllegalStateException("no " + count + " consecutive ports between " + FIRST + " and " + LAST
+                + " are free on 127.0.0.1: stop some of the processes that use them");
     }
 
     private static boolean areFree(int first, int count) {
@@ -54,7 +55,7 @@ public final class FreePorts {
         return true;
     }
 
-    /** Puts free ports in the place of 0. */
+    /** Returns the master's addresses with each port 0 replaced by a free port. */
     static MasterAddress resolve(MasterConfiguration configuration) throws IOException {
         MasterAddress self = configuration.self();
         List<ServerSocket> taken = new ArrayList<>();

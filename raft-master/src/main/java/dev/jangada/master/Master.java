@@ -49,8 +49,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One master: its replica of the core, the leader's work while it leads, and its ports. Starting returns once the ports
- * are open, which is before anybody leads. Thread-safe.
+ * A running master. It assembles and owns the Raft replica, the leader loop, and the API and HTTP servers. Thread-safe.
  */
 public final class Master implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Master.class);
@@ -71,9 +70,9 @@ public final class Master implements AutoCloseable {
     }
 
     /**
-     * Starts a master.
+     * Starts a master. Returns once its ports are open, which may be before a leader is elected.
      *
-     * @throws MasterStartException with what stands in the way and the remedy, in a sentence
+     * @throws MasterStartException if it cannot start; the message says why and what to do
      */
     public static Master start(MasterConfiguration configuration) throws MasterStartException {
         configuration.check();
@@ -179,13 +178,13 @@ public final class Master implements AutoCloseable {
                     peers,
                     new HttpAuthenticator(configuration.security(), callers::require, refusals),
                     new MasterMetrics(
-                            replica, currentLeadership, () -> describe.apply(brief), monitor, telemetry, refusals)));
+                            replica, replica::lastIndex, currentLeadership, () -> describe.apply(brief), monitor, telemetry, refusals)));
         }
         ArtifactCollector collector = new ArtifactCollector(replica, store, ArtifactCollector.GRACE);
         parts.push(collector);
         collector.start();
         replica.listen(currentLeadership);
-        parts.push(() -> currentLeadership.end("this master stops"));
+        parts.push(() -> currentLeadership.end("this master is stopping"));
         return currentLeadership;
     }
 
@@ -207,7 +206,7 @@ public final class Master implements AutoCloseable {
         } catch (IOException e) {
             throw new MasterStartException(
                     Reason.DIRECTORY_UNUSABLE,
-                    "artifacts can't be kept in " + configuration.directory() + " (" + e.getMessage()
+                    "artifacts cannot be stored in " + configuration.directory() + " (" + e.getMessage()
                             + "): check its permissions and its free space",
                     e);
         }
@@ -238,19 +237,19 @@ public final class Master implements AutoCloseable {
         } catch (Exception e) {
             throw new MasterStartException(
                     Reason.ADDRESS_UNAVAILABLE,
-                    "master " + configuration.self().id() + " can't serve its console at " + address.getHostString()
+                    "master " + configuration.self().id() + " cannot serve its console at " + address.getHostString()
                             + ":" + address.getPort() + " (" + e.getMessage()
-                            + "): stop what listens there, or give another http address",
+                            + "): stop the process that uses this port, or choose another HTTP address",
                     e);
         }
     }
 
-    /** The cluster that it belongs to. */
+    /** Returns the id of this master's cluster. */
     public String clusterId() {
         return replica.clusterId();
     }
 
-    /** Where it is reached, with the ports that it listens on. */
+    /** Returns this master's addresses, with the actual ports. */
     public MasterAddress address() {
         return self;
     }
@@ -259,12 +258,12 @@ public final class Master implements AutoCloseable {
         return replica.leadership().leaderReady();
     }
 
-    /** Waits until it leads and answers. Returns whether it did in time. */
+    /** Waits until this master is the leader and ready to serve. Returns false on timeout. */
     public boolean awaitLeading(Duration timeout) throws InterruptedException {
         return currentLeadership.await(timeout);
     }
 
-    /** Hands leadership over if it leads, ends all sessions and stops. */
+    /** Transfers leadership if this master is the leader, closes all sessions, and stops. */
     @Override
     public void close() {
         if (isLeading() && replica.leadership().masters().size() > 1) {
@@ -273,13 +272,16 @@ public final class Master implements AutoCloseable {
         closeAll(parts);
     }
 
-    /** While the ports are open still: workers and clients are told of the new leader instead of losing the old one. */
+    /**
+     * Transfers leadership while the ports are still open, so that workers and clients are redirected to the new
+     * leader.
+     */
     private void handOver() {
         try {
             ClusterEvent stop = new ClusterEvent(
                     EventKind.OPERATION,
                     "master/" + self.id(),
-                    "Master " + self.id() + " was told to end, and hands leadership over.",
+                    "Master " + self.id() + " is shutting down and transfers leadership.",
                     false);
             String leader = currentLeadership
                     .session()
@@ -302,7 +304,7 @@ public final class Master implements AutoCloseable {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (Exception e) {
-                LOG.warn("a part of the master did not stop cleanly", e);
+                LOG.warn("a component of the master did not stop cleanly", e);
             }
         }
     }

@@ -21,25 +21,25 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the configuration of a master.
+ * The configuration of a master.
  *
- * @param clusterId the cluster; null takes the one that the directory names, which is an error for an empty directory
- * @param self this master, with the {@code host:port} that others reach its services by; an empty {@code httpAddress}
- *     means no console. A port of 0 takes any free one; for a group of one only
- * @param founders every master of a new group, this one included; empty for a group of this one alone, or when the
- *     directory knows
- * @param directory where this master keeps its data; created if it does not exist
- * @param mode what may be done with an empty directory
- * @param bindHost the address that all ports listen on, such as {@code 0.0.0.0}; null: the hosts in {@code self}
- * @param security how it and its callers know each other
- * @param leader times and bounds while it leads
- * @param snapshots how often it takes a snapshot; null: as suits the size of its group
- * @param logFormat the latest log format that it takes part in; less than {@link LogFormat#LATEST} only to keep the way back
- *     to an older version open
- * @param fatal what ends the master when it must not go on
- * @param home the place of named data sets, which it only tells to clients; empty if the cluster has none
- * @param otlpEndpoint the URL of a collector that takes traces by OTLP over HTTP; empty for none
- * @param restartCommand what operators are told to run for a process that is down, with {@code {}} for its id; may be empty
+ * @param clusterId the cluster's id, or null to read it from the directory, which must then be initialized
+ * @param self this master, with the {@code host:port} addresses at which others reach it. An empty {@code httpAddress}
+ *     disables the console. Port 0 selects a free port, and is allowed only in a group of one.
+ * @param founders the initial members of a new group, including this master; empty for a group of one or an initialized
+ *     directory
+ * @param directory the data directory, which is created if necessary
+ * @param mode the action to take if the directory is empty
+ * @param bindHost the address that all ports listen on, such as {@code 0.0.0.0}, or null for the hosts in {@code self}
+ * @param security how this master and its callers authenticate each other
+ * @param leader the timeouts and limits of the leader
+ * @param snapshots the snapshot interval, or null for the default that suits the group's size
+ * @param logFormat the newest log format to agree to; a value below {@link LogFormat#LATEST} keeps a downgrade possible
+ * @param fatal ends the master after an unrecoverable error
+ * @param home the warehouse (the location of named data sets) that is advertised to clients; may be empty
+ * @param otlpEndpoint the URL of an OTLP/HTTP trace collector; empty to disable tracing
+ * @param restartCommand the command suggested to operators for a stopped process, with {@code {}} for its id; may be
+ *     empty
  */
 public record MasterConfiguration(
         @Nullable String clusterId,
@@ -61,10 +61,10 @@ public record MasterConfiguration(
     }
 
     /**
-     * A group of one on this machine, with free ports, founded in {@code directory} if there is none yet; for use inside
-     * of another process.
+     * Returns the configuration of a single master that runs inside another process, on free loopback ports. The
+     * cluster is created in {@code directory} if it does not exist.
      *
-     * @param fatal must not end the process if that one is to outlive its master
+     * @param fatal must not end the process if the process should outlive the master
      */
     public static MasterConfiguration embedded(Path directory, Security security, FatalErrorHandler fatal) {
         MasterAddress self = new MasterAddress("m1", "127.0.0.1:0", "127.0.0.1:0", "");
@@ -85,7 +85,7 @@ public record MasterConfiguration(
                 "");
     }
 
-    /** The same with other addresses. */
+    /** Returns a copy with other addresses. */
     MasterConfiguration at(MasterAddress addresses) {
         return new MasterConfiguration(
                 clusterId,
@@ -104,22 +104,22 @@ public record MasterConfiguration(
                 restartCommand);
     }
 
-    /** The masters of a new group. */
+    /** Returns the initial members of a new group. */
     List<MasterAddress> group() {
         return founders.isEmpty() ? List.of(self) : founders;
     }
 
-    /** Checks all of it; the exception names every problem. */
+    /** Validates the configuration. The exception lists all problems. */
     void check() throws MasterStartException {
         List<String> problems = problems();
         if (!problems.isEmpty()) {
             throw new MasterStartException(
                     Reason.INVALID_CONFIGURATION,
-                    "master " + self.id() + " can't start: " + String.join("; ", problems));
+                    "master " + self.id() + " cannot start: " + String.join("; ", problems));
         }
     }
 
-    /** What is wrong with it, each in a clause that says what to do; empty if nothing is. */
+    /** Returns the configuration errors, each with advice. The list is empty if the configuration is valid. */
     public List<String> problems() {
         List<String> problems = new ArrayList<>();
         checkAddress("raft address", self.raftAddress(), problems);
@@ -138,13 +138,13 @@ public record MasterConfiguration(
             problems.add("masters of a group need ports that the others know: give a port other than 0");
         }
         if (!otlpEndpoint.matches("|https?://[A-Za-z0-9\\[][\\w.:\\]/-]*")) {
-            problems.add("the OTLP endpoint is no URL like http://collector:4318");
+            problems.add("the OTLP endpoint must be a URL like http://collector:4318");
         }
         security.credentials()
                 .map(Credentials::identity)
                 .filter(who -> !who.toString().equals("master/" + self.id()))
-                .ifPresent(who -> problems.add("its certificate is that of " + who
-                        + ": give it its own, by jangada security issue master " + self.id()));
+                .ifPresent(who -> problems.add("its certificate belongs to " + who
+                        + ": issue its own with jangada security issue master " + self.id()));
         Set<String> addresses = new HashSet<>();
         for (MasterAddress master : group()) {
             for (String address : List.of(master.raftAddress(), master.apiAddress(), master.httpAddress())) {
@@ -173,7 +173,7 @@ public record MasterConfiguration(
         }
     }
 
-    /** Where this process reaches its own API port. */
+    /** Returns the address at which this process can reach its own API port. */
     String ownApiAddress() {
         InetSocketAddress api = listenAt(self.apiAddress());
         String host = api.getAddress().isAnyLocalAddress()
@@ -182,12 +182,12 @@ public record MasterConfiguration(
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + api.getPort();
     }
 
-    /** Where to listen for {@code address}. */
+    /** Returns the socket address to listen on for the advertised {@code address}. */
     InetSocketAddress listenAt(String address) {
         int colon = address.lastIndexOf(':');
         String digits = address.substring(colon + 1);
         if (colon < 1 || !digits.matches("[0-9]{1,5}") || Integer.parseInt(digits) > 65_535) {
-            throw new IllegalArgumentException("'" + address + "' is not one: an address looks like 127.0.0.1:7101");
+            throw new IllegalArgumentException("'" + address + "' is not valid: use HOST:PORT, such as 127.0.0.1:7101");
         }
         String host = bindHost != null ? bindHost : address.substring(0, colon).replaceAll("^\\[|\\]$", "");
         return new InetSocketAddress(host, Integer.parseInt(digits));

@@ -19,8 +19,8 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /**
- * A master as it describes itself. The hash of the state costs time in proportion to the state, so it is made a few times
- * a second at most. Thread-safe.
+ * Builds this master's description of itself. The state hash is expensive, so it is cached for a fraction of a second.
+ * Thread-safe.
  */
 final class MasterInfoSource implements Function<DescribeRequest, MasterInfo> {
     private static final long HASH_KEPT_NANOS = 300_000_000;

@@ -1,4 +1,7 @@
-/** The master process: the coordinator core, replicated with Raft and served over gRPC. Never touches user code or user data. */
+/**
+ * The master process: the coordinator core, replicated with Raft and served over gRPC. A master never runs user code or
+ * reads user data.
+ */
 @NullMarked
 package dev.jangada.master;
 

@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks what a master says over HTTP when the other masters refuse its connections, and when they fall silent. */
+/** Tests a master's HTTP responses when the other masters refuse its connections, and when they stop responding. */
 class CutOffMasterIT {
     /** Shorter than the time that a call waits for one silent master. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -35,7 +35,7 @@ class CutOffMasterIT {
                         .contains(texts));
     }
 
-    /** Takes the API port of a stopped master. The kernel accepts connections there, and nobody answers. */
+    /** Binds the API port of a stopped master. The kernel accepts connections there, but nothing responds. */
     private static ServerSocket silence(Master stopped) throws IOException {
         int port = URI.create("//" + stopped.address().apiAddress()).getPort();
         return new ServerSocket(port, 50, InetAddress.getLoopbackAddress());

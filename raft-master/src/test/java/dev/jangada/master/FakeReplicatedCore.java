@@ -22,7 +22,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** A real coordinator without a log: batches are applied at once, or when the test says so. */
+/** A real coordinator without a Raft log. Batches are applied immediately, or when the test releases them. */
 public final class FakeReplicatedCore implements ReplicatedCore {
     public static final MasterAddress SELF = new MasterAddress("m1", "127.0.0.1:7101", "127.0.0.1:7201", "");
 
@@ -67,12 +67,12 @@ public final class FakeReplicatedCore implements ReplicatedCore {
         return new AppliedBatch(proposedTerm, index, decisions);
     }
 
-    /** From now on batches wait for {@link #releaseOne} or {@link #release}. */
+    /** Holds later batches until {@link #releaseOne} or {@link #release}. */
     public synchronized void hold() {
         isHolding = true;
     }
 
-    /** Applies the oldest batch that waits. */
+    /** Applies the oldest held batch. */
     public void releaseOne() {
         Runnable next;
         synchronized (this) {
@@ -82,7 +82,7 @@ public final class FakeReplicatedCore implements ReplicatedCore {
         next.run();
     }
 
-    /** Applies all that waits, and from now on at once. */
+    /** Applies all held batches and stops holding new ones. */
     public void release() {
         synchronized (this) {
             isHolding = false;
@@ -104,7 +104,7 @@ public final class FakeReplicatedCore implements ReplicatedCore {
         }
     }
 
-    /** How many batches wait. */
+    /** Returns the number of held batches. */
     public synchronized int waiting() {
         return held.size();
     }
@@ -119,7 +119,7 @@ public final class FakeReplicatedCore implements ReplicatedCore {
         return batches.get(batches.size() - 1);
     }
 
-    /** Another master leads from now on; what waits is lost. */
+    /** Makes another master the leader. Held batches are lost. */
     public void lose(MasterAddress other) {
         List<CompletableFuture<AppliedBatch>> lost;
         synchronized (this) {
@@ -135,7 +135,7 @@ public final class FakeReplicatedCore implements ReplicatedCore {
         listener.ifPresent(LeadershipListener::notLeading);
     }
 
-    /** These masters are members, too. */
+    /** Adds these masters to the group. */
     public synchronized void join(MasterAddress... others) {
         List<MasterAddress> joined = new ArrayList<>(masters);
         joined.addAll(List.of(others));
@@ -152,12 +152,12 @@ public final class FakeReplicatedCore implements ReplicatedCore {
         return at == index ? OptionalLong.of(term) : OptionalLong.empty();
     }
 
-    /** A leader was heard so long ago. */
+    /** Sets the time since a leader was last heard. */
     public synchronized void silentFor(long millis) {
         silentMillis = millis;
     }
 
-    /** Nobody leads. */
+    /** Leaves the group without a leader. */
     public synchronized void leaderless() {
         isReady = false;
         leader = Optional.empty();

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** A worker process with one stream to a leader, both without a network; does what the test says. */
+/** A scripted worker with an in-memory stream to a leader. */
 public final class FakeWorker implements WorkerChannel {
     private final String id;
     private final String incarnation;
@@ -64,7 +64,7 @@ public final class FakeWorker implements WorkerChannel {
         return this;
     }
 
-    /** Reports one outcome of an assignment, as its stage asks for: a plan of {@code maps} and {@code reduces}. */
+    /** Builds a success report for an assignment. A plan task reports {@code maps} and {@code reduces}. */
     public static Report success(Assignment assignment, int maps, int reduces, long consumedVersion) {
         AttemptRef attempt = assignment.getAttempt();
         AttemptOutcome.Builder outcome = AttemptOutcome.newBuilder();
@@ -107,7 +107,7 @@ public final class FakeWorker implements WorkerChannel {
                 .build();
     }
 
-    /** The next assignment that was not taken yet; waits for it. */
+    /** Waits for the next assignment and returns it. */
     public Assignment next() throws InterruptedException {
         Assignment assignment = work.poll(10, java.util.concurrent.TimeUnit.SECONDS);
         if (assignment == null) {
@@ -116,7 +116,7 @@ public final class FakeWorker implements WorkerChannel {
         return assignment;
     }
 
-    /** The next assignment, reported as done. */
+    /** Takes the next assignment and reports it as successful. */
     public Assignment succeed(LeaderSession leader, int maps, int reduces) throws InterruptedException {
         Assignment assignment = next();
         leader.reportReceived(this, success(assignment, maps, reduces, version));
@@ -134,7 +134,7 @@ public final class FakeWorker implements WorkerChannel {
         return all;
     }
 
-    /** The latest version of map outputs that it was told. */
+    /** Returns the latest map output version that it received. */
     public long version() {
         return version;
     }
@@ -187,7 +187,7 @@ public final class FakeWorker implements WorkerChannel {
         return isOver;
     }
 
-    /** Whether it reads what it is told. */
+    /** Sets whether it reads its stream. */
     public void reads(boolean does) {
         isReady = does;
     }
@@ -214,7 +214,7 @@ public final class FakeWorker implements WorkerChannel {
 
     @Override
     public void receiveNext() {
-        // the test reports when it likes
+        // tests report without flow control
     }
 
     @Override

@@ -29,8 +29,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A worker over gRPC that does nothing at once and reports success, and finds the leader again when it loses it. One
- * thread owns it.
+ * A gRPC worker that reports every task as successful without running it, and reconnects after a leader change. Owned
+ * by one thread.
  */
 public final class NoOpWorker implements AutoCloseable {
     private final FakeWorker facts;
@@ -153,7 +153,7 @@ public final class NoOpWorker implements AutoCloseable {
         }
     }
 
-    /** Keeps results to itself from now on, as tasks that run on; or tells them all. */
+    /** Sets whether results are held back, which simulates long-running tasks. */
     public void holdBack(boolean does) {
         holdsBack = does;
         if (!does) {
@@ -161,7 +161,7 @@ public final class NoOpWorker implements AutoCloseable {
         }
     }
 
-    /** Every attempt that it was given, each time that it was. */
+    /** Returns all assignments that it received, including repeats. */
     public List<AttemptRef> ran() {
         return ran;
     }

@@ -66,7 +66,7 @@ public final class TestGroup implements AutoCloseable {
                 .toList();
     }
 
-    /** Whether a master leads and answers: one that was just elected has to catch up first. */
+    /** Returns whether a master is the leader and has caught up. */
     public boolean hasLeader() {
         return masters.stream().anyMatch(TestGroup::answers);
     }

@@ -57,7 +57,7 @@ public record Loss(Kind kind, int count, Set<String> workers, String text) {
             case "STEPS_UNDONE" -> Optional.of(new Loss(Kind.ROLLBACK, 1, named, text));
             // Lost results of reduce tasks have no kind of their own.
             case "TASK_AGAIN" ->
-                entry.getText().contains("its output is gone")
+                entry.getText().contains("its output was lost")
                         ? Optional.of(new Loss(Kind.TASKS, 1, named, text))
                         : Optional.empty();
             default -> Optional.empty();

@@ -70,16 +70,16 @@ class CostLedgerTest {
 
     @Test
     void historyIsReadForFinishedWorkAndTheWorkersItNames() {
-        Loss maps = read("OUTPUT_LOST", "1,200 finished map outputs on w10@2 are gone (reported on w2@1): map 1.")
+        Loss maps = read("OUTPUT_LOST", "1,200 finished map outputs on w10@2 are lost (reported on w2@1): map 1.")
                 .orElseThrow();
         assertThat(maps.count()).isEqualTo(1_200);
         assertThat(maps.workers()).containsExactlyInAnyOrder("w10", "w2");
-        assertThat(read("STEPS_UNDONE", "The job goes back: worker w1@1 was fenced.")
+        assertThat(read("STEPS_UNDONE", "The job rolled back: worker w1@1 was fenced.")
                         .map(Loss::kind))
                 .hasValue(Loss.Kind.ROLLBACK);
-        assertThat(read("TASK_AGAIN", "Reduce 1 is to run again: its output is gone."))
+        assertThat(read("TASK_AGAIN", "Reduce 1 will run again: its output was lost."))
                 .isPresent();
-        assertThat(read("TASK_AGAIN", "Reduce 1 is to run again: its attempt failed."))
+        assertThat(read("TASK_AGAIN", "Reduce 1 will run again: its attempt failed."))
                 .isEmpty();
     }
 }

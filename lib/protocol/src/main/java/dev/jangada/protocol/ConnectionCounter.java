@@ -5,12 +5,17 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Bounds the connections of a port, for each address and in all, before any of them has cost a handshake. Thread-safe. */
+/**
+ * Limits the connections of a port, per address and in total. The check happens before the TLS handshake. Thread-safe.
+ */
 public final class ConnectionCounter {
     private static final int MAX_PER_ADDRESS = 1_024;
     private static final int MAX_TOTAL = 4_096;
 
-    /** As many again are kept for addresses that have fewer than so many: else four strangers could keep masters and workers out. */
+    /**
+     * An address with fewer connections than this may use up to twice the total limit. Otherwise four attackers could
+     * lock out masters and workers.
+     */
     private static final int FEW = 16;
 
     private final String port;
@@ -18,18 +23,21 @@ public final class ConnectionCounter {
     private final Map<InetAddress, Integer> open = new HashMap<>();
     private int all;
 
-    /** For the port of this name, such as API. */
+    /** Creates a counter. {@code port} is the port's name in messages, such as API. */
     public ConnectionCounter(String port, RefusalCounter refusals) {
         this.port = port;
         this.refusals = refusals;
     }
 
-    /** Counts a connection until it is {@link #closed}; or counts a refusal, and returns its sentence. */
+    /**
+     * Counts a new connection until it is {@link #closed}. If a limit is reached, returns the reason for refusing it
+     * instead.
+     */
     public synchronized Optional<String> opened(InetAddress from) {
         int others = open.getOrDefault(from, 0);
         if (others >= MAX_PER_ADDRESS || all >= (others < FEW ? 2 * MAX_TOTAL : MAX_TOTAL)) {
             String why = "too many connections to the " + port + " port, " + others + " from " + from.getHostAddress()
-                    + " and " + all + " in all: close some";
+                    + " and " + all + " in total: close some";
             refusals.refused("connections", why);
             return Optional.of(why);
         }
@@ -38,7 +46,7 @@ public final class ConnectionCounter {
         return Optional.empty();
     }
 
-    /** Of a connection that was not refused. */
+    /** Releases a connection that was accepted. */
     public synchronized void closed(InetAddress from) {
         all--;
         open.computeIfPresent(from, (address, count) -> count == 1 ? null : count - 1);

@@ -9,8 +9,8 @@ import io.grpc.StatusRuntimeException;
 import java.util.Optional;
 
 /**
- * Refusals on the wire: a gRPC status for those who know nothing of Jangada, with an {@link ErrorDetail} in a trailer
- * for those who do.
+ * Converts errors to and from gRPC. Each error has a standard status for generic clients, and an {@link ErrorDetail} in
+ * a trailer for Jangada's own clients.
  */
 public final class Errors {
     /** The trailer that carries the detail. */
@@ -19,24 +19,24 @@ public final class Errors {
 
     private Errors() {}
 
-    /** A detail without a leader. */
+    /** Returns a detail that names no leader. */
     public static ErrorDetail detail(ErrorCode code, String message) {
         return ErrorDetail.newBuilder().setCode(code).setMessage(message).build();
     }
 
-    /** The exception that a service answers with. */
+    /** Returns the exception with which a service reports {@code detail}. */
     public static StatusRuntimeException exception(ErrorDetail detail) {
         Metadata trailers = new Metadata();
         trailers.put(DETAIL, detail.toByteArray());
         return status(detail.getCode()).withDescription(detail.getMessage()).asRuntimeException(trailers);
     }
 
-    /** The exception that a service answers with. */
+    /** Returns the exception with which a service reports this code and message. */
     public static StatusRuntimeException exception(ErrorCode code, String message) {
         return exception(detail(code, message));
     }
 
-    /** The detail that {@code error} carries, or empty when it comes from elsewhere, such as a broken connection. */
+    /** Returns the detail in {@code error}, or empty if it has none, as for a broken connection. */
     public static Optional<ErrorDetail> detailOf(Throwable error) {
         Metadata trailers = Status.trailersFromThrowable(error);
         byte[] bytes = trailers == null ? null : trailers.get(DETAIL);
@@ -46,7 +46,7 @@ public final class Errors {
         try {
             return Optional.of(ErrorDetail.parseFrom(bytes));
         } catch (InvalidProtocolBufferException e) {
-            return Optional.empty(); // a peer that speaks otherwise: its gRPC status has to do
+            return Optional.empty(); // the caller falls back to the gRPC status
         }
     }
 

@@ -3,23 +3,23 @@ package dev.jangada.protocol;
 import dev.jangada.protocol.v1.HeldOutputs;
 import dev.jangada.protocol.v1.WorkerToken;
 
-/** Packs the map outputs of one holder, so that a worker hears of 100,000 of them in some 200 KB. */
+/** Delta-encodes the list of map outputs on one worker. A list of 100,000 outputs takes about 200 KB. */
 public final class HeldOutputsCodec {
     private HeldOutputsCodec() {}
 
-    /** Takes outputs one by one. */
+    /** Receives map outputs one at a time. */
     public interface Outputs {
-        /** The output of this attempt of a map. */
+        /** Adds the output of one attempt of a map task. */
         void add(int map, int attemptNumber);
     }
 
-    /** Packs outputs that are added in the order of their maps. Not thread-safe. */
+    /** Encodes outputs, which must be added in ascending map order. Not thread-safe. */
     public static final class Encoder implements Outputs {
         private final HeldOutputs.Builder held = HeldOutputs.newBuilder();
         private int last;
         private boolean isFirstTry = true;
 
-        /** Outputs that {@code holder} keeps. */
+        /** Creates an encoder for the outputs on {@code holder}. */
         public Encoder(WorkerToken holder) {
             held.setHolder(holder);
         }
@@ -35,16 +35,16 @@ public final class HeldOutputsCodec {
             last = map;
         }
 
-        /** All that was added. */
+        /** Returns the encoded outputs. */
         public HeldOutputs encode() {
             return isFirstTry ? held.clone().clearAttemptNumbers().build() : held.build();
         }
     }
 
     /**
-     * Gives what was packed to {@code outputs}.
+     * Decodes {@code held} and passes each output to {@code outputs}.
      *
-     * @throws IllegalArgumentException when it can't have been packed here
+     * @throws IllegalArgumentException if the message is malformed
      */
     public static void decode(HeldOutputs held, Outputs outputs) {
         int numbers = held.getAttemptNumbersCount();

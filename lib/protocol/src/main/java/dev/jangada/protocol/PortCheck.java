@@ -15,12 +15,12 @@ import java.net.UnknownHostException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Tells apart the ways in which a port cannot be reached. Thread-safe. */
+/** Tests whether a port is reachable, and classifies connection failures. Thread-safe. */
 public final class PortCheck {
     /** Allows for one lost packet. */
     private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
 
-    /** Java has no timeout for resolving a name. A resolver usually turns to its second server after 5 s. */
+    /** Java has no timeout for name resolution. A resolver usually tries its second server after 5 s. */
     private static final long LOOKUP_TIMEOUT_MILLIS = 6_000;
 
     private PortCheck() {}
@@ -52,7 +52,7 @@ public final class PortCheck {
         }
     }
 
-    /** Returns what the failure of a connection or of a gRPC call shows about the other end. */
+    /** Classifies the failure of a connection or a gRPC call. */
     public static Reachability classify(Throwable failure) {
         Status status = Status.fromThrowable(failure);
         if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {

@@ -13,16 +13,19 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Writes messages as JSON for people and scripts. Unlike protobuf's own JSON form it writes 64-bit numbers as numbers
- * (readers with doubles are exact up to 2^53), and every field without presence even at its default, so that a reader
- * finds the same keys each time. 32-bit numbers count as unsigned. Names are lower camel case; bytes are left out but for their length. Thread-safe.
+ * Writes protobuf messages as JSON for users and scripts. Thread-safe.
+ *
+ * <p>The output differs from protobuf's standard JSON mapping. 64-bit integers are written as numbers, which readers
+ * that use doubles handle exactly up to 2^53. Fields without presence are written even at their default value, so the
+ * keys are always the same. 32-bit integers are unsigned, and a bytes field is written as its length. Names are in
+ * lower camel case.
  */
 public final class ProtoJson {
     private static final JsonFactory JSON = new JsonFactory();
 
     private ProtoJson() {}
 
-    /** The message as one JSON object, indented if {@code pretty}. */
+    /** Returns the message as a JSON object, indented if {@code pretty}. */
     public static String print(Message message, boolean pretty) {
         StringWriter text = new StringWriter();
         try (JsonGenerator json = JSON.createGenerator(text)) {

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Counts the calls that a process refuses, for its metrics and for the cluster's events. Thread-safe. */
+/** Counts the calls that a process refuses, for its metrics and the cluster's events. Thread-safe. */
 public final class RefusalCounter {
     private static final int EXAMPLE_LENGTH = 350;
 
@@ -15,10 +15,10 @@ public final class RefusalCounter {
     private final Map<String, RefusedCalls> unreported = new TreeMap<>();
 
     /**
-     * Counts one.
+     * Counts one refusal.
      *
-     * @param reason a word of a set that the code fixes; never one that a caller chooses
-     * @param example who asked what, and why it was refused
+     * @param reason a word from a fixed set; it must never come from the caller, because it becomes a metric label
+     * @param example describes the caller, the call and the error
      */
     public synchronized void refused(String reason, String example) {
         totals.merge(reason, 1L, Long::sum);
@@ -36,19 +36,19 @@ public final class RefusalCounter {
                         .build());
     }
 
-    /** All since the start, by reason. */
+    /** Returns the totals since the process started, by reason. */
     public synchronized Map<String, Long> totals() {
         return new TreeMap<>(totals);
     }
 
-    /** Those since the last call. */
+    /** Returns and clears the refusals since the last call. */
     public synchronized List<RefusedCalls> take() {
         List<RefusedCalls> taken = List.copyOf(unreported.values());
         unreported.clear();
         return taken;
     }
 
-    /** Counts a refusal of {@code what}, unless it is part of the usual way of things, such as that another master leads. */
+    /** Counts a refused call, unless the error is routine, such as a redirect to the leader. */
     public void refused(String what, ErrorDetail why) {
         boolean isNotable = switch (why.getCode()) {
             case UNAUTHENTICATED,

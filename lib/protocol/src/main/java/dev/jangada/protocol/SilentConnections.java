@@ -13,10 +13,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Detects that calls on a channel time out while nothing at all arrives on it.
+ * Detects a connection on which calls time out and no data arrives, so that it can be replaced.
  *
- * <p>gRPC keeps using such a connection until TCP gives it up, which takes about 15 minutes. The host may be back long
- * before that, or its name may lead to another address. One instance serves one channel. Thread-safe.
+ * <p>gRPC keeps using such a connection until TCP gives up, which takes about 15 minutes. The host may be back much
+ * earlier, or its name may resolve to another address. One instance serves one channel. Thread-safe.
  */
 final class SilentConnections implements ClientInterceptor {
     /** Longer than a TLS handshake on a busy machine, so that calls with short deadlines do not keep restarting it. */

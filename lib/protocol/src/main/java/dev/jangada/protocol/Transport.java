@@ -29,28 +29,37 @@ import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Secures gRPC channels to the API port of masters, and that port. Thread-safe. */
+/**
+ * Configures TLS and authentication for gRPC channels to a master's API port, and for the server on that port.
+ * Thread-safe.
+ */
 public final class Transport {
-    /** Carries the secret of an embedded cluster. */
+    /** The header that carries the secret of an embedded cluster. */
     public static final Metadata.Key<String> SECRET =
             Metadata.Key.of("jangada-secret", Metadata.ASCII_STRING_MARSHALLER);
 
-    /** What a master answers to a client without TLS. */
+    /** The message that a master sends to a client without TLS. */
     public static final String WANTS_TLS =
             "this cluster wants a certificate: name a profile as --masters, which 'jangada cluster start' prints or"
                     + " 'jangada security issue user NAME' makes; a server needs --security DIR";
 
-    /** The largest message of a leader to a worker. A list of all winners of a large job comes in one message. */
+    /**
+     * The maximum size of a message from the leader to a worker. A publish task receives all parts of a job in one
+     * message.
+     */
     public static final int MAX_LEADER_MESSAGE_BYTES = 128 << 20;
 
-    /** Netty's 30 s would keep a channel at the address of a container that is gone; this allows for one lost packet. */
+    /**
+     * Allows for one lost packet. Netty's default of 30 s would keep a channel stuck at the address of a removed
+     * container.
+     */
     private static final int CONNECT_MILLIS = 2_000;
 
     private Transport() {}
 
     /**
-     * Builds the channel of {@code builder}. With certificates it talks only to a master of this cluster. It replaces a
-     * connection on which calls time out and nothing arrives.
+     * Builds a channel. With certificates, it connects only to masters of this cluster. It replaces a connection on
+     * which calls time out and no data arrives.
      */
     public static ManagedChannel open(NettyChannelBuilder builder, Security security) {
         SilentConnections silence = new SilentConnections(System::nanoTime);
@@ -79,12 +88,12 @@ public final class Transport {
         return channel;
     }
 
-    /** Lets {@code server} speak TLS with anybody: an interceptor must verify each caller. */
+    /** Enables TLS on {@code server} for any client. An interceptor must verify each caller. */
     public static void encrypt(NettyServerBuilder server, Credentials own) {
         server.sslContext(Contexts.of(Tls.server(own, false), false));
     }
 
-    /** What a process tells operators of its certificate. */
+    /** Describes a process's certificate for operators. */
     public static CertificateInfo describe(Credentials own) {
         String warning = own.warning().orElse("");
         return CertificateInfo.newBuilder()
@@ -94,21 +103,20 @@ public final class Transport {
                 .build();
     }
 
-    /** Why a call has failed, if it is because the two sides don't agree on security. */
+    /** Returns an explanation if a call failed because the two sides have incompatible security settings. */
     public static Optional<String> mismatch(Status status) {
         for (Throwable cause = status.getCause(); cause != null; cause = cause.getCause()) {
             if (cause instanceof CertificateException) {
                 return Optional.ofNullable(cause.getMessage());
             } else if (cause instanceof NotSslRecordException) {
                 return Optional.of(
-                        "the master answers without TLS: it has too many connections from here, or it runs with --security none"
-                                + " and is to be named without a profile");
+                        "the master answers without TLS: either it has too many connections from this host, or" + " it runs with --security none and must be named without a profile");
             }
         }
         return String.valueOf(status.getDescription()).contains(WANTS_TLS) ? Optional.of(WANTS_TLS) : Optional.empty();
     }
 
-    /** Apart, so that who has no certificates loads nothing of TLS. */
+    /** A separate class, so that a process without certificates loads no TLS classes. */
     private static final class Contexts {
         private Contexts() {}
 
@@ -130,7 +138,10 @@ public final class Transport {
         }
     }
 
-    /** Makes the first call after a renewal on a new connection, which shows the new certificate; calls under way go on. */
+    /**
+     * Opens a new connection for the first call after a certificate renewal. Calls in progress continue on the old
+     * connection.
+     */
     private static final class Reconnecting implements ClientInterceptor {
         private final Credentials own;
         private final AtomicReference<String> shown;

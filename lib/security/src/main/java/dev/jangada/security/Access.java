@@ -9,17 +9,19 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Lists who may make each call: the one table for all ports. A master does not start with a method that has no row, and a route of the
- * HTTP API has the row of the method that it calls. docs/security.md shows the table, and a test compares the two.
+ * The access control table for all ports: the roles that may make each call.
+ *
+ * <p>A master refuses to start if one of its methods has no rule. An HTTP route uses the rule of the method that it
+ * calls. docs/security.md shows the table, and a test keeps the two equal.
  */
 public final class Access {
-    /** Reading a segment at a worker's data port; only of the caller's own job. */
+    /** Fetching a segment from a worker's data port. A caller may fetch only segments of its own job. */
     public static final String FETCH = "data/Fetch";
 
-    /** What masters say to each other at the raft port; nobody may make any other call there. */
+    /** Replication between masters. No other call is allowed on the Raft port. */
     public static final String RAFT = "raft/RaftServerProtocolService";
 
-    /** Scraping a master. */
+    /** Scraping a master's metrics. */
     public static final String METRICS = "http/metrics";
 
     /** Reading server-sent events. */
@@ -79,18 +81,18 @@ public final class Access {
         }
     }
 
-    /** The roles by call. */
+    /** Returns the allowed roles for each call. */
     public static Map<String, Set<Role>> table() {
         return Collections.unmodifiableMap(TABLE);
     }
 
-    /** Why {@code caller} may not make {@code call}; empty if it may. */
+    /** Returns the reason why {@code caller} may not make {@code call}, or empty if it may. */
     public static Optional<String> refusal(Identity caller, String call) {
         Set<Role> roles = TABLE.getOrDefault(call, Set.of());
         return roles.contains(caller.role())
                 ? Optional.empty()
                 : Optional.of(caller + " has the role " + caller.role().word() + " and may not call " + call
-                        + ": that takes a certificate with the role "
+                        + ": that requires a certificate with the role "
                         + roles.stream().map(Role::word).collect(Collectors.joining(" or ")));
     }
 }

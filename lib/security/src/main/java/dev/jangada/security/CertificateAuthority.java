@@ -22,11 +22,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Issues certificates from a directory that has {@code ca.crt} and {@code ca.key}, and keeps them below it as {@code KIND/NAME}. Every
- * step can be repeated if it was interrupted. Methods throw {@link CredentialsException}. For one process at a time.
+ * A certificate authority in a directory that contains {@code ca.crt} and {@code ca.key}. Issued certificates are kept
+ * in subdirectories named {@code KIND/NAME}.
+ *
+ * <p>Every operation can be repeated after an interruption. Methods throw {@link CredentialsException} on failure. Only
+ * one process may use the directory at a time.
  */
 public record CertificateAuthority(Path directory) {
-    /** How long a CA is valid. */
+    /** The validity period of a CA: ten years. */
     public static final Duration VALIDITY = Duration.ofDays(3_653);
 
     private static final String KEY = "ca.key";
@@ -42,19 +45,19 @@ public record CertificateAuthority(Path directory) {
         try {
             return work.run();
         } catch (GeneralSecurityException | IOException e) {
-            throw new CredentialsException("the CA in " + directory + " can't be used: " + e.getMessage(), e);
+            throw new CredentialsException("the CA in " + directory + " cannot be used: " + e.getMessage(), e);
         }
     }
 
-    /** Whether there is one. */
+    /** Returns whether the directory contains a CA. */
     public boolean exists() {
         return Files.exists(directory.resolve(PemFiles.AUTHORITIES));
     }
 
-    /** Makes it, for the cluster of this name. */
+    /** Creates a CA for the cluster with this name. */
     public CertificateAuthority create(String name) {
         if (exists()) {
-            throw new CredentialsException(directory + " has a CA already: use that, or choose another directory");
+            throw new CredentialsException(directory + " already has a CA: use that one, or choose another directory");
         }
         return attempt(() -> {
             Certificates.Signer ca = Certificates.authority(checked(name).toLowerCase(Locale.ROOT), VALIDITY);
@@ -67,21 +70,21 @@ public record CertificateAuthority(Path directory) {
     private static String checked(String name) {
         if (!name.matches(Identity.NAME)) {
             throw new CredentialsException(
-                    "'" + name + "' is no name: use 1 to 100 letters, digits, dots, dashes or underscores");
+                    "'" + name + "' is not a valid name: use 1 to 100 letters, digits, dots, dashes or underscores");
         }
         return name;
     }
 
-    /** Where the files of a holder are kept. */
+    /** Returns the directory for the files of an identity. */
     public Path place(String kind, String name) {
         return directory.resolve(kind).resolve(checked(name));
     }
 
     /**
-     * Writes the three files of a holder, with a new key, and returns {@code to}.
+     * Issues a certificate with a new key, writes the identity's three files to {@code to}, and returns that directory.
      *
-     * @param holder such as {@code worker/w7} or {@code user/ana/submit}
-     * @param hosts under which browsers reach a master, besides loopback
+     * @param holder the identity, such as {@code worker/w7} or {@code user/ana/submit}
+     * @param hosts the names under which browsers reach a master, in addition to loopback
      */
     public Path issue(String holder, List<String> hosts, Duration validity, Path to) {
         return attempt(() -> {
@@ -89,7 +92,7 @@ public record CertificateAuthority(Path directory) {
             Identity who = Identity.parse("spiffe://" + domain(ca) + "/" + holder, 0)
                     .filter(named -> KINDS.contains(named.kind()))
                     .orElseThrow(() -> new CredentialsException(
-                            "'" + holder + "' is nobody: a certificate is for a master, worker, pool or user"));
+                            "'" + holder + "' is not a valid identity: a certificate is for a master, worker, pool or user"));
             Set<String> names = new LinkedHashSet<>(hosts);
             if (who.role() == Role.MASTER) {
                 names.addAll(List.of("localhost", "127.0.0.1", "0:0:0:0:0:0:0:1"));
@@ -104,18 +107,20 @@ public record CertificateAuthority(Path directory) {
         });
     }
 
-    /** Issues all that it keeps anew, each for as long as before. Returns their directories. */
+    /**
+     * Reissues all certificates in this directory, each with its previous validity period. Returns their directories.
+     */
     public List<Path> renew() {
         return attempt(() -> {
             List<Path> holders = holders();
             for (Path holder : holders) {
                 X509Certificate old = Certificates.parse(Files.readAllBytes(holder.resolve(PemFiles.CHAIN)))
                         .get(0);
-                // Whoever can write to one directory must not get another name or role by that.
+                // Write access to one subdirectory must not be enough to obtain another name or role.
                 if (trusted().stream().noneMatch(ca -> isIssuer(ca, old))
                         || !holder.endsWith(Identity.claimedBy(old).toString())) {
                     throw new CertificateException(
-                            holder + " has a certificate that it has not issued there: issue that one anew");
+                            holder + " has a certificate that this CA did not issue for that directory: issue it again");
                 }
                 List<String> hosts = new ArrayList<>(Certificates.names(old, Certificates.DNS));
                 hosts.addAll(Certificates.names(old, Certificates.IP));
@@ -129,18 +134,21 @@ public record CertificateAuthority(Path directory) {
         });
     }
 
-    /** Whom the certificate names that it keeps for a holder; empty if it keeps none. */
+    /** Returns the identity in the certificate that is stored for this name, or empty if there is none. */
     public Optional<Identity> issued(String kind, String name) {
         Path certificate = place(kind, name).resolve(PemFiles.CHAIN);
         try {
             return Optional.of(Identity.claimedBy(
                     Certificates.parse(Files.readAllBytes(certificate)).get(0)));
         } catch (IOException | CertificateException e) {
-            return Optional.empty(); // a damaged one may be issued anew
+            return Optional.empty(); // a corrupt certificate may be reissued
         }
     }
 
-    /** Notes that a holder is revoked, so that it is not renewed until it is issued anew. Returns false if there is none here, or no CA. */
+    /**
+     * Marks an identity as revoked, so that it is not renewed until it is issued again. Returns false if this directory
+     * has no CA or no such certificate.
+     */
     public boolean retire(String kind, String name) {
         Path certificate = place(kind, name).resolve(PemFiles.CHAIN);
         if (!Files.exists(directory.resolve(KEY)) || !Files.exists(certificate)) {
@@ -155,7 +163,10 @@ public record CertificateAuthority(Path directory) {
         return attempt(() -> Certificates.isSigned(ca, of.getTBSCertificate(), of.getSignature()));
     }
 
-    /** The first step to a new CA: makes it, and lets all trust it beside the old one. Returns the directories that changed. */
+    /**
+     * Step 1 of a CA rotation: creates the new CA and adds it to every identity's trusted CAs. Returns the changed
+     * directories.
+     */
     public List<Path> addNext() {
         return attempt(() -> {
             List<X509Certificate> all = new ArrayList<>(trusted());
@@ -168,11 +179,11 @@ public record CertificateAuthority(Path directory) {
         });
     }
 
-    /** The second: issues all anew by the new CA. */
+    /** Step 2 of a CA rotation: reissues all certificates with the new CA. */
     public List<Path> switchToNext() {
         return attempt(() -> {
             if (trusted().size() == 1) {
-                throw new CredentialsException("there is no new CA: 'jangada security rotate add' comes first");
+                throw new CredentialsException("there is no new CA: run 'jangada security rotate add' first");
             }
             if (Files.exists(directory.resolve(NEXT_KEY))) {
                 Files.move(directory.resolve(NEXT_KEY), directory.resolve(KEY), StandardCopyOption.ATOMIC_MOVE);
@@ -181,7 +192,7 @@ public record CertificateAuthority(Path directory) {
         });
     }
 
-    /** The last: nobody trusts the old CA any more. */
+    /** Step 3 of a CA rotation: removes the old CA from every identity's trusted CAs. */
     public List<Path> dropFormer() {
         return attempt(() -> {
             X509Certificate ca = signer().certificate();
@@ -190,7 +201,7 @@ public record CertificateAuthority(Path directory) {
                             .allMatch(holder -> isIssuer(
                                     ca, Credentials.in(holder).ring().chain.get(0)))) {
                 throw new CredentialsException(
-                        "certificates of the old CA are left: 'jangada security rotate switch' comes first");
+                        "certificates of the old CA remain: run 'jangada security rotate switch' first");
             }
             return trust(List.of(ca));
         });
@@ -204,7 +215,7 @@ public record CertificateAuthority(Path directory) {
         return holders;
     }
 
-    /** The directories below it that have a certificate, and are not noted as revoked. */
+    /** Returns the subdirectories that have a certificate and are not marked as revoked. */
     public List<Path> holders() {
         attempt(this::trusted);
         return KINDS.stream()
@@ -236,7 +247,7 @@ public record CertificateAuthority(Path directory) {
     private static String domain(Certificates.Signer ca) throws CertificateException {
         return Certificates.names(ca.certificate(), Certificates.URI).stream()
                 .findFirst()
-                .orElseThrow(() -> new CertificateException("'jangada security init' has not made it"))
+                .orElseThrow(() -> new CertificateException("it was not created by 'jangada security init'"))
                 .replace("spiffe://", "");
     }
 }

@@ -34,18 +34,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.security.auth.x500.X500Principal;
 
-/** Makes X.509 certificates (RFC 5280) with P-256 keys, and reads and writes them as PEM. */
+/** Creates X.509 certificates (RFC 5280) with P-256 keys, and reads and writes them as PEM. */
 final class Certificates {
-    /** Kinds of subject alternative names. */
+    /** The tags of subject alternative names. */
     static final int DNS = 2;
 
     static final int URI = 6;
     static final int IP = 7;
 
-    /** A certificate is valid from so long before it is made, for clocks differ. */
+    /** Certificates are backdated by this much, to allow for clock skew. */
     static final Duration BACKDATED = Duration.ofMinutes(5);
 
-    /** A serial number is the time of issue in ms, and so many random bits. */
+    /** A serial number is the time of issue in milliseconds, followed by this many random bits. */
     private static final int RANDOM_BITS = 80;
 
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -64,7 +64,7 @@ final class Certificates {
 
     private Certificates() {}
 
-    /** Holds a certificate with its key. */
+    /** A certificate with its private key. */
     record Signer(X509Certificate certificate, PrivateKey key) {
         @Override
         public String toString() {
@@ -72,26 +72,26 @@ final class Certificates {
         }
     }
 
-    /** A new CA. Its name differs from that of any other, so that two can be trusted side by side. */
+    /** Creates a CA. Its name is unique, so that two CAs can be trusted at once during a rotation. */
     static Signer authority(String domain, Duration validity) throws GeneralSecurityException {
         KeyPair keys = newKeys();
         X500Principal name = new X500Principal("CN=Jangada CA " + HexFormat.of().toHexDigits(RANDOM.nextInt()));
         byte[] extensions = Der.sequence(
                 extension(BASIC_CONSTRAINTS, true, Der.sequence(Der.TRUE)),
-                extension(KEY_USAGE, true, Der.of(0x03, new byte[] {2, 0x04})), // signs certificates
+                extension(KEY_USAGE, true, Der.of(0x03, new byte[] {2, 0x04})), // keyCertSign
                 extension(SUBJECT_KEY, false, Der.of(0x04, keyId(keys.getPublic()))),
                 extension(ALTERNATIVE_NAMES, false, Der.sequence(name(URI, "spiffe://" + domain))));
         return sign(name, keys.getPrivate(), name, keys, Instant.now().plus(validity), extensions);
     }
 
-    /** A certificate for {@code who} with a new key; {@code hosts} are names or IP addresses, for browsers. */
+    /** Issues a certificate with a new key. {@code hosts} are DNS names or IP addresses, which only browsers check. */
     static Signer issue(Signer by, Identity who, Collection<String> hosts, Instant end)
             throws GeneralSecurityException {
         List<byte[]> names = new ArrayList<>(List.of(name(URI, who.uri())));
         hosts.forEach(host -> names.add(host(host)));
         byte[] extensions = Der.sequence(
                 extension(BASIC_CONSTRAINTS, true, Der.sequence()),
-                extension(KEY_USAGE, true, Der.of(0x03, new byte[] {7, (byte) 0x80})), // digital signatures
+                extension(KEY_USAGE, true, Der.of(0x03, new byte[] {7, (byte) 0x80})), // digitalSignature
                 extension(EXTENDED_KEY_USAGE, false, Der.sequence(Der.oid(SERVER_AUTH), Der.oid(CLIENT_AUTH))),
                 extension(AUTHORITY_KEY, false, Der.sequence(Der.of(0x80, keyId(by.certificate.getPublicKey())))),
                 extension(ALTERNATIVE_NAMES, false, Der.sequence(names.toArray(byte[][]::new))));
@@ -147,7 +147,7 @@ final class Certificates {
             signature.update(message);
             return signature.verify(signed);
         } catch (GeneralSecurityException e) {
-            return false; // it is no signature of such a key
+            return false; // not a valid signature for this type of key
         }
     }
 
@@ -186,7 +186,7 @@ final class Certificates {
             }
             throw new UnknownHostException(host);
         } catch (UnknownHostException e) {
-            throw new CredentialsException("'" + host + "' is no host name or IP address: give one without a port", e);
+            throw new CredentialsException("'" + host + "' is not a host name or IP address: give one without a port", e);
         }
     }
 
@@ -200,14 +200,17 @@ final class Certificates {
                         .toList();
     }
 
-    /** From the serial number if that is one of ours, so that a new certificate works at once after a revocation. */
+    /**
+     * Returns the time of issue. For Jangada's own certificates it comes from the serial number, not the backdated
+     * start, so that a certificate issued just after a revocation is valid.
+     */
     static long issuedMillis(X509Certificate certificate) {
         long from = certificate.getNotBefore().toInstant().toEpochMilli();
         long stamp = certificate.getSerialNumber().shiftRight(RANDOM_BITS).longValue();
         return stamp >= from && stamp <= from + BACKDATED.plusSeconds(1).toMillis() ? stamp : from;
     }
 
-    /** One or more certificates, as PEM or DER. */
+    /** Parses one or more certificates in PEM or DER form. */
     static List<X509Certificate> parse(byte[] bytes) throws CertificateException {
         List<X509Certificate> all =
                 CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(bytes)).stream()

@@ -16,8 +16,10 @@ import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the certificate, key and trusted CAs of a process or person. Files are compared with what is in use whenever they are needed,
- * once a second at most; new ones are taken if they fit together and name the same holder, else the old ones stay. Thread-safe.
+ * The certificate, key and trusted CAs of a process or user. Thread-safe.
+ *
+ * <p>The files are checked for changes on use, at most once per second. New files replace the current ones only if they
+ * are consistent and name the same identity.
  */
 public final class Credentials {
     private static final long RELOAD_INTERVAL_NANOS = 1_000_000_000;
@@ -40,27 +42,27 @@ public final class Credentials {
     }
 
     /**
-     * Those of {@code ca.crt}, {@code tls.crt} and {@code tls.key} in {@code directory}.
+     * Loads {@code ca.crt}, {@code tls.crt} and {@code tls.key} from {@code directory}.
      *
-     * @throws CredentialsException if they can't be read
+     * @throws CredentialsException if they cannot be read
      */
     public static Credentials in(Path directory) {
         return new Credentials(directory.toAbsolutePath().normalize(), PemFiles.in(directory));
     }
 
-    /** Those of a {@link #issueJobCertificate}. */
+    /** Loads credentials from PEM text, such as a job certificate. They are never reloaded. */
     public static Credentials of(PemFiles files) {
         return new Credentials(null, files);
     }
 
     private static CredentialsException unusable(@Nullable Path directory, GeneralSecurityException cause) {
-        return new CredentialsException("the files in " + directory + " can't be used: " + cause.getMessage(), cause);
+        return new CredentialsException("the files in " + directory + " cannot be used: " + cause.getMessage(), cause);
     }
 
     /**
-     * Returns this if key, certificate and CA fit together and are valid now.
+     * Checks that the key, certificate and CA match and are currently valid, and returns this object.
      *
-     * @throws CredentialsException if not
+     * @throws CredentialsException if they do not
      */
     public Credentials checked() {
         try {
@@ -80,7 +82,7 @@ public final class Credentials {
                     KeyRing next = new KeyRing(seen);
                     next.check();
                     if (!next.identity.toString().equals(ring.identity.toString())) {
-                        throw new CertificateException("they are those of " + next.identity);
+                        throw new CertificateException("they belong to " + next.identity);
                     }
                     ring = next;
                 }
@@ -92,23 +94,23 @@ public final class Credentials {
         return ring;
     }
 
-    /** Who it is. */
+    /** Returns the identity in the certificate. */
     public Identity identity() {
         return ring().identity;
     }
 
-    /** Where its files are; empty for a pass. */
+    /** Returns the directory of the files, or empty for a job certificate. */
     public Optional<Path> directory() {
         return Optional.ofNullable(directory);
     }
 
-    /** A text without secrets that is another one once new files are in use. */
+    /** Returns a string that changes whenever new files are loaded. It contains no secrets. */
     public String version() {
         PemFiles files = ring().files;
         return files.authorities() + files.chain();
     }
 
-    /** The host names in its certificate. */
+    /** Returns the host names in the certificate. */
     public List<String> hosts() {
         try {
             return Certificates.names(ring().chain.get(0), Certificates.DNS);
@@ -126,20 +128,23 @@ public final class Credentials {
                 .orElse(now.authorities.get(0));
     }
 
-    /** The name of the CA that has issued it, and how many it trusts. */
+    /** Describes the issuing CA and the number of trusted CAs. */
     public String issuer() {
         return authority().getSubjectX500Principal().getName().replace("CN=", "") + " (of "
                 + ring().authorities.size() + " trusted)";
     }
 
-    /** When its certificate or that of its CA ends, whichever is first. */
+    /** Returns when the certificate or its CA expires, whichever is first. */
     public Instant end() {
         return Collections.min(List.of(
                 ring().chain.get(0).getNotAfter().toInstant(),
                 authority().getNotAfter().toInstant()));
     }
 
-    /** A sentence if new files can't be used, or a certificate is in the last quarter of its life and its last 30 days (a CA: year). */
+    /**
+     * Returns a warning if new files could not be loaded or a certificate expires soon. "Soon" means within both the
+     * last quarter of its validity period and the last 30 days, or the last year for a CA.
+     */
     public synchronized Optional<String> warning() {
         KeyRing now = ring();
         return Optional.of(reloadError)
@@ -148,20 +153,20 @@ public final class Credentials {
                 .or(() -> ending(authority(), CA_WARNING, "The CA of " + now.identity));
     }
 
-    /** A quarter, since cert-manager renews when a third is left. */
+    /** The threshold is a quarter because cert-manager renews when a third is left. */
     private static Optional<String> ending(X509Certificate certificate, Duration longest, String what) {
         Instant end = certificate.getNotAfter().toInstant();
         Duration quarter =
                 Duration.between(certificate.getNotBefore().toInstant(), end).dividedBy(4);
         return Instant.now().isBefore(end.minus(Collections.min(List.of(quarter, longest))))
                 ? Optional.empty()
-                : Optional.of(what + (Instant.now().isBefore(end) ? " ends at " : " ended at ") + end + ".");
+                : Optional.of(what + (Instant.now().isBefore(end) ? " expires at " : " expired at ") + end + ".");
     }
 
     /**
-     * Who is at the other end of {@code session}, by the CAs of now.
+     * Verifies the peer of a TLS session against the currently trusted CAs, and returns its identity.
      *
-     * @throws CertificateException with a sentence for that peer, if it is nobody of this cluster
+     * @throws CertificateException if the peer does not belong to this cluster; the message is meant for the peer
      */
     public Identity verify(SSLSession session) throws CertificateException {
         try {
@@ -174,8 +179,8 @@ public final class Credentials {
     }
 
     /**
-     * Lets the executors of {@code job} read its map outputs at other workers for a day, without this worker's key: a certificate of their
-     * own that it signs, like the proxy certificates of RFC 3820.
+     * Issues a job certificate, valid for a day and signed with this worker's key, like the proxy certificates of RFC
+     * 3820. The executors of {@code job} use it to fetch map outputs without having access to the worker's key.
      */
     public PemFiles issueJobCertificate(String job) {
         KeyRing own = ring();

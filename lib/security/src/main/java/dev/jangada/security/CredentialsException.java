@@ -1,6 +1,8 @@
 package dev.jangada.security;
 
-/** Reports certificates or keys that can't be read, written or used, with the remedy. Trying again does not help. */
+/**
+ * Thrown when certificates or keys cannot be read, written or used. The message says what to do; a retry does not help.
+ */
 public final class CredentialsException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 

@@ -10,7 +10,10 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Locale;
 
-/** Writes the few forms of ASN.1 DER (X.690) that a certificate has; the JDK can read certificates, but not write them. */
+/**
+ * Writes the subset of ASN.1 DER (X.690) that certificates need. The JDK can parse certificates but has no API to
+ * create them.
+ */
 final class Der {
     static final byte[] TRUE = {1, 1, -1};
 
@@ -39,12 +42,12 @@ final class Der {
         return of(0x02, value.toByteArray());
     }
 
-    /** An object identifier, from its encoded bytes in hex. */
+    /** Encodes an object identifier, given its content bytes in hex. */
     static byte[] oid(String hex) {
         return of(0x06, HexFormat.of().parseHex(hex));
     }
 
-    /** RFC 5280, 4.1.2.5: years have two digits until 2049. */
+    /** Encodes a time. Years up to 2049 have two digits (RFC 5280, section 4.1.2.5). */
     static byte[] time(Instant instant) {
         String text =
                 DateTimeFormatter.ofPattern("yyyyMMddHHmmss'Z'", Locale.ROOT).format(instant.atOffset(ZoneOffset.UTC));

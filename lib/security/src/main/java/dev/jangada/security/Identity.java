@@ -10,21 +10,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Identifies the holder of a certificate, by the SPIFFE ID in it: {@code spiffe://CLUSTER/} and then {@code master/m1}, {@code
- * worker/w7}, {@code pool/batch}, {@code user/ana/submit} or {@code job/job-7}.
+ * The identity in a certificate. It is a SPIFFE ID: {@code spiffe://CLUSTER/} followed by {@code master/m1},
+ * {@code worker/w7}, {@code pool/batch}, {@code user/ana/submit} or {@code job/job-7}.
  *
- * @param domain the name of the cluster's CA
+ * @param domain the cluster name in the CA
  * @param kind master, worker, pool, user or job
- * @param issuedMillis when the certificate was made: a revocation is of all before a time
+ * @param issuedMillis when the certificate was issued; a revocation covers all certificates issued before a given time
  */
 public record Identity(String domain, String kind, String name, Role role, long issuedMillis) {
-    /** The form of names. */
+    /** The regular expression for names. */
     public static final String NAME = "[A-Za-z0-9][A-Za-z0-9._-]{0,99}";
 
     private static final Pattern URI = Pattern.compile(
             "spiffe://(" + NAME + ")/(master|worker|pool|job|user)/(" + NAME + ")(?:/(view|submit|operate))?");
 
-    /** The identity that {@code uri} names, if it names one. */
+    /** Parses a SPIFFE ID. Returns empty if it is not a valid identity. */
     public static Optional<Identity> parse(String uri, long issuedMillis) {
         Matcher parts = URI.matcher(uri);
         if (!parts.matches() || parts.group(2).equals("user") == (parts.group(4) == null)) {
@@ -43,35 +43,38 @@ public record Identity(String domain, String kind, String name, Role role, long 
                 issuedMillis));
     }
 
-    /** Who a certificate claims to be; only {@link Credentials#verify} says whether that is so. */
+    /** Returns the identity that a certificate claims, without verifying it. See {@link Credentials#verify}. */
     static Identity claimedBy(X509Certificate certificate) throws CertificateException {
         List<String> uris = Certificates.names(certificate, Certificates.URI);
         return parse(uris.size() == 1 ? uris.get(0) : "", Certificates.issuedMillis(certificate))
                 .orElseThrow(() -> new CertificateException(
-                        "the certificate names nobody: it needs one URI, such as spiffe://CLUSTER/worker/w7"));
+                        "the certificate names no identity: it needs exactly one " + "URI, such as spiffe://CLUSTER/worker/w7"));
     }
 
-    /** Its SPIFFE ID. */
+    /** Returns the SPIFFE ID. */
     public String uri() {
         return "spiffe://" + domain + "/" + this + (isPerson() ? "/" + role.word() : "");
     }
 
-    /** Whether it is no part of the cluster itself. */
+    /** Returns whether this is a user rather than a process of the cluster. */
     public boolean isPerson() {
         return kind.equals("user");
     }
 
-    /** Whether it may be the worker with this id: a pool is every worker whose id begins with its name and a dash. */
+    /**
+     * Returns whether this identity may act as worker {@code id}. A pool covers all ids that start with its name and a
+     * dash.
+     */
     public boolean isWorker(String id) {
         return role == Role.WORKER && (kind.equals("pool") ? id.startsWith(name + "-") : id.equals(name));
     }
 
-    /** Whether it may see all of a job of {@code submitter}, and cancel it. */
+    /** Returns whether this identity may see all details of a job of {@code submitter}, and cancel it. */
     public boolean owns(String submitter) {
         return role == Role.OPERATE || (role == Role.SUBMIT && name.equals(submitter));
     }
 
-    /** Such as {@code user/ana}: what a revocation names. */
+    /** Returns the kind and name, such as {@code user/ana}. Revocations use this form. */
     @Override
     public String toString() {
         return kind + "/" + name;

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** Holds one version of an identity's files, parsed, and verifies others by its CAs. Thread-safe. */
+/** One parsed version of an identity's files. It verifies peers against its trusted CAs. Thread-safe. */
 final class KeyRing {
     private static final int CHAIN_MAX = 5;
     private static final int REMEMBERED_MAX = 10_000;
@@ -28,7 +28,7 @@ final class KeyRing {
     final PrivateKey key;
     final Identity identity;
 
-    /** Chains whose signatures were found good, with their CAs; dates are looked at each time. */
+    /** Chains with verified signatures, and their CAs. Validity dates are still checked on every use. */
     private final Map<List<X509Certificate>, X509Certificate> signed = new ConcurrentHashMap<>();
 
     KeyRing(PemFiles files) throws GeneralSecurityException {
@@ -39,7 +39,7 @@ final class KeyRing {
         identity = Identity.claimedBy(chain.get(0));
     }
 
-    /** That key, certificate and CA fit together. */
+    /** Checks that the key, certificate and CA match. */
     void check() throws GeneralSecurityException {
         verify(chain);
         if (!Certificates.fit(chain.get(0), key)) {
@@ -50,19 +50,18 @@ final class KeyRing {
     Identity verify(List<X509Certificate> shown) throws CertificateException {
         if (shown.isEmpty() || shown.size() > CHAIN_MAX) {
             throw new CertificateException(
-                    "no certificate was shown: name a profile as --masters, which an operator makes with"
-                            + " 'jangada security issue user NAME'");
+                    "no certificate was presented: pass a profile as --masters; an operator " + "creates one with 'jangada security issue user NAME'");
         }
         Identity claimed = Identity.claimedBy(shown.get(0));
         for (X509Certificate certificate : shown) {
             checkDates(certificate, claimed.toString());
         }
         if (claimed.role() == Role.JOB) {
-            // A worker is no CA: what it signs can only be a pass.
+            // A worker is not a CA, and may sign only job certificates.
             X509Certificate pass = shown.get(0);
             if (verify(shown.subList(1, shown.size())).role() != Role.WORKER
                     || !Certificates.isSigned(shown.get(1), pass.getTBSCertificate(), pass.getSignature())) {
-                throw new CertificateException("the pass of " + claimed + " is not from a worker");
+                throw new CertificateException("the job certificate of " + claimed + " was not signed by a worker");
             }
         } else {
             checkDates(authorityOf(shown, claimed), "the CA");
@@ -82,7 +81,7 @@ final class KeyRing {
         try {
             PKIXParameters trust = new PKIXParameters(
                     authorities.stream().map(ca -> new TrustAnchor(ca, null)).collect(Collectors.toSet()));
-            trust.setRevocationEnabled(false); // the masters' state has the revocations
+            trust.setRevocationEnabled(false); // revocations are in the replicated state
             var found = (PKIXCertPathValidatorResult) CertPathValidator.getInstance("PKIX")
                     .validate(CertificateFactory.getInstance("X.509").generateCertPath(shown), trust);
             if (signed.size() >= REMEMBERED_MAX) {
@@ -103,11 +102,11 @@ final class KeyRing {
         if (now.isAfter(certificate.getNotAfter().toInstant())) {
             throw new CertificateException("the certificate of " + whose + " expired at "
                     + certificate.getNotAfter().toInstant()
-                    + ": an operator makes a new one with 'jangada security renew'");
+                    + ": an operator can renew it with 'jangada security renew'");
         }
         if (now.isBefore(certificate.getNotBefore().toInstant())) {
             throw new CertificateException("the certificate of " + whose + " is valid only from "
-                    + certificate.getNotBefore().toInstant() + ": set the clocks right");
+                    + certificate.getNotBefore().toInstant() + ": synchronize the clocks");
         }
     }
 }

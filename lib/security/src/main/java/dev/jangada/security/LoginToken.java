@@ -13,8 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Lets a browser act for a person for twelve hours: {@code END.CERTIFICATES.SIGNATURE}, signed with the person's own key. Any master can
- * check it and none keeps it, so it outlives failovers, and ends with a revocation of that person.
+ * A bearer token that lets a browser act as a user for twelve hours. It has the form {@code END.CERTIFICATES.SIGNATURE}
+ * and is signed with the user's own key.
+ *
+ * <p>Any master can verify a token without storing it, so it survives failovers. Revoking the user invalidates it.
  */
 public final class LoginToken {
     private static final Duration VALIDITY = Duration.ofHours(12);
@@ -23,7 +25,7 @@ public final class LoginToken {
 
     private LoginToken() {}
 
-    /** A token of the holder of {@code own}. It is a secret. */
+    /** Creates a token for the identity of {@code own}. The token is a secret. */
     public static String of(Credentials own) {
         return of(own, Instant.now().plus(VALIDITY));
     }
@@ -39,26 +41,26 @@ public final class LoginToken {
             String claim = end.getEpochSecond() + "." + text.encodeToString(chain.toByteArray());
             return claim + "." + text.encodeToString(Certificates.sign(ring.key, signed(claim)));
         } catch (GeneralSecurityException e) {
-            throw new CredentialsException("the key of " + ring.identity + " can't sign: use an EC or RSA key", e);
+            throw new CredentialsException("the key of " + ring.identity + " cannot sign: use an EC or RSA key", e);
         }
     }
 
     /**
-     * The person that {@code token} stands for, by the CAs of {@code own}.
+     * Verifies {@code token} against the CAs of {@code own}, and returns its user.
      *
-     * @throws CertificateException with a sentence, if it stands for nobody
+     * @throws CertificateException if the token is invalid or has expired
      */
     public static Identity verify(String token, Credentials own) throws CertificateException {
         Matcher parts = FORM.matcher(token);
         if (!parts.matches()
                 || parts.group(3).length() % 4 == 1
                 || parts.group(4).length() % 4 == 1) {
-            throw new CertificateException("the login is not whole" + REMEDY);
+            throw new CertificateException("the login token is incomplete" + REMEDY);
         }
         Instant end = Instant.ofEpochSecond(Long.parseLong(parts.group(2)));
         if (end.isBefore(Instant.now())
                 || end.isAfter(Instant.now().plus(VALIDITY).plus(Certificates.BACKDATED))) {
-            throw new CertificateException("the login is over" + REMEDY);
+            throw new CertificateException("the login has expired" + REMEDY);
         }
         List<X509Certificate> chain = Certificates.parse(Base64.getUrlDecoder().decode(parts.group(3)));
         Identity person = own.ring().verify(chain);
@@ -67,12 +69,12 @@ public final class LoginToken {
                         chain.get(0),
                         signed(parts.group(1)),
                         Base64.getUrlDecoder().decode(parts.group(4)))) {
-            throw new CertificateException("the login is not signed by a person of this cluster" + REMEDY);
+            throw new CertificateException("the login token was not signed by a user of this cluster" + REMEDY);
         }
         return person;
     }
 
-    /** With a beginning that nothing else has which such a key signs. */
+    /** Returns the bytes to sign. The prefix keeps the signature from being valid for any other purpose. */
     private static byte[] signed(String claim) {
         return ("jangada console login " + claim).getBytes(StandardCharsets.US_ASCII);
     }

@@ -10,7 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 
-/** Holds the texts of the three files of an identity, which are named as in a secret of cert-manager. */
+/** The contents of an identity's three files. The file names are those of a cert-manager secret. */
 public record PemFiles(String authorities, String chain, String key) {
     static final String AUTHORITIES = "ca.crt";
     static final String CHAIN = "tls.crt";
@@ -26,13 +26,13 @@ public record PemFiles(String authorities, String chain, String key) {
             return Files.readString(file, StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
             throw new CredentialsException(
-                    file + (e instanceof AccessDeniedException ? " may not be read by this user" : " is not there")
-                            + ": name a directory that 'jangada security issue' has made, such as CA/user/NAME",
+                    file + (e instanceof AccessDeniedException ? " is not readable by this user" : " does not exist")
+                            + ": name a directory created by 'jangada security issue', such as CA/user/NAME",
                     e);
         }
     }
 
-    /** Replaces {@code file} all at once. Only its owner may read it, or the directories that are made for it. */
+    /** Atomically replaces {@code file}. The file and any new directories are accessible only to their owner. */
     public static void write(Path file, String text) {
         Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
         try {
@@ -44,7 +44,7 @@ public record PemFiles(String authorities, String chain, String key) {
             Files.writeString(draft, text, StandardOpenOption.SYNC);
             Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
-            throw new CredentialsException(file + " can't be written (" + e + "): choose another directory", e);
+            throw new CredentialsException(file + " cannot be written (" + e + "): choose another directory", e);
         }
     }
 

@@ -2,22 +2,22 @@ package dev.jangada.security;
 
 import java.util.Locale;
 
-/** Names what the holder of a certificate is; {@link Access} says what each may do. */
+/** The role of an identity. {@link Access} lists the calls that each role may make. */
 public enum Role {
-    /** A person or program that looks. */
+    /** A user with read-only access. */
     VIEW,
-    /** One that also runs jobs. */
+    /** A user who may also run jobs. */
     SUBMIT,
-    /** One that also changes the cluster, and all jobs. */
+    /** A user who may also change the cluster and manage all jobs. */
     OPERATE,
     /** A worker process. */
     WORKER,
     /** A master process. */
     MASTER,
-    /** The executors of one job, by a pass of their worker. */
+    /** The executors of one job, using a job certificate from their worker. */
     JOB;
 
-    /** As it is written in certificates and sentences. */
+    /** Returns the role's name as it appears in certificates and messages. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

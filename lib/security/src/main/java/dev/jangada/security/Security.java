@@ -5,27 +5,31 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * Says how the processes of a cluster and their callers know each other: by certificates; by a secret that never leaves one process,
- * in an embedded cluster; or not at all.
+ * The way in which a cluster's processes and callers authenticate each other: with certificates, with an in-process
+ * secret (for an embedded cluster), or not at all.
  *
- * @param secret empty unless it is by a secret
+ * @param credentials present only if certificates are used
+ * @param secret empty unless a secret is used
  */
 public record Security(Optional<Credentials> credentials, String secret) {
-    /** Nothing is encrypted, and whoever reaches a port may do everything. */
+    /** No encryption and no authentication. Anyone who can reach a port has full access. */
     public static final Security NONE = new Security(Optional.empty(), "");
 
-    /** What a cluster without security says of itself. */
+    /** The warning that a cluster without security shows. */
     public static final String NONE_WARNING =
-            "This cluster runs with --security none: nothing is encrypted, and whoever reaches a port can run code on it.";
+            "This cluster runs with --security none: nothing is encrypted, and " + "anyone who can reach a port can run code on it.";
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** By certificates, over TLS. */
+    /** Returns the mode that uses certificates and TLS. */
     public static Security of(Credentials credentials) {
         return new Security(Optional.of(credentials), "");
     }
 
-    /** By a new secret, for a master and a worker on loopback in the caller's own process. Their other ports take no call. */
+    /**
+     * Returns a mode with a new random secret, for a master and a worker inside the caller's process. They listen on
+     * loopback, and their Raft and data ports refuse all calls.
+     */
     public static Security withinProcess() {
         byte[] secret = new byte[16];
         RANDOM.nextBytes(secret);

@@ -16,33 +16,37 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Makes TLS contexts that show the {@link Credentials} of the moment. Identities are checked, never host names. Thread-safe. */
+/**
+ * Creates TLS contexts that always present the current {@link Credentials}. Peers are verified by identity, never by
+ * host name. Thread-safe.
+ */
 public final class Tls {
-    /** The only version that is spoken. */
+    /** The only supported protocol version. */
     public static final String VERSION = "TLSv1.3";
 
-    /** For data ports: the fastest once the JVM's second compiler uses the processor's instructions for it. */
+    /** The cipher for data ports. It is the fastest once the C2 compiler uses the CPU's AES instructions. */
     public static final String BULK_CIPHER = "TLS_AES_128_GCM_SHA256";
 
-    /** For masters and commands, which run without that compiler: there the first of these is faster. */
+    /** The ciphers for masters and commands. They run without C2, where ChaCha20 is faster. */
     public static final List<String> CIPHERS = List.of("TLS_CHACHA20_POLY1305_SHA256", BULK_CIPHER);
 
     /**
-     * A session timeout with which the JDK gives out no tickets, being beyond the seven days of RFC 8446, 4.6.1. A resumed session shows
-     * the certificate of the first one, whatever was renewed or dropped since.
+     * A session timeout that disables session tickets in the JDK, because it exceeds the seven days of RFC 8446,
+     * section 4.6.1. A resumed session would keep its original certificate after a renewal or a CA rotation.
      */
     public static final int NO_RESUMPTION_SECONDS = 604_801;
 
     private Tls() {}
 
-    /** For a client, which talks only to servers with {@code role}. */
+    /** Returns a client context that accepts only servers with {@code role}. */
     public static SSLContext client(Credentials own, Role role) {
         return context(own, trusting(own, role));
     }
 
     /**
-     * For a server that completes the handshake with anybody, so that it can refuse with a sentence. The handshake proves only that the
-     * peer has the key of what it shows: <b>the server must ask {@link Credentials#verify} before it does anything.</b>
+     * Returns a server context that completes the handshake with any client, so that the server can explain a refusal.
+     * The handshake proves only that the client has the key of its certificate. <b>The server must call
+     * {@link Credentials#verify} before it does anything.</b>
      */
     public static SSLContext server(Credentials own, boolean resumes) {
         SSLContext context = context(own, new Trust(own, chain -> {}));
@@ -53,17 +57,19 @@ public final class Tls {
         return context;
     }
 
-    /** Ends the handshake with all but those of this cluster that have {@code role}. */
+    /** Returns a trust manager that accepts only identities of this cluster that have {@code role}. */
     public static TrustManager trusting(Credentials own, Role role) {
         return new Trust(own, chain -> {
             Identity peer = own.ring().verify(List.of(chain));
             if (peer.role() != role) {
-                throw new CertificateException(peer + " is no " + role.word() + ": check the address");
+                throw new CertificateException(peer + " is not a " + role.word() + ": check the address");
             }
         });
     }
 
-    /** Shows the certificate of the moment, whichever issuers a peer asks for. */
+    /**
+     * Returns a key manager that presents the current certificate, regardless of the issuers that the peer requests.
+     */
     public static KeyManager showing(Credentials own) {
         return new Keys(own);
     }
@@ -74,7 +80,7 @@ public final class Tls {
             context.init(new KeyManager[] {showing(own)}, new TrustManager[] {trust}, null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java 17 has TLS 1.3", e);
+            throw new IllegalStateException("Java 17 always supports TLS 1.3", e);
         }
     }
 
@@ -82,7 +88,7 @@ public final class Tls {
         void accept(X509Certificate[] chain) throws CertificateException;
     }
 
-    /** Extended, or the JDK and Netty would add a check of host names. */
+    /** This must be an extended trust manager, or the JDK and Netty would add host name verification. */
     private static final class Trust extends X509ExtendedTrustManager {
         private final Credentials own;
         private final PeerCheck check;
@@ -126,14 +132,17 @@ public final class Tls {
             check.accept(chain);
         }
 
-        /** So that browsers don't offer their users' other certificates. */
+        /** Lists the cluster's CAs, so that browsers do not offer unrelated certificates. */
         @Override
         public X509Certificate[] getAcceptedIssuers() {
             return own.ring().authorities.toArray(X509Certificate[]::new);
         }
     }
 
-    /** An alias names a version of the files, so that key and certificate fit though they are renewed during a handshake. */
+    /**
+     * Each alias names one version of the files, so that the key and certificate match even if they are renewed during
+     * a handshake.
+     */
     private static final class Keys extends X509ExtendedKeyManager {
         private final Credentials own;
         private KeyRing latest;

@@ -1,5 +1,8 @@
-/** Says who is who and who may do what, on {@code java.base} alone; docs/security.md has the design. Signatures, chains and TLS
- * are the JDK's. No key and no token is ever part of a message or a {@code toString}.
+/**
+ * Authentication and authorization: certificates, identities, roles and TLS. See docs/security.md for the design.
+ *
+ * <p>This package depends only on {@code java.base}, and leaves signatures, chain validation and TLS to the JDK. Keys
+ * and tokens never appear in a message or a {@code toString}.
  */
 @NullMarked
 package dev.jangada.security;

@@ -50,9 +50,9 @@ class CredentialsTest {
         assertThat(holder.verify(pass.ring().chain)).hasToString("job/job-1");
         assertThatThrownBy(() -> holder.verify(
                         Credentials.of(pass.issueJobCertificate("job-2")).ring().chain))
-                .hasMessageContaining("not from a worker");
+                .hasMessageContaining("not signed by a worker");
         assertThatThrownBy(() -> holder.verify(List.of(pass.ring().chain.get(0), holder.chain.get(0))))
-                .hasMessageContaining("not from a worker");
+                .hasMessageContaining("not signed by a worker");
         assertThatThrownBy(() -> holder.verify(pass.ring().chain.subList(0, 1)))
                 .isInstanceOf(CertificateException.class);
     }

@@ -14,11 +14,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes artifacts that no live job needs, from a thread of its own. Each master does so by itself and by its own copy
- * of the state, which may lag: hence the grace period, and nothing is deleted while no leader is known.
+ * Deletes artifacts that no live job needs, on a background thread.
+ *
+ * <p>Each master collects independently, using its own copy of the state. Because that copy may lag, recently used
+ * artifacts are kept for a grace period, and nothing is deleted while no leader is known.
  */
 public final class ArtifactCollector implements AutoCloseable {
-    /** An upload and the submit that needs it are never so far apart. */
+    /** Much longer than the time between an upload and the submission that needs it. */
     public static final Duration GRACE = Duration.ofHours(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(ArtifactCollector.class);
@@ -40,7 +42,7 @@ public final class ArtifactCollector implements AutoCloseable {
         });
     }
 
-    /** Begins to collect every ten minutes. */
+    /** Starts collecting every ten minutes. */
     public void start() {
         var unused = thread.scheduleWithFixedDelay(
                 this::collectQuietly, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
@@ -50,12 +52,12 @@ public final class ArtifactCollector implements AutoCloseable {
         try {
             collect();
         } catch (IOException | RuntimeException e) {
-            // An executor forgets a task that throws, and then nothing would be collected any more.
+            // An executor stops repeating a task that throws.
             LOG.warn("collecting artifacts failed", e);
         }
     }
 
-    /** Collects once. */
+    /** Runs one collection, and returns the digests of the deleted artifacts. */
     public List<String> collect() throws IOException {
         if (core.leadership().leader().isEmpty()) {
             return List.of();

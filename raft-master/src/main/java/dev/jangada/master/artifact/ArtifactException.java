@@ -2,7 +2,7 @@ package dev.jangada.master.artifact;
 
 import java.io.IOException;
 
-/** An artifact can't be taken in or given out as it is. The message is a sentence for people, with the remedy. */
+/** Thrown when an artifact cannot be stored or read. The message tells the user what to do. */
 public final class ArtifactException extends IOException {
     private static final long serialVersionUID = 1L;
 

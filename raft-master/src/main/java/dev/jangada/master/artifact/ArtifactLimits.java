@@ -1,12 +1,12 @@
 package dev.jangada.master.artifact;
 
 /**
- * Bounds the artifacts that a master keeps.
+ * The size limits for a master's artifacts.
  *
- * @param artifactBytes length of one artifact
- * @param totalBytes of all artifacts together, those that come in included
+ * @param artifactBytes the maximum size of one artifact
+ * @param totalBytes the maximum size of all artifacts, including uploads in progress
  */
 public record ArtifactLimits(long artifactBytes, long totalBytes) {
-    /** 256 MiB for each, 4 GiB for all. */
+    /** 256 MiB per artifact and 4 GiB in total. */
     public static final ArtifactLimits DEFAULT = new ArtifactLimits(ArtifactRepository.LENGTH_MAX, 4L << 30);
 }

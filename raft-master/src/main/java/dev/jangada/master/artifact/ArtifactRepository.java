@@ -3,36 +3,36 @@ package dev.jangada.master.artifact;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Stores this master's artifacts, by the SHA-256 of their bytes. Thread-safe. */
+/** Stores this master's artifacts, keyed by the SHA-256 digest of their content. Thread-safe. */
 public interface ArtifactRepository {
-    /** Length of the largest artifact that a master takes. */
+    /** The maximum size of an artifact, in bytes. */
     long LENGTH_MAX = 256L << 20;
 
-    /** Whether the artifact is here, whole and durable. */
+    /** Returns whether the artifact is stored completely and durably. */
     boolean holds(String digest);
 
-    /** Begins to take in an artifact of {@code length} bytes. */
+    /** Starts receiving an artifact of {@code length} bytes. */
     Incoming receive(String digest, long length) throws IOException;
 
-    /** The number of bytes of an artifact that is here. */
+    /** Returns the size of a stored artifact, in bytes. */
     long length(String digest) throws IOException;
 
-    /** The bytes of an artifact that is here. */
+    /** Opens a stored artifact for reading. */
     InputStream open(String digest) throws IOException;
 
-    /** An artifact that comes in, piece by piece; used by one thread at a time. */
+    /** An artifact that is being received. It is used by one thread at a time. */
     interface Incoming extends AutoCloseable {
-        /** Adds the next bytes. */
+        /** Appends the next bytes. */
         void write(byte[] bytes) throws IOException;
 
         /**
-         * Makes it durable, once all bytes are there.
+         * Verifies the artifact and makes it durable. Call this after the last write.
          *
-         * @throws IOException also if the bytes are not those that the digest stands for
+         * @throws IOException if writing fails or the content does not match the digest
          */
         void complete() throws IOException;
 
-        /** Drops what came in, if it is not complete. */
+        /** Discards the received bytes unless the artifact was completed. */
         @Override
         void close();
     }

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Artifacts in a directory: {@code DIR/DIGEST} for each, and {@code DIR/incoming/} for what is not complete. Thread-safe:
- * the index is guarded by this object, files are written and read outside of its lock.
+ * Stores artifacts in a directory: {@code DIR/DIGEST} for complete ones, and {@code DIR/incoming/} for uploads in
+ * progress. Thread-safe: this object's lock guards the index, and file contents are read and written outside it.
  */
 public final class ArtifactStore implements ArtifactRepository {
     private static final Logger LOG = LoggerFactory.getLogger(ArtifactStore.class);
@@ -36,7 +36,7 @@ public final class ArtifactStore implements ArtifactRepository {
     private long reservedBytes;
     private long arrivals;
 
-    /** An artifact; {@code askedNanos} is when somebody was last told that it is here. */
+    /** A stored artifact. {@code askedNanos} is when it was last stored or reported as present. */
     private record Entry(long length, long askedNanos) {}
 
     private ArtifactStore(Path directory, ArtifactLimits limits, LongSupplier nanoTime) {
@@ -46,7 +46,7 @@ public final class ArtifactStore implements ArtifactRepository {
         this.nanoTime = nanoTime;
     }
 
-    /** Opens the directory, creates it if need be, and drops what was not complete when the process ended. */
+    /** Opens or creates the directory, and deletes incomplete uploads. */
     public static ArtifactStore open(Path directory, ArtifactLimits limits) throws IOException {
         return open(directory, limits, System::nanoTime);
     }
@@ -78,7 +78,7 @@ public final class ArtifactStore implements ArtifactRepository {
 
     @Override
     public synchronized boolean holds(String digest) {
-        // Whoever asks may count on it, so collection must leave it alone for a while.
+        // The caller may rely on the answer, so restart the grace period for collection.
         return entries.computeIfPresent(digest, (name, entry) -> new Entry(entry.length(), nanoTime.getAsLong()))
                 != null;
     }
@@ -87,19 +87,22 @@ public final class ArtifactStore implements ArtifactRepository {
     public synchronized long length(String digest) throws IOException {
         Entry entry = entries.get(digest);
         if (entry == null) {
-            throw new ArtifactException("artifact " + digest + " is not here: upload it again");
+            throw new ArtifactException("artifact " + digest + " is not stored on this master: upload it again");
         }
         return entry.length();
     }
 
-    /** {@inheritDoc} They are checked on the way: a damaged file ends in an exception before its end, and is dropped. */
+    /**
+     * {@inheritDoc} The content is verified while it is read. For a corrupt file, the stream throws instead of reaching
+     * its end, and the file is deleted.
+     */
     @Override
     public InputStream open(String digest) throws IOException {
         long length = length(digest);
         return new VerifiedStream(Files.newInputStream(directory.resolve(digest)), digest, length, () -> drop(digest));
     }
 
-    /** Takes a damaged file out of the way, so that it is fetched from another master or uploaded again. */
+    /** Deletes a corrupt file, so that the artifact is fetched from another master or uploaded again. */
     private void drop(String digest) {
         LOG.error("artifact is damaged on this disk and was dropped artifact={} directory={}", digest, directory);
         synchronized (this) {
@@ -116,19 +119,19 @@ public final class ArtifactStore implements ArtifactRepository {
     @Override
     public Incoming receive(String digest, long length) throws IOException {
         if (!DIGEST.matcher(digest).matches()) {
-            throw new ArtifactException("'" + digest + "' is not the SHA-256 of an artifact in lower-case hex");
+            throw new ArtifactException("'" + digest + "' is not an artifact digest (a SHA-256 in lower-case hex)");
         }
         if (length < 0 || length > limits.artifactBytes()) {
-            throw new ArtifactException("artifact " + digest + " has " + length + " bytes, and a master takes "
-                    + limits.artifactBytes() + " at most: leave libraries that the cluster has out of the jar");
+            throw new ArtifactException("artifact " + digest + " has " + length + " bytes, but the limit is "
+                    + limits.artifactBytes() + ": omit libraries that the cluster provides from the jar");
         }
         Path file;
         synchronized (this) {
             long taken = storedBytes + reservedBytes;
             if (taken + length > limits.totalBytes()) {
-                throw new ArtifactException("there is no room for " + length + " bytes more: artifacts take " + taken
+                throw new ArtifactException("there is no room for " + length + " more bytes: artifacts use " + taken
                         + " of the " + limits.totalBytes()
-                        + " bytes that this master keeps: try again when jobs have ended");
+                        + " bytes that this master allows: try again when jobs have ended");
             }
             reservedBytes += length;
             file = incoming.resolve(digest + "." + arrivals++);
@@ -145,7 +148,7 @@ public final class ArtifactStore implements ArtifactRepository {
         reservedBytes -= length;
     }
 
-    /** Makes a file whose bytes were checked and synced part of the store. */
+    /** Moves a verified and synced file into the store. */
     void admit(String digest, long length, Path file) throws IOException {
         Files.move(
                 file, directory.resolve(digest), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
@@ -160,11 +163,11 @@ public final class ArtifactStore implements ArtifactRepository {
     }
 
     /**
-     * Deletes what nobody needs.
+     * Deletes unused artifacts.
      *
-     * @param needed digests to keep
-     * @param grace what came in or was asked for within this time is kept as well: a job that needs it may be on its way
-     * @return the digests of what was deleted
+     * @param needed the digests to keep
+     * @param grace artifacts stored or queried within this time are also kept, because a job may be about to use them
+     * @return the digests of the deleted artifacts
      */
     public List<String> collect(Set<String> needed, Duration grace) throws IOException {
         List<String> collected = new ArrayList<>();
@@ -185,12 +188,12 @@ public final class ArtifactStore implements ArtifactRepository {
         return collected;
     }
 
-    /** The bytes of all artifacts that are here. */
+    /** Returns the total size of the stored artifacts, in bytes. */
     public synchronized long storedBytes() {
         return storedBytes;
     }
 
-    /** How many artifacts are here. */
+    /** Returns the number of stored artifacts. */
     public synchronized int count() {
         return entries.size();
     }

@@ -11,7 +11,10 @@ import java.util.HexFormat;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An artifact on its way to the disk, under a name of its own until it is known to be what it claims to be. */
+/**
+ * An upload in progress. It is written to a temporary file, and moved into the store once its length and digest are
+ * verified.
+ */
 final class IncomingArtifact implements ArtifactRepository.Incoming {
     private static final Logger LOG = LoggerFactory.getLogger(IncomingArtifact.class);
 
@@ -75,7 +78,7 @@ final class IncomingArtifact implements ArtifactRepository.Incoming {
             channel.close();
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            // Harmless: it is deleted when the store is opened next.
+            // The file is deleted when the store is next opened.
             LOG.info("incomplete artifact could not be deleted file={} reason={}", file, e.toString());
         }
     }

@@ -7,7 +7,10 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Reads a file and throws at its end, or as soon as it is too long, if its bytes are not those of its digest. */
+/**
+ * Verifies a file's length and SHA-256 digest while it is read. A mismatch throws at the end of the file, or as soon as
+ * the file is too long.
+ */
 final class VerifiedStream extends FilterInputStream {
     private final String digest;
     private final long length;
@@ -16,7 +19,11 @@ final class VerifiedStream extends FilterInputStream {
     private long read;
     private boolean isVerified;
 
-    /** @param damaged is run once when the file turns out to be damaged */
+    /**
+     * Wraps {@code in}.
+     *
+     * @param damaged runs when the file turns out to be corrupt
+     */
     VerifiedStream(InputStream in, String digest, long length, Runnable damaged) {
         super(in);
         this.digest = digest;
@@ -28,7 +35,7 @@ final class VerifiedStream extends FilterInputStream {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("every JVM supports SHA-256", e);
         }
     }
 
@@ -55,16 +62,15 @@ final class VerifiedStream extends FilterInputStream {
         if (read != length || !HexFormat.of().formatHex(sha256.digest()).equals(digest)) {
             damaged.run();
             throw new ArtifactException(
-                    "artifact " + digest + " is damaged on this master's disk: it is fetched from another one if that"
-                            + " has it, else upload it again");
+                    "artifact " + digest + " is damaged on this master's disk: it will be fetched from another " + "master if one has it; otherwise upload it again");
         }
         isVerified = true;
     }
 
     @Override
     public long skip(long count) throws IOException {
-        // Bytes passed over would not be checked.
-        throw new IOException("an artifact is read from its beginning to its end");
+        // Skipped bytes would not be verified.
+        throw new IOException("an artifact must be read sequentially");
     }
 
     @Override

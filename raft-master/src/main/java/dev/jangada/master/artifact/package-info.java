@@ -1,8 +1,9 @@
 /**
- * The artifacts (job jars) that a master keeps: content-addressed files beside the log, never opened, never unzipped.
+ * Stores the artifacts (job jars) of a master as content-addressed files next to the log. A master never unpacks or
+ * loads them.
  *
- * <p>Invariants: a file under its digest's name has these bytes, whole and durable; what a live job needs is not
- * collected. What does not belong here: moving artifacts between processes, which is the grpc package's affair.
+ * <p>A file that is named after a digest is complete and durable, and an artifact that a live job needs is never
+ * collected. Transfers between processes belong in {@code master.grpc.transfer}.
  */
 @NullMarked
 package dev.jangada.master.artifact;

@@ -15,11 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Converts what is kept for operators: the journal, slot times and the statistics of attempts. */
+/**
+ * Converts the records kept for operators to and from protobuf: the event journal, slot usage and attempt statistics.
+ */
 public final class AccountingCodec {
     private AccountingCodec() {}
 
-    /** The statistics of an attempt; {@code key} is the default instance if it had no hot one. */
+    /** Decodes the statistics of an attempt. {@code key} is the default instance if it had no hot key. */
     public static AttemptStatistics statistics(long runMillis, HotKey key) {
         return new AttemptStatistics(runMillis, key.getKey(), key.getValues());
     }

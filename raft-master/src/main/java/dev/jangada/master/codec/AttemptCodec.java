@@ -24,14 +24,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Converts what attempts bring back: results with counters, parts and plans, and failures. */
+/** Converts the outcomes of attempts to and from protobuf: results, counters, parts, plans and failures. */
 public final class AttemptCodec {
     private AttemptCodec() {}
 
     public static AttemptOutcome encode(AttemptResult result) {
         AttemptOutcome.Builder outcome =
                 AttemptOutcome.newBuilder().putAllCounters(result.counters().values());
-        // No visitor: AttemptCodecTest fails for a result that is missing here.
+        // The compiler does not check that this covers every result. CommandCodecTest does.
         if (result instanceof AttemptResult.Planned planned) {
             planned.next()
                     .ifPresentOrElse(
@@ -145,7 +145,7 @@ public final class AttemptCodec {
                 label.getMostRounds());
     }
 
-    /** Whether the plan's numbers make sense together is for the core to judge. */
+    /** Decodes a plan. The core checks that its numbers are consistent. */
     public static PlanSummary decode(Plan plan) throws MalformedMessageException {
         return MalformedMessageException.checked(
                 "plan",
@@ -203,7 +203,7 @@ public final class AttemptCodec {
         return new PoisonRecord(record.getPosition(), record.getWhere());
     }
 
-    /** Why a map output could not be read; what an old log does not say is that it is missing. */
+    /** Decodes the cause of a fetch failure. Old log entries have no cause, which means that the output was missing. */
     public static FetchErrorKind decode(dev.jangada.protocol.v1.FetchErrorKind trouble) {
         return switch (trouble) {
             case FETCH_ERROR_KIND_UNSPECIFIED, FETCH_ERROR_KIND_MISSING, UNRECOGNIZED -> FetchErrorKind.MISSING;

@@ -4,12 +4,12 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.jangada.core.Blob;
 
-/** Converts opaque bytes. */
+/** Converts opaque byte strings to and from protobuf. */
 public final class BlobCodec {
     private BlobCodec() {}
 
     public static ByteString encode(Blob blob) {
-        // toByteArray copies already, so nobody else can change these bytes.
+        // toByteArray returns a private copy, so wrapping it is safe.
         return UnsafeByteOperations.unsafeWrap(blob.toByteArray());
     }
 

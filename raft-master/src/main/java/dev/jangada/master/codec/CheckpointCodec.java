@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Converts what masters know of the checkpoints of a job. */
+/** Converts the masters' record of a job's checkpoints to and from protobuf. */
 public final class CheckpointCodec {
 
     private CheckpointCodec() {}

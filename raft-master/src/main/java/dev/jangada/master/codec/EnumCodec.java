@@ -5,8 +5,8 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * Converts the constants of one enum of the core to those of a protobuf enum with the same names behind a prefix. A
- * constant without its counterpart is found when this is made, which is when the class of the codec is loaded.
+ * Converts between an enum of the core and a protobuf enum whose constants have the same names with a prefix. The
+ * constructor fails if a constant has no counterpart.
  */
 final class EnumCodec<C extends Enum<C>, P extends Enum<P>> {
     private final Map<C, P> encoded;

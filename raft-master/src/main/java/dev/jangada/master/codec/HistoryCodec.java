@@ -3,7 +3,7 @@ package dev.jangada.master.codec;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.protocol.v1.SavedAttemptEnded;
-import dev.jangada.protocol.v1.SavedBackupStarted;
+import dev.jangada.protocol.v1.SavedSpeculationStarted;
 import dev.jangada.protocol.v1.SavedCheckpointWritten;
 import dev.jangada.protocol.v1.SavedCleanupSkipped;
 import dev.jangada.protocol.v1.SavedHistoryEntry;
@@ -12,10 +12,10 @@ import dev.jangada.protocol.v1.SavedLeaderChanged;
 import dev.jangada.protocol.v1.SavedOutputsLost;
 import dev.jangada.protocol.v1.SavedRecordSkipped;
 import dev.jangada.protocol.v1.SavedRollback;
-import dev.jangada.protocol.v1.SavedTaskAgain;
+import dev.jangada.protocol.v1.SavedTaskRetried;
 import java.util.Optional;
 
-/** Converts a job's history. A new kind of happening does not compile until it is encoded. */
+/** Converts a job's history to and from protobuf. A new kind of event does not compile until it has an encoding. */
 final class HistoryCodec {
     private HistoryCodec() {}
 
@@ -44,7 +44,7 @@ final class HistoryCodec {
 
         @Override
         public SavedHistoryEntry.Builder speculationStarted(JobHistoryEvent.SpeculationStarted event) {
-            return saved.setBackupStarted(SavedBackupStarted.newBuilder()
+            return saved.setBackupStarted(SavedSpeculationStarted.newBuilder()
                     .setAttempt(IdCodec.encode(event.attempt()))
                     .setWorker(IdCodec.encode(event.worker()))
                     .setWhy(event.reason()));
@@ -74,7 +74,7 @@ final class HistoryCodec {
 
         @Override
         public SavedHistoryEntry.Builder taskRequeued(JobHistoryEvent.TaskRequeued event) {
-            return saved.setTaskAgain(SavedTaskAgain.newBuilder()
+            return saved.setTaskAgain(SavedTaskRetried.newBuilder()
                     .setJob(event.task().job().value())
                     .setStage(IdCodec.encode(event.task().kind()))
                     .setIndex(event.task().index())
@@ -178,7 +178,7 @@ final class HistoryCodec {
                 IdCodec.decode(ended.getAttempt()),
                 IdCodec.decode(ended.getWorker()),
                 StateEnums.ATTEMPT.decode(ended.getState()),
-                StateDecoder.decodeFailure(ended.getFailure()),
+                StateCodec.decodeFailure(ended.getFailure()),
                 ended.getWhy());
     }
 
@@ -187,7 +187,7 @@ final class HistoryCodec {
                 IdCodec.task(skipped.getJob(), skipped.getStage(), skipped.getIndex()), skipped.getWhere());
     }
 
-    private static JobHistoryEvent decode(SavedTaskAgain again) throws MalformedMessageException {
+    private static JobHistoryEvent decode(SavedTaskRetried again) throws MalformedMessageException {
         return new JobHistoryEvent.TaskRequeued(
                 IdCodec.task(again.getJob(), again.getStage(), again.getIndex()),
                 StateEnums.AGAIN.decode(again.getWhy()));

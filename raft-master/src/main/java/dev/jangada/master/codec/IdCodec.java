@@ -10,7 +10,7 @@ import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.TaskStage;
 import dev.jangada.protocol.v1.WorkerToken;
 
-/** Converts ids and fencing tokens. */
+/** Converts ids and fencing tokens to and from protobuf. */
 public final class IdCodec {
     private IdCodec() {}
 
@@ -60,17 +60,17 @@ public final class IdCodec {
         return new WorkerRef(worker(token.getWorker()), token.getEpoch());
     }
 
-    /** A job id from its text. */
+    /** Parses a job id. */
     public static JobId job(String value) throws MalformedMessageException {
         return MalformedMessageException.checked("job id", () -> new JobId(value));
     }
 
-    /** A worker id from its text. */
+    /** Parses a worker id. */
     public static WorkerId worker(String value) throws MalformedMessageException {
         return MalformedMessageException.checked("worker id", () -> new WorkerId(value));
     }
 
-    /** A task id from its three fields. */
+    /** Builds a task id from its three fields. */
     public static TaskId task(String job, TaskStage stage, int index) throws MalformedMessageException {
         JobId id = job(job);
         TaskKind kind = decode(stage);

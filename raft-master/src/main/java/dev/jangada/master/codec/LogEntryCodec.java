@@ -8,16 +8,17 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Converts whole log entries. Each says in which {@link LogFormat} it is written: a master that does not know it stops
- * rather than skips, since replicas that apply different things would part for ever.
+ * Converts whole log entries to and from protobuf. Each entry names its {@link LogFormat}. A master that does not
+ * support that format stops, because skipping the entry would make the replicas diverge.
  */
 public final class LogEntryCodec {
     private LogEntryCodec() {}
 
     /**
-     * One batch as an entry, in the format that the masters have agreed on, or that a command of it raises that to.
+     * Encodes a batch as one entry. It uses the agreed format, or the newer format that one of its commands switches
+     * to.
      *
-     * @param origin who proposes it, and when
+     * @param origin the proposer and the time
      */
     public static LogEntry encode(int agreed, Origin origin, List<Command> commands) {
         int format = agreed;
@@ -36,7 +37,10 @@ public final class LogEntryCodec {
         return entry.setFormat(format).build();
     }
 
-    /** Parses the envelope of an entry; its commands are decoded one by one, so that one bad one refuses itself only. */
+    /**
+     * Parses the envelope of an entry. Commands are decoded separately, so that a malformed one does not affect the
+     * others.
+     */
     public static LogEntry parse(ByteBuffer bytes) throws MalformedMessageException {
         try {
             return LogEntry.parseFrom(bytes);
@@ -49,13 +53,13 @@ public final class LogEntryCodec {
     }
 
     /**
-     * Names the proposer of an entry.
+     * The origin of a log entry.
      *
-     * @param clusterId the cluster that it is meant for
-     * @param leaderTerm the term in which the proposer leads: the fence
-     * @param leaderTimeMillis the proposer's wall clock
+     * @param clusterId the cluster that the entry is for
+     * @param leaderTerm the proposer's term, which acts as a fencing token
+     * @param leaderTimeMillis the proposer's wall-clock time
      * @param proposer the proposer's master id
-     * @param batch counts the proposer's batches
+     * @param batch the proposer's sequence number for this batch
      */
     public record Origin(String clusterId, long leaderTerm, long leaderTimeMillis, String proposer, long batch) {}
 }

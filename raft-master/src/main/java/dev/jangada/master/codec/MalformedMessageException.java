@@ -1,6 +1,6 @@
 package dev.jangada.master.codec;
 
-/** A message breaks its contract: a field is missing or out of bounds. Trying again with the same message can't help. */
+/** Thrown when a message has a missing or out-of-range field. Sending the same message again cannot succeed. */
 public final class MalformedMessageException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -8,7 +8,7 @@ public final class MalformedMessageException extends Exception {
         super(message);
     }
 
-    /** Runs a decoder; turns what a record's constructor refuses into this exception. */
+    /** Runs a decoder, and converts a validation error from a record's constructor to this exception. */
     static <T> T checked(String what, Decoder<T> decoder) throws MalformedMessageException {
         try {
             return decoder.decode();
@@ -20,7 +20,7 @@ public final class MalformedMessageException extends Exception {
         }
     }
 
-    /** Makes one value. */
+    /** Decodes one value. */
     interface Decoder<T> {
         T decode() throws MalformedMessageException;
     }

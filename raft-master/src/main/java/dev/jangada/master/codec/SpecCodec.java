@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Converts what a client asks to be run. Bounds on sizes are checked where requests arrive, not here. */
+/** Converts job specifications to and from protobuf. Size limits are not checked here. */
 public final class SpecCodec {
     private SpecCodec() {}
 
@@ -79,7 +79,9 @@ public final class SpecCodec {
         return encoded.build();
     }
 
-    /** Numbers that Java takes for negative are beyond what the core can see, so they are refused here. */
+    /**
+     * Rejects an unsigned value that is negative as a Java int, because the core could not recognize it as too large.
+     */
     private static void number(String what, int unsigned, int limit) throws MalformedMessageException {
         if (unsigned < 0) {
             throw new MalformedMessageException(
@@ -94,7 +96,7 @@ public final class SpecCodec {
         }
     }
 
-    /** A budget of 0 and what is absent stand for their defaults. */
+    /** Decodes job options. An absent field or a budget of 0 selects the default. */
     public static JobSpec.Options decode(JobOptions options) throws MalformedMessageException {
         JobSpec.Options fallback = JobSpec.Options.DEFAULT;
         number("the number of reducers", options.getReducers(), Limits.REDUCES_PER_JOB);
@@ -116,7 +118,8 @@ public final class SpecCodec {
                                 : fallback.attemptTimeoutMillis(),
                         options.getDeadlineMillis(),
                         options.getSkippableRecords(),
-                        // The core checks it: masters that don't know the field must decode the same commands.
+                        // The core validates this, because masters that do not know the field must decode the same
+                        // commands.
                         options.hasCheckpointMillis() ? options.getCheckpointMillis() : fallback.checkpointMillis()));
     }
 }

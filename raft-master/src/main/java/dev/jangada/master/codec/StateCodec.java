@@ -1,8 +1,12 @@
 package dev.jangada.master.codec;
 
+import com.google.protobuf.ByteString;
 import dev.jangada.api.internal.JobId;
 import dev.jangada.core.Blob;
+import dev.jangada.core.LogFormat;
+import dev.jangada.core.command.Failure;
 import dev.jangada.core.command.JobSpec;
+import dev.jangada.core.command.PoisonRecord;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.state.ClusterImage;
@@ -11,28 +15,39 @@ import dev.jangada.core.state.ClusterImage.JobImage;
 import dev.jangada.core.state.ClusterImage.StageImage;
 import dev.jangada.core.state.ClusterImage.TaskImage;
 import dev.jangada.core.state.ClusterImage.WorkerImage;
+import dev.jangada.core.state.Journal;
+import dev.jangada.core.state.SlotUsage;
 import dev.jangada.core.value.FailedAttempt;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.FetchFailure;
 import dev.jangada.core.value.ForgottenJob;
+import dev.jangada.core.value.Incarnation;
+import dev.jangada.core.value.JobCounts;
+import dev.jangada.core.value.RetryRestrictions;
 import dev.jangada.core.value.Revocation;
 import dev.jangada.core.value.TermRecord;
+import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.SavedAttempt;
 import dev.jangada.protocol.v1.SavedFailedAttempt;
 import dev.jangada.protocol.v1.SavedForgottenJob;
+import dev.jangada.protocol.v1.SavedHistoryEntry;
 import dev.jangada.protocol.v1.SavedJob;
 import dev.jangada.protocol.v1.SavedRevocation;
 import dev.jangada.protocol.v1.SavedStage;
 import dev.jangada.protocol.v1.SavedState;
 import dev.jangada.protocol.v1.SavedTask;
+import dev.jangada.protocol.v1.SavedTaskState;
 import dev.jangada.protocol.v1.SavedTerm;
 import dev.jangada.protocol.v1.SavedUnreached;
 import dev.jangada.protocol.v1.SavedVerdict;
 import dev.jangada.protocol.v1.SavedWorker;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
-/** Converts the whole state to what a snapshot holds; {@link StateDecoder} converts it back. */
+/** Converts the whole replicated state to and from the body of a snapshot. */
 public final class StateCodec {
     private StateCodec() {}
 
@@ -58,7 +73,7 @@ public final class StateCodec {
             JobSpec ofFirst =
                     job.steps().step().map(place -> specs.get(place.first())).orElse(null);
             if (job.spec().equals(ofFirst)) {
-                saved.clearSpec(); // a large one, with each result that is kept, would fill the snapshot
+                saved.clearSpec(); // repeating a large spec for every step would bloat the snapshot
             }
             specs.put(job.id(), job.spec());
             state.addJobs(saved);
@@ -79,10 +94,6 @@ public final class StateCodec {
                     .setIssuedBeforeMillis(each.issuedBeforeMillis()));
         }
         return state.build();
-    }
-
-    public static ClusterImage decode(SavedState state) throws MalformedMessageException {
-        return StateDecoder.decode(state);
     }
 
     private static SavedWorker encode(WorkerImage worker) {
@@ -202,5 +213,185 @@ public final class StateCodec {
         attempt.failure().map(AttemptCodec::encode).ifPresent(saved::setFailure);
         attempt.part().map(AttemptCodec::encode).ifPresent(saved::setPart);
         return saved.build();
+    }
+
+    public static ClusterImage decode(SavedState state) throws MalformedMessageException {
+        List<TermRecord> terms = new ArrayList<>(state.getTermsCount());
+        for (SavedTerm term : state.getTermsList()) {
+            terms.add(new TermRecord(
+                    term.getTerm(),
+                    term.getLeader(),
+                    term.getTimeMillis(),
+                    term.getOutageMillis(),
+                    term.getFirstAssignedMillis()));
+        }
+        List<JobImage> jobs = new ArrayList<>(state.getJobsCount());
+        Map<String, JobSpec> specs = new HashMap<>();
+        for (SavedJob job : state.getJobsList()) {
+            JobSpec ofFirst = job.hasSpec() ? null : specs.get(job.getStep().getFirst());
+            JobSpec spec = ofFirst == null ? SpecCodec.decode(job.getSpec()) : ofFirst;
+            specs.put(job.getId(), spec);
+            jobs.add(decode(job, spec));
+        }
+        List<ForgottenJob> forgotten = new ArrayList<>(state.getForgottenCount());
+        for (SavedForgottenJob job : state.getForgottenList()) {
+            forgotten.add(new ForgottenJob(job.getToken(), IdCodec.job(job.getJob()), job.getSpecHash()));
+        }
+        List<WorkerImage> workers = new ArrayList<>(state.getWorkersCount());
+        for (SavedWorker worker : state.getWorkersList()) {
+            workers.add(decode(worker));
+        }
+        List<Journal.Entry> journal = AccountingCodec.journal(state);
+        List<SlotUsage.Row> usage = AccountingCodec.usage(state);
+        return MalformedMessageException.checked(
+                "state",
+                () -> new ClusterImage(
+                        state.getTimeMillis(),
+                        state.getJobsSubmitted(),
+                        Math.max(LogFormat.FIRST, state.getFormat()),
+                        new Incarnation(state.getIncarnation(), state.getIncarnationTerm()),
+                        terms,
+                        jobs,
+                        forgotten,
+                        workers,
+                        state.getForgottenEpoch(),
+                        journal,
+                        usage,
+                        state.getRevocationsList().stream()
+                                .map(each -> new Revocation(each.getSubject(), each.getIssuedBeforeMillis()))
+                                .toList()));
+    }
+
+    private static WorkerImage decode(SavedWorker worker) throws MalformedMessageException {
+        return new WorkerImage(
+                IdCodec.decode(worker.getRef()),
+                worker.getIncarnation(),
+                WorkerCodec.decode(worker.getDetails()),
+                StateEnums.WORKER.decode(worker.getState()),
+                worker.getSinceMillis(),
+                worker.getReason(),
+                worker.getSupersededList(),
+                worker.getDrained());
+    }
+
+    private static JobImage decode(SavedJob job, JobSpec spec) throws MalformedMessageException {
+        Optional<FailureCause> verdict = job.hasVerdict() ? Optional.of(decode(job.getVerdict())) : Optional.empty();
+        List<Blob> splits = new ArrayList<>(job.getSplitsCount());
+        for (ByteString split : job.getSplitsList()) {
+            splits.add(BlobCodec.decode(split));
+        }
+        List<StageImage> stages = new ArrayList<>(job.getStagesCount());
+        for (SavedStage stage : job.getStagesList()) {
+            stages.add(decode(stage));
+        }
+        List<FailedAttempt> failures = new ArrayList<>(job.getRecentFailuresCount());
+        for (SavedFailedAttempt failure : job.getRecentFailuresList()) {
+            failures.add(new FailedAttempt(
+                    IdCodec.decode(failure.getAttempt()),
+                    IdCodec.decode(failure.getWorker()),
+                    AttemptCodec.decode(failure.getFailure())));
+        }
+        List<HistoryEntry> history = new ArrayList<>(job.getHistoryCount());
+        for (SavedHistoryEntry entry : job.getHistoryList()) {
+            history.add(HistoryCodec.decode(entry));
+        }
+        List<FetchFailure> unreached = new ArrayList<>(job.getUnreachedCount());
+        for (SavedUnreached failure : job.getUnreachedList()) {
+            unreached.add(new FetchFailure(IdCodec.decode(failure.getReader()), IdCodec.decode(failure.getHolder())));
+        }
+        return new JobImage(
+                IdCodec.job(job.getId()),
+                job.getToken(),
+                spec,
+                StateEnums.JOB.decode(job.getState()),
+                verdict,
+                job.getSubmittedMillis(),
+                job.getIncarnation(),
+                job.getStartedMillis(),
+                job.getEndedMillis(),
+                job.hasPlan() ? Optional.of(AttemptCodec.decode(job.getPlan())) : Optional.empty(),
+                splits,
+                stages,
+                job.getMapOutputsVersion(),
+                job.getCounterNamesList(),
+                job.getFailovers(),
+                new JobCounts(
+                        job.getAttemptsStarted(),
+                        job.getAttemptsFailed(),
+                        job.getAttemptsLost(),
+                        job.getAttemptsLive()),
+                failures,
+                history,
+                job.getHistoryDropped(),
+                unreached,
+                StepCodec.decode(job));
+    }
+
+    private static FailureCause decode(SavedVerdict verdict) throws MalformedMessageException {
+        return new FailureCause(
+                StateEnums.VERDICT.decode(verdict.getKind()),
+                verdict.hasAttempt() ? Optional.of(IdCodec.decode(verdict.getAttempt())) : Optional.empty(),
+                verdict.hasWorker() ? Optional.of(IdCodec.decode(verdict.getWorker())) : Optional.empty(),
+                verdict.getCount(),
+                verdict.getMessage(),
+                verdict.getLogTail());
+    }
+
+    private static StageImage decode(SavedStage stage) throws MalformedMessageException {
+        List<TaskState> states = new ArrayList<>(stage.getStatesCount());
+        for (SavedTaskState state : stage.getStatesList()) {
+            states.add(StateEnums.TASK.decode(state));
+        }
+        List<TaskImage> tasks = new ArrayList<>(stage.getTasksCount());
+        for (SavedTask task : stage.getTasksList()) {
+            tasks.add(decode(task));
+        }
+        return new StageImage(IdCodec.decode(stage.getKind()), states, tasks);
+    }
+
+    private static TaskImage decode(SavedTask task) throws MalformedMessageException {
+        List<AttemptImage> attempts = new ArrayList<>(task.getAttemptsCount());
+        for (SavedAttempt attempt : task.getAttemptsList()) {
+            attempts.add(decode(attempt));
+        }
+        List<PoisonRecord> skips = new ArrayList<>(task.getSkipsCount());
+        for (dev.jangada.protocol.v1.PoisonRecord record : task.getSkipsList()) {
+            skips.add(AttemptCodec.decode(record));
+        }
+        Optional<PoisonRecord> failedAt =
+                task.hasFailedAt() ? Optional.of(AttemptCodec.decode(task.getFailedAt())) : Optional.empty();
+        return new TaskImage(
+                task.getIndex(),
+                task.getStarted(),
+                task.getFailures(),
+                task.getLosses(),
+                task.getReleases(),
+                task.getLastChange(),
+                attempts,
+                new RetryRestrictions(task.getRunsAlone(), skips, failedAt, task.getFailuresThere()));
+    }
+
+    private static AttemptImage decode(SavedAttempt attempt) throws MalformedMessageException {
+        return new AttemptImage(
+                attempt.getNumber(),
+                StateEnums.ATTEMPT.decode(attempt.getState()),
+                IdCodec.decode(attempt.getWorker()),
+                attempt.getTerm(),
+                attempt.getAssignedMillis(),
+                attempt.getStartedMillis(),
+                attempt.getEndedMillis(),
+                attempt.getReason(),
+                attempt.getBackup(),
+                decodeFailure(attempt.getFailure()),
+                attempt.getEndReason(),
+                attempt.getOutputBytes(),
+                attempt.getConsumedVersion(),
+                attempt.hasPart() ? Optional.of(AttemptCodec.decode(attempt.getPart())) : Optional.empty(),
+                attempt.getCountersList(),
+                AccountingCodec.statistics(attempt.getRunMillis(), attempt.getHotKey()));
+    }
+
+    static Optional<Failure.Kind> decodeFailure(FailureKind kind) throws MalformedMessageException {
+        return kind == FailureKind.FAILURE_KIND_UNSPECIFIED ? Optional.empty() : Optional.of(AttemptCodec.decode(kind));
     }
 }

@@ -6,14 +6,14 @@ import dev.jangada.core.lifecycle.JobState;
 import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.WorkerState;
 import dev.jangada.core.value.FailureCause;
-import dev.jangada.protocol.v1.SavedAgain;
+import dev.jangada.protocol.v1.SavedRetryReason;
 import dev.jangada.protocol.v1.SavedAttemptState;
 import dev.jangada.protocol.v1.SavedJobState;
 import dev.jangada.protocol.v1.SavedTaskState;
 import dev.jangada.protocol.v1.SavedVerdictKind;
 import dev.jangada.protocol.v1.SavedWorkerState;
 
-/** The constants in snapshots. */
+/** The codecs for the enums in snapshots. */
 final class StateEnums {
     static final EnumCodec<JobState, SavedJobState> JOB = new EnumCodec<>(JobState.class, SavedJobState.class, "JOB_");
     static final EnumCodec<TaskState, SavedTaskState> TASK =
@@ -24,8 +24,8 @@ final class StateEnums {
             new EnumCodec<>(WorkerState.class, SavedWorkerState.class, "WORKER_");
     static final EnumCodec<FailureCause.Kind, SavedVerdictKind> VERDICT =
             new EnumCodec<>(FailureCause.Kind.class, SavedVerdictKind.class, "VERDICT_");
-    static final EnumCodec<RetryReason, SavedAgain> AGAIN =
-            new EnumCodec<>(RetryReason.class, SavedAgain.class, "AGAIN_");
+    static final EnumCodec<RetryReason, SavedRetryReason> AGAIN =
+            new EnumCodec<>(RetryReason.class, SavedRetryReason.class, "AGAIN_");
 
     private StateEnums() {}
 }

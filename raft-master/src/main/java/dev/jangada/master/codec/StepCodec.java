@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Converts what log and snapshots hold of the steps of a job. */
+/** Converts the steps of a job to and from protobuf, for the log and snapshots. */
 final class StepCodec {
     private StepCodec() {}
 

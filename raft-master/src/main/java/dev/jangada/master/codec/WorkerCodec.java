@@ -3,7 +3,7 @@ package dev.jangada.master.codec;
 import dev.jangada.core.command.WorkerProfile;
 import dev.jangada.protocol.v1.WorkerDetails;
 
-/** Converts what a worker says of itself. */
+/** Converts a worker's profile to and from protobuf. */
 public final class WorkerCodec {
     private WorkerCodec() {}
 

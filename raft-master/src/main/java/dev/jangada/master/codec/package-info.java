@@ -1,8 +1,9 @@
 /**
- * Converts between the core's values and their protobuf form, for the log, the snapshots and the services alike.
+ * Converts between the core's values and protobuf, for the log, snapshots and services.
  *
- * <p>Encoding never fails. Decoding refuses what is malformed with {@link dev.jangada.master.codec.MalformedMessageException}:
- * bytes come from the network and from disks. What does not belong here: services, and anything that decides.
+ * <p>Encoding never fails. Decoding handles untrusted bytes from the network and from disk, and rejects malformed input
+ * with {@link dev.jangada.master.codec.MalformedMessageException}. This package contains no services and makes no
+ * decisions.
  */
 @NullMarked
 package dev.jangada.master.codec;

@@ -13,7 +13,10 @@ import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.Optional;
 
-/** Accepts the connections of the API port: within their bounds, and with a sentence for who comes without TLS where that is wanted. */
+/**
+ * Accepts connections on the API port. It enforces the connection limits, and sends an explanation to clients that
+ * connect without TLS when TLS is required.
+ */
 final class ApiListener extends NioServerSocketChannel {
     private static final int TLS_HANDSHAKE = 0x16;
 
@@ -39,7 +42,7 @@ final class ApiListener extends NioServerSocketChannel {
             try (socket) {
                 socket.write(PlaintextRefusal.http(503, refusal.get()).nioBuffer());
             } catch (IOException e) {
-                // it has gone already
+                // The client has already disconnected.
             }
             return 0;
         }
@@ -49,7 +52,7 @@ final class ApiListener extends NioServerSocketChannel {
         return 1;
     }
 
-    /** Looks at the first byte of a connection, and counts its end. */
+    /** Detects plaintext clients by the first byte, and releases the connection's count when it closes. */
     private final class ProtocolDetector extends ChannelInboundHandlerAdapter {
         private final InetAddress from;
         private boolean isPassed = !wantsTls;
@@ -62,7 +65,7 @@ final class ApiListener extends NioServerSocketChannel {
         public void channelRead(ChannelHandlerContext context, Object message) {
             ByteBuf bytes = (ByteBuf) message;
             if (!isPassed && bytes.getByte(bytes.readerIndex()) != TLS_HANDSHAKE) {
-                refusals.refused("unauthenticated", from.getHostAddress() + " came to the API port without TLS");
+                refusals.refused("unauthenticated", from.getHostAddress() + " connected to the API port without TLS");
                 context.pipeline().addAfter(context.name(), null, new PlaintextRefusal());
             }
             isPassed = true;

@@ -32,7 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The API port: one gRPC server for all services. */
+/** The gRPC server on a master's API port. It hosts the client, worker and peer services. */
 public final class ApiServer implements AutoCloseable {
     private static final int MESSAGE_BYTES_MAX = 4 << 20;
     private static final int HEADER_BYTES_MAX = 16 << 10;
@@ -52,7 +52,7 @@ public final class ApiServer implements AutoCloseable {
         this.release = release;
     }
 
-    /** Serves at {@code address}; port 0 takes any free one. */
+    /** Starts a server at {@code address}. Port 0 selects any free port. */
     public static ApiServer start(
             String master,
             InetSocketAddress address,
@@ -102,8 +102,8 @@ public final class ApiServer implements AutoCloseable {
             release.run();
             throw new MasterStartException(
                     Reason.ADDRESS_UNAVAILABLE,
-                    "master " + master + " can't listen at " + address.getHostString() + ":" + address.getPort()
-                            + " for clients and workers: stop what listens there, or give another api address",
+                    "master " + master + " cannot listen at " + address.getHostString() + ":" + address.getPort()
+                            + " for clients and workers: stop the process that uses " + "this port, or choose another API address",
                     e);
         }
     }
@@ -113,7 +113,7 @@ public final class ApiServer implements AutoCloseable {
             for (ServerMethodDefinition<?, ?> method : service.bindService().getMethods()) {
                 String row = Authorization.row(method.getMethodDescriptor());
                 if (!Access.table().containsKey(row)) {
-                    throw new IllegalStateException(row + " has no row in the table of Access: say who may call it");
+                    throw new IllegalStateException(row + " has no rule in the Access table: add the roles that may call it");
                 }
             }
         }
@@ -129,20 +129,20 @@ public final class ApiServer implements AutoCloseable {
     }
 
     /**
-     * What workers say is taken in by the thread that reads it from the network: for thousands of heartbeats a second, waking another
-     * one costs more than all else. So {@link WorkerService} must not block; reports go into a queue, and a Hello takes a short look at
-     * the applied state.
+     * Runs worker sessions directly on the network thread, because a thread hand-off would dominate the cost of
+     * thousands of heartbeats per second. {@code WorkerService} therefore must not block: it only queues reports, and
+     * reads the state briefly for a Hello.
      */
     private static <Q, A> @Nullable Executor ownThread(ServerCall<Q, A> call, Metadata headers) {
         return call.getMethodDescriptor().equals(WorkerGrpc.getSessionMethod()) ? Runnable::run : null;
     }
 
-    /** The port that it listens on. */
+    /** Returns the port that the server listens on. */
     public int port() {
         return server.getPort();
     }
 
-    /** Ends all calls and connections. */
+    /** Closes all calls and connections. */
     @Override
     public void close() {
         server.shutdown();

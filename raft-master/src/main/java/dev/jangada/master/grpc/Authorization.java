@@ -39,12 +39,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Verifies who makes each call, and holds it to the table of {@link Access}, before any message of it is read. A stream ends with its
- * next message once its caller is revoked. Arguments and logs of other people's jobs are taken out of answers here, so that no service
- * can forget it. Thread-safe.
+ * Authenticates each gRPC call and checks it against the {@link Access} table before any message is read. Thread-safe.
+ *
+ * <p>If a caller is revoked, its open streams are closed at their next message. This interceptor also removes the
+ * arguments and logs of other users' jobs from responses, so that no service can forget to.
  */
 public final class Authorization implements ServerInterceptor {
-    /** Names the person for whom a master's console calls, as {@code ISSUED URI}; it counts only from a master. */
+    /**
+     * The header that names the caller on whose behalf a master calls, as {@code ISSUED URI}. It is accepted only from
+     * masters.
+     */
     public static final Metadata.Key<String> ON_BEHALF =
             Metadata.Key.of("jangada-on-behalf", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -66,12 +70,12 @@ public final class Authorization implements ServerInterceptor {
         return security;
     }
 
-    /** Who makes the call that this thread serves; empty in a cluster without certificates. */
+    /** Returns the caller of the current call, or empty in a cluster without certificates. */
     public static Optional<Identity> caller() {
         return Optional.ofNullable(CALLER.get());
     }
 
-    /** Refuses {@code caller} unless the job is theirs, or they operate the cluster. */
+    /** Throws unless {@code caller} submitted the job or is an operator. */
     public static void requireOwner(Optional<Identity> caller, Job job) {
         String submitter = job.spec().origin().submitter();
         if (caller.isPresent() && !caller.get().owns(submitter)) {
@@ -82,19 +86,19 @@ public final class Authorization implements ServerInterceptor {
         }
     }
 
-    /** Refuses a caller who is not an operator. */
+    /** Throws unless {@code caller} is an operator. */
     public static void requireOperator(Optional<Identity> caller, String action) {
         if (caller.isPresent() && caller.get().role() != Role.OPERATE) {
-            throw Errors.exception(ErrorCode.FORBIDDEN, "only an operator may " + action + ": ask one");
+            throw Errors.exception(ErrorCode.FORBIDDEN, "only an operator may " + action + ": ask an operator");
         }
     }
 
-    /** The name of the row of {@code method}. */
+    /** Returns the key of {@code method} in the {@link Access} table. */
     public static String row(MethodDescriptor<?, ?> method) {
         return method.getFullMethodName().replace("jangada.v1.", "");
     }
 
-    /** Refuses {@code caller} if it is revoked, or may not make {@code call}. */
+    /** Throws if {@code caller} is revoked or may not make {@code call}. */
     public void require(Identity caller, String call) {
         if (isRevoked.test(caller)) {
             throw Errors.exception(
@@ -171,7 +175,10 @@ public final class Authorization implements ServerInterceptor {
         return answer;
     }
 
-    /** One call of somebody who is known; its lock keeps a revocation from ending it in the middle of a message. */
+    /**
+     * A call by an authenticated caller. Its lock prevents a revocation from closing the call in the middle of a
+     * message.
+     */
     private final class Guarded<Q, A> extends ForwardingServerCall.SimpleForwardingServerCall<Q, A> {
         private final Identity caller;
         private final boolean isAudited;
@@ -186,7 +193,10 @@ public final class Authorization implements ServerInterceptor {
             this.isAudited = AUDITED.contains(call.getMethodDescriptor().getBareMethodName());
         }
 
-        /** Revocations are looked up once a second at most: a worker sends thousands of messages. */
+        /**
+         * Returns whether the message may pass. Revocations are checked at most once per second, because workers send
+         * many messages.
+         */
         private synchronized boolean passes(Object message) {
             if (System.nanoTime() - checkedAt > TimeUnit.SECONDS.toNanos(1)) {
                 checkedAt = System.nanoTime();
@@ -218,7 +228,7 @@ public final class Authorization implements ServerInterceptor {
         }
 
         @Override
-        @SuppressWarnings("unchecked") // of the same type
+        @SuppressWarnings("unchecked") // the filtered message has the same type
         public synchronized void sendMessage(A message) {
             if (passes(message)) {
                 super.sendMessage((A) shownTo(caller, message));
@@ -260,7 +270,7 @@ public final class Authorization implements ServerInterceptor {
                 @Override
                 public void onComplete() {
                     if (isCutOff) {
-                        super.onCancel(); // to the service, the caller has hung up
+                        super.onCancel(); // the service sees a cancellation
                     } else {
                         super.onComplete();
                     }

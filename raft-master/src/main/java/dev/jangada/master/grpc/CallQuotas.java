@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 
-/** Bounds the calls of each person at one master: those that are open, and by a token bucket those in a second. Thread-safe. */
+/** Limits each user's concurrent calls and call rate at one master. The rate limit is a token bucket. Thread-safe. */
 final class CallQuotas {
-    /** Half of the watches that a leader serves. */
+    /** Half the number of job watches that a leader serves. */
     static final int MAX_OPEN_CALLS = 500;
 
     static final int MAX_CALLS_PER_SECOND = 1_000;
@@ -28,7 +28,7 @@ final class CallQuotas {
         this.nanos = nanos;
     }
 
-    /** Counts a call until its {@link #end}, or refuses it. */
+    /** Counts a call as open until {@link #end}. Throws if the user is over quota. */
     synchronized void begin(String person) {
         if (people.size() > MAX_TRACKED_USERS) {
             people.values().removeIf(quota -> quota.open == 0);
@@ -41,7 +41,7 @@ final class CallQuotas {
             throw Errors.exception(
                     ErrorCode.OVERLOADED,
                     person + " has " + MAX_OPEN_CALLS + " calls open, or makes more than " + MAX_CALLS_PER_SECOND
-                            + " a second: make fewer");
+                            + " per second: reduce the number of calls");
         }
         quota.open++;
         quota.spent++;

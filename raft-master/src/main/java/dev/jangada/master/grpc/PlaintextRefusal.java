@@ -18,11 +18,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Tells a client without TLS what it lacks, and passes nothing on. Its first call gets a status of gRPC, which clients of all versions
- * show; a GOAWAY would only make them connect again. The connection ends with the time for a handshake at the latest.
+ * Tells a plaintext client that the port requires TLS, and discards its input.
+ *
+ * <p>The client's first call gets a gRPC status, which every client version displays. A GOAWAY frame would only make it
+ * reconnect. The connection is closed by the handshake timeout at the latest.
  */
 final class PlaintextRefusal extends ByteToMessageDecoder {
-    /** Of RFC 9113, 3.4 and 4.1. */
+    /** See RFC 9113, sections 3.4 and 4.1. */
     private static final int PREFACE_BYTES = 24;
 
     private static final int FRAME_HEADER_BYTES = 9;
@@ -32,7 +34,7 @@ final class PlaintextRefusal extends ByteToMessageDecoder {
     private boolean hasGreeted;
     private boolean hasAnswered;
 
-    /** An answer for a browser or {@code curl}. */
+    /** Returns an HTTP response for a browser or {@code curl}. */
     static ByteBuf http(int status, String message) {
         return Unpooled.copiedBuffer(
                 "HTTP/1.0 " + status + " Refused\r\n\r\n" + message + "\n", StandardCharsets.UTF_8);
@@ -68,7 +70,7 @@ final class PlaintextRefusal extends ByteToMessageDecoder {
         context.flush();
     }
 
-    /** Only this side of the connection: a reset could overtake the sentence. */
+    /** Closes only the output side, because a TCP reset could overtake the message. */
     private void end(ChannelHandlerContext context, ChannelFuture answer) {
         hasAnswered = true;
         answer.addListener(written -> {

@@ -11,7 +11,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import java.net.InetSocketAddress;
 
-/** Counts every call that ends with a refusal, whichever part of the master has made it. */
+/** Counts the calls that end with a refusal from any part of the master. */
 record RefusalInterceptor(RefusalCounter refusals) implements ServerInterceptor {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(

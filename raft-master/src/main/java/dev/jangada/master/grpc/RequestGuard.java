@@ -20,7 +20,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets requests through to the leader, if this master is it and they are meant for this cluster. Thread-safe. */
+/**
+ * Checks that a request is for this cluster, that this master is the leader, and that the caller has not seen log
+ * entries that the leader lacks. Thread-safe.
+ */
 public final class RequestGuard {
     private static final Logger LOG = LoggerFactory.getLogger(RequestGuard.class);
     private static final long DATA_LOSS_LOG_INTERVAL_NANOS = 10_000_000_000L;
@@ -39,7 +42,7 @@ public final class RequestGuard {
         this.currentLeadership = currentLeadership;
     }
 
-    /** The calls that this master has refused. */
+    /** Returns the counter of refused calls. */
     public RefusalCounter refusals() {
         return refusals;
     }
@@ -48,7 +51,7 @@ public final class RequestGuard {
         return clusterId;
     }
 
-    /** The replicated core of this master. */
+    /** Returns this master's replicated core. */
     public ReplicatedCore core() {
         return core;
     }
@@ -57,12 +60,12 @@ public final class RequestGuard {
         return currentLeadership;
     }
 
-    /** What this master knows beside the state: all that the leader knows, or nothing. */
+    /** Returns the leader's soft state, which is empty on a follower. */
     public SoftState soft() {
         return currentLeadership.session().map(LeaderSession::soft).orElse(SoftState.none());
     }
 
-    /** The session of the term that this master leads; otherwise the exception that says who leads. */
+    /** Returns the leader session. On a follower, throws an error that names the leader. */
     public LeaderSession leader(RequestHeader header) {
         checkCluster(header.getClusterId());
         LeaderSession session = currentLeadership.session().orElseThrow(() -> Errors.exception(notLeader()));
@@ -72,7 +75,7 @@ public final class RequestGuard {
         return session;
     }
 
-    /** Refuses callers of another cluster. */
+    /** Throws if the caller belongs to another cluster. */
     public void checkCluster(String callers) {
         if (!callers.isEmpty() && !callers.equals(clusterId)) {
             throw Errors.exception(wrongCluster(callers));
@@ -83,10 +86,10 @@ public final class RequestGuard {
         return Errors.detail(
                 ErrorCode.WRONG_CLUSTER,
                 "this is a master of cluster " + clusterId + ", and the caller belongs to cluster " + callers
-                        + ": give it the masters of its own cluster");
+                        + ": configure the caller with the masters of its own cluster");
     }
 
-    /** Refuses to answer a caller that has seen an entry acknowledged which is not in this leader's log. */
+    /** Throws if the caller has seen an acknowledged entry that is not in this leader's log. */
     public void checkSeen(RequestHeader header) {
         Optional<ErrorDetail> loss = dataLoss("the caller", header.getSeenTerm(), header.getSeenIndex());
         if (loss.isPresent()) {
@@ -95,12 +98,12 @@ public final class RequestGuard {
     }
 
     /**
-     * What to tell somebody who has seen a log entry acknowledged, if this leader does not have it. A later entry at the
-     * same index does not hide the loss. Whether an entry that was purged from the log was the same is not known.
+     * Returns a data loss error if a caller has seen an acknowledged log entry that this leader does not have. A
+     * different entry at the same index also counts as a loss. An entry that was purged from the log cannot be checked.
      *
-     * @param who has seen it
-     * @param term of the entry; 0 if it is not known
-     * @param index of the entry; 0 if none was seen
+     * @param who a description of the caller
+     * @param term the entry's term, or 0 if it is unknown
+     * @param index the entry's index, or 0 if the caller has seen none
      */
     public Optional<ErrorDetail> dataLoss(String who, long term, long index) {
         long applied = core.applied().index();
@@ -112,26 +115,26 @@ public final class RequestGuard {
         String what =
                 who + " has seen log entry " + index + (term == 0 ? "" : " of term " + term) + " acknowledged, and "
                         + (isBehind
-                                ? "the masters hold " + applied + " only"
-                                : "the masters hold another one, of term " + here.getAsLong())
-                        + ": they have lost data, perhaps because masters came back with old disks";
+                                ? "the masters' log ends at entry " + applied
+                                : "the masters hold a different entry, of term " + here.getAsLong())
+                        + ": they have lost data, perhaps because masters were restarted with old disks";
         long now = System.nanoTime();
         long said = dataLossLoggedAt.get();
         if (now - said > DATA_LOSS_LOG_INTERVAL_NANOS && dataLossLoggedAt.compareAndSet(said, now)) {
-            LOG.error("DATA LOSS: {}; see 'Data loss' in the operations manual", what);
+            LOG.error("DATA LOSS: {}; see 'Data loss' in the operations documentation", what);
         }
         return Optional.of(Errors.detail(ErrorCode.DATA_LOSS, what));
     }
 
-    /** Why this master can't answer: another one leads, or nobody is ready to. */
+    /** Returns the error for a master that cannot serve: either another master is the leader, or no leader is ready. */
     public ErrorDetail notLeader() {
         Leadership here = core.leadership();
         Optional<MasterAddress> leader = here.leader();
         if (leader.isPresent() && !leader.get().id().equals(here.self())) {
             return ErrorDetail.newBuilder()
                     .setCode(ErrorCode.NOT_LEADER)
-                    .setMessage("master " + here.self() + " does not lead; "
-                            + leader.get().id() + " at " + leader.get().apiAddress() + " does")
+                    .setMessage("master " + here.self() + " is not the leader; the leader is "
+                            + leader.get().id() + " at " + leader.get().apiAddress())
                     .setLeaderId(leader.get().id())
                     .setLeaderAddress(leader.get().apiAddress())
                     .build();
@@ -139,7 +142,7 @@ public final class RequestGuard {
         return Errors.detail(
                 ErrorCode.NOT_READY,
                 leader.isPresent()
-                        ? "master " + here.self() + " leads, but has not caught up yet: try again in a moment"
+                        ? "master " + here.self() + " is the leader, but has not caught up yet: try again in a moment"
                         : "master " + here.self() + " knows of no leader: try again in a moment");
     }
 
@@ -147,12 +150,15 @@ public final class RequestGuard {
         return Errors.exception(notLeader());
     }
 
-    /** The header of an answer that reflects the state here, which is to be read after this call. */
+    /**
+     * Returns the header for a response from the current state. Read the state after this call, so that it is at least
+     * as new.
+     */
     public ResponseHeader header() {
         return ResponseHeaders.at(clusterId, core, core.applied());
     }
 
-    /** The header of an answer that reflects the entry at {@code index}. */
+    /** Returns the header for a response that reflects the entry at {@code index}. */
     public ResponseHeader header(long term, long index) {
         return ResponseHeaders.at(clusterId, core, new AppliedCore.LogPosition(term, index));
     }

@@ -6,11 +6,11 @@ import dev.jangada.master.replication.Leadership.MasterAddress;
 import dev.jangada.master.replication.ReplicatedCore;
 import dev.jangada.protocol.v1.ResponseHeader;
 
-/** The headers of answers. */
+/** Builds the headers of responses. */
 public final class ResponseHeaders {
     private ResponseHeaders() {}
 
-    /** Of an answer that reflects the log up to a place. */
+    /** Returns the header of a response that reflects the log up to {@code place}. */
     public static ResponseHeader at(String clusterId, ReplicatedCore core, AppliedCore.LogPosition place) {
         Leadership here = core.leadership();
         return ResponseHeader.newBuilder()

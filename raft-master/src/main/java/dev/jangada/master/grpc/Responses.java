@@ -15,18 +15,18 @@ import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Answers a call with what a future brings, or with the status that its failure stands for. */
+/** Completes unary gRPC calls from futures, and maps exceptions to gRPC statuses. */
 public final class Responses {
     private static final Logger LOG = LoggerFactory.getLogger(Responses.class);
 
     private Responses() {}
 
-    /** Makes the future of an answer; may throw what stands for a refusal. */
+    /** Starts the work of a call. It may throw to refuse the call. */
     public interface Work<T> {
         CompletableFuture<T> begin() throws MalformedMessageException;
     }
 
-    /** Answers {@code call} once. */
+    /** Runs {@code work} and completes {@code call} with its result or failure. */
     public static <T> void answer(RequestGuard guard, StreamObserver<T> call, Work<T> work) {
         CompletableFuture<T> answer;
         try {
@@ -45,7 +45,7 @@ public final class Responses {
         });
     }
 
-    /** The status that {@code failure} stands for. */
+    /** Returns the gRPC status for {@code failure}. */
     public static StatusRuntimeException status(RequestGuard guard, Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
@@ -63,10 +63,10 @@ public final class Responses {
         }
         LOG.error("a call failed", cause);
         return Errors.exception(
-                ErrorCode.INTERNAL, "the master failed at this request (" + cause + "); its log says more");
+                ErrorCode.INTERNAL, "the master could not process this request (" + cause + "); see its log for details");
     }
 
-    /** {@code decided}, if it was accepted; otherwise the exception that says why not. */
+    /** Returns the result if the command was accepted, and otherwise throws the refusal. */
     public static CommandResult accepted(CommandResult decided) {
         if (decided.reply() instanceof Reply.Refused refused) {
             throw Errors.exception(RefusalDetails.detail(refused));

@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Bounds the answers that wait for their callers to read them: somebody who asks and never reads would fill the master's
- * memory. Each ends after a while, and nobody is answered while there are too many bytes of them. Streams are not counted,
- * for they send no more than is read. Thread-safe.
+ * Limits the memory held by responses that clients have not read yet. Each unary call gets a deadline, and new unary
+ * calls are refused while too many bytes are unread. Streams are not counted, because they use flow control.
+ * Thread-safe.
  */
 final class UnreadResponseLimiter extends ServerStreamTracer.Factory implements ServerInterceptor {
     private static final long RESPONSE_TIMEOUT_SECONDS = 30;
@@ -29,7 +29,7 @@ final class UnreadResponseLimiter extends ServerStreamTracer.Factory implements 
     private final Set<String> unaryMethods;
     private final ScheduledExecutorService timer;
 
-    /** For calls of {@code unaryMethods}, by full name. */
+    /** Creates a limiter for {@code unaryMethods}, which are full gRPC method names. */
     UnreadResponseLimiter(Set<String> unaryMethods, ScheduledExecutorService timer) {
         this.unaryMethods = Set.copyOf(unaryMethods);
         this.timer = timer;
@@ -47,13 +47,13 @@ final class UnreadResponseLimiter extends ServerStreamTracer.Factory implements 
             return next.startCall(call, headers);
         }
         StatusRuntimeException refusal = Errors.exception(
-                ErrorCode.OVERLOADED, "too many answers of this master wait to be read: try again in a moment");
+                ErrorCode.OVERLOADED, "this master has too many responses that clients have not read: try again in a moment");
         Metadata trailers = refusal.getTrailers();
         call.close(refusal.getStatus(), trailers == null ? new Metadata() : trailers);
         return new ServerCall.Listener<>() {};
     }
 
-    /** Counts what one call was sent, until it has read that, or its time is over. */
+    /** Counts the response bytes of one call until the client has read them or the deadline passes. */
     private final class UnaryResponse extends ServerStreamTracer {
         private final AtomicLong bytes = new AtomicLong();
         private volatile Context.CancellableContext limit = Context.ROOT.withCancellation();

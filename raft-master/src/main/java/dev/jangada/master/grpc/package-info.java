@@ -1,7 +1,6 @@
 /**
- * The API port of a master: clients, workers and the other masters, over gRPC. It checks what comes in, finds the leader's
- * session or names the leader, and turns refusals into statuses. What does not belong here: what to do about a request
- * (packages {@code leader} and {@code view}).
+ * The gRPC server on a master's API port, and the parts that all services share: authorization, quotas, the leader
+ * check, and the mapping of errors to statuses. The services are in {@code master.grpc.service}.
  */
 @NullMarked
 package dev.jangada.master.grpc;

@@ -39,11 +39,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Makes the calls of the HTTP API over gRPC, as any client would: at the leader, and what only reads at any master if nobody leads.
- * It does not wait for an election, since pages ask again. Thread-safe.
+ * Executes HTTP API requests as gRPC calls to the leader, like any other client. If there is no leader, reads fall back
+ * to any master. It does not wait for an election, because the console polls. Thread-safe.
  */
 public final class ApiClient implements AutoCloseable {
-    /** Longer than a leader waits for its majority, or for workers' logs. */
+    /** Longer than the leader's own timeouts for reaching a quorum and for collecting logs. */
     private static final long TIMEOUT_MILLIS = 4_000;
 
     private static final int ANSWER_BYTES = 64 << 20;
@@ -54,17 +54,17 @@ public final class ApiClient implements AutoCloseable {
     private final Predicate<String> isWorthAsking;
     private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
 
-    /** The last leader, and then the masters that it has named. */
+    /** The address of the last known leader, followed by the masters that it listed. */
     private volatile List<String> learned = List.of();
 
-    /** Asks those at the API addresses {@code masters}, and those that these name. */
+    /** Creates a client that starts with the API addresses {@code masters} and learns others from their responses. */
     public ApiClient(List<String> masters, Security security) {
         this(masters, security, address -> true);
     }
 
     /**
-     * Asks only the masters whose API address {@code isWorthAsking} accepts, and abandons a read when it no longer does. A
-     * master that is cut off thereby answers from its own state without waiting for the others.
+     * Creates a client that calls only the addresses that {@code isWorthAsking} accepts, and abandons a read when that
+     * changes. An isolated master can then respond from its own state without waiting for timeouts.
      */
     public ApiClient(List<String> masters, Security security, Predicate<String> isWorthAsking) {
         this.security = security;
@@ -73,9 +73,9 @@ public final class ApiClient implements AutoCloseable {
     }
 
     /**
-     * The answer to {@code request}, made for {@code person} if there is one.
+     * Makes a call, on behalf of {@code person} if present.
      *
-     * @throws StatusRuntimeException if it is refused, or nobody answers
+     * @throws StatusRuntimeException if the call is refused or no master responds
      */
     <Q extends Message, A extends Message> A call(
             MethodDescriptor<Q, A> method, Message request, boolean onlyReads, Optional<Identity> person) {
@@ -89,7 +89,7 @@ public final class ApiClient implements AutoCloseable {
         while (!unasked.isEmpty()) {
             String address = unasked.removeFirst();
             if (!isWorthAsking.test(address)) {
-                candidates.remove(address); // Another master may yet name it as the leader.
+                candidates.remove(address); // Another master may still name it as the leader.
                 continue;
             }
             try {
@@ -99,7 +99,7 @@ public final class ApiClient implements AutoCloseable {
             } catch (StatusRuntimeException e) {
                 Optional<ErrorDetail> why = Errors.detailOf(e);
                 if (why.isEmpty()) {
-                    continue; // it is down
+                    continue; // this master is unreachable
                 } else if (why.get().getCode() != ErrorCode.NOT_LEADER
                         && why.get().getCode() != ErrorCode.NOT_READY) {
                     throw e;

@@ -12,22 +12,26 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 
 /**
- * Says what browsers may do. A page runs only its own files, and talks only to the masters: to all of them, so that it outlives the
- * one that served it. Pages from anywhere else can neither read nor change anything. Thread-safe.
+ * Enforces the browser security policy of the console. A page may load only its own files and may call only the
+ * masters. It may call all of them, so that it survives the failure of the master that served it. Pages from other
+ * origins can neither read nor change anything. Thread-safe.
  *
- * @param consoles gives the HTTP addresses of the masters, {@code host:port}
+ * @param consoles supplies the HTTP addresses of the masters, as {@code host:port}
  */
 record BrowserPolicy(Supplier<List<String>> consoles, HttpAuthenticator admission) {
-    /** A header that a POST must have: no form can send it, and no foreign script without asking first. */
+    /**
+     * The header that every POST needs, to prevent cross-site request forgery. A form cannot send it, and a script from
+     * another origin needs a CORS preflight.
+     */
     static final String INTENT = "X-Jangada-Request";
 
-    /** Sets the headers of every answer, and returns the refusal if {@code request} is to be refused. */
+    /** Sets the security headers of the response. Returns an error response if the request must be refused. */
     Optional<HttpReply> apply(Request request, Response response) {
         String host = Request.getServerName(request).toLowerCase(Locale.ROOT);
         if (!isOwn(host)) {
             return refuse(
                     request,
-                    "'" + host + "' is no name of this console",
+                    "'" + host + "' is not a host name of this console",
                     "Use a name in --group or in its certificate (--host), or its IP address.");
         }
         if (admission.needsTls(request)) {
@@ -35,7 +39,7 @@ record BrowserPolicy(Supplier<List<String>> consoles, HttpAuthenticator admissio
                     .put(
                             HttpHeader.LOCATION,
                             HttpURI.build(request.getHttpURI()).scheme("https").asString());
-            return Optional.of(HttpReply.error(307, "NOT_ENCRYPTED", "this port speaks HTTPS", "Write https://."));
+            return Optional.of(HttpReply.error(307, "NOT_ENCRYPTED", "this port requires HTTPS", "Use https://."));
         }
         String scheme = request.isSecure() ? "https://" : "http://";
         List<String> origins = consoles.get().stream()
@@ -71,7 +75,7 @@ record BrowserPolicy(Supplier<List<String>> consoles, HttpAuthenticator admissio
         return Optional.empty();
     }
 
-    /** A stranger can point a name of theirs at this address (DNS rebinding), but not one of these. */
+    /** Returns whether {@code host} names this cluster. Rejecting other names prevents DNS rebinding. */
     private boolean isOwn(String host) {
         return host.matches("localhost|[0-9.]+|\\[[0-9a-f:.]+]")
                 || Stream.concat(

@@ -20,13 +20,13 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/** Routes a request: to a call of the API, the stream of events, the instruments of this process, or a file of the console. */
+/** Routes an HTTP request to an API call, the event stream, a monitoring endpoint or a static file of the console. */
 final class ConsoleHandler extends Handler.Abstract {
     private static final Pattern FILE = Pattern.compile("(/[a-z][a-z-]*)+\\.(html|css|js|svg)");
     private static final Map<String, String> TYPES =
             Map.of("html", "text/html", "css", "text/css", "js", "text/javascript", "svg", "image/svg+xml");
 
-    /** Preact with htm, as its jar from Maven Central has it. */
+    /** The location of Preact with htm in its jar from Maven Central. */
     private static final String PREACT = "/META-INF/resources/_static/htm/3.1.1/preact/standalone.module.js";
 
     private final ApiClient api;

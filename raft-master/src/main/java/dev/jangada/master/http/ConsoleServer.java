@@ -26,7 +26,7 @@ import org.eclipse.jetty.util.IO;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
-/** The HTTP server of the console. Its threads serve operators only; nothing of the engine waits for them. */
+/** The HTTP server for the console, the JSON API and monitoring. It has its own threads, so it never delays jobs. */
 public final class ConsoleServer implements AutoCloseable {
 
     private static final int MAX_THREADS = 16;
@@ -45,11 +45,11 @@ public final class ConsoleServer implements AutoCloseable {
     }
 
     /**
-     * Starts serving at {@code address}; port 0 takes any free one.
+     * Starts a server at {@code address}. Port 0 selects any free port.
      *
-     * @param api is closed with the server
-     * @param consoles gives the HTTP addresses of all masters, to which pages may turn
-     * @throws BindException when the port is in use
+     * @param api is closed when the server is closed
+     * @param consoles supplies the HTTP addresses of all masters, which pages may fail over to
+     * @throws BindException if the port is in use
      */
     public static ConsoleServer start(
             InetSocketAddress address,
@@ -99,7 +99,10 @@ public final class ConsoleServer implements AutoCloseable {
         return console;
     }
 
-    /** With a certificate the first byte of a connection says whether it is TLS; {@link HttpAuthenticator} says what may be done without. */
+    /**
+     * Returns the connection factories. With a certificate, the first byte selects TLS or plain HTTP, and
+     * {@link HttpAuthenticator} restricts plain HTTP.
+     */
     private static ConnectionFactory[] protocols(HttpAuthenticator authenticator) {
         HttpConfiguration http = new HttpConfiguration();
         http.setSendServerVersion(false);
@@ -118,7 +121,7 @@ public final class ConsoleServer implements AutoCloseable {
         };
     }
 
-    /** Closes the connections that are too many. */
+    /** Closes connections that exceed the limits. */
     private static final class ConnectionLimiter implements SelectorManager.AcceptListener {
         private final ConnectionCounter connections;
         private final Map<SelectableChannel, InetAddress> counted = new ConcurrentHashMap<>();
@@ -148,7 +151,7 @@ public final class ConsoleServer implements AutoCloseable {
         }
     }
 
-    /** The port that it listens on. */
+    /** Returns the port that the server listens on. */
     public int port() {
         return connector.getLocalPort();
     }

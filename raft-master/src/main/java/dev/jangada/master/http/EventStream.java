@@ -28,9 +28,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends server-sent events: the status each second, and each entry of the journal once. The id of an event is its sequence, which is
- * the same at all masters, so a reader goes on at any of them. One call a second serves all readers; one that does not read is
- * sent nothing more, and its connection ends as idle. Thread-safe.
+ * Serves server-sent events: the cluster status every second, and each journal entry once. Thread-safe.
+ *
+ * <p>An event's id is its journal sequence number, which is the same on all masters, so a client can resume at any of
+ * them. One status call per second serves all clients. A client that stops reading is sent nothing more, and the idle
+ * timeout closes its connection.
  */
 final class EventStream implements AutoCloseable {
     static final String PATH = "/v1/stream";
@@ -52,7 +54,7 @@ final class EventStream implements AutoCloseable {
         private final Runnable admit;
         private volatile boolean isWriting;
 
-        /** Of the last event that it has; -1 to begin with the next one. */
+        /** The sequence number of the last event sent, or -1 to start with the next event. */
         private long sequence;
 
         Reader(Response response, Callback end, long sequence, Runnable admit) {
@@ -62,7 +64,7 @@ final class EventStream implements AutoCloseable {
             this.sequence = sequence;
         }
 
-        /** Ends the stream of one whose login is over or revoked. */
+        /** Checks the login again, and closes the stream if it has expired or was revoked. */
         boolean isAdmitted() {
             try {
                 admit.run();
@@ -95,10 +97,10 @@ final class EventStream implements AutoCloseable {
         admit.run();
         String last = request.getHeaders().get(LAST_ID);
         if (last != null && !last.matches("[0-9]{1,18}")) {
-            throw Errors.exception(ErrorCode.INVALID, LAST_ID + " is the sequence of an event, or 0 for all");
+            throw Errors.exception(ErrorCode.INVALID, LAST_ID + " must be the sequence number of an event, or 0 for all events");
         }
         if (readers.size() >= READERS_MAX) {
-            throw Errors.exception(ErrorCode.OVERLOADED, READERS_MAX + " streams are open here: ask another master");
+            throw Errors.exception(ErrorCode.OVERLOADED, READERS_MAX + " streams are already open on this master: use another master");
         }
         response.getHeaders().put(HttpHeader.CONTENT_TYPE, "text/event-stream");
         response.getHeaders().put("X-Accel-Buffering", "no"); // for nginx
@@ -122,7 +124,7 @@ final class EventStream implements AutoCloseable {
                     .filter(reader -> !reader.isWriting)
                     .forEach(reader -> reader.write(": no master answers\n\n"));
         } catch (RuntimeException e) {
-            LOG.warn("events could not be sent; that is tried again", e);
+            LOG.warn("could not send events; will retry", e);
         }
     }
 

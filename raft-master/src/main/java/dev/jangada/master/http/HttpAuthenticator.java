@@ -19,9 +19,11 @@ import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Request;
 
 /**
- * Finds out who makes an HTTP request: by a {@link LoginToken} as bearer, or by a client certificate. There are no cookies. A master
- * speaks plain HTTP only on loopback and for its probes; {@code jangada console} has a person's certificate, and serves that person only.
+ * Authenticates HTTP requests by a bearer {@link LoginToken} or a client certificate. Cookies are not used.
  * Thread-safe.
+ *
+ * <p>A master with a certificate accepts plain HTTP only on loopback and for health probes. {@code jangada console}
+ * runs with a user's certificate and serves only that user.
  */
 public final class HttpAuthenticator {
     private static final String BEARER = "Bearer ";
@@ -32,12 +34,12 @@ public final class HttpAuthenticator {
     private final BiConsumer<Identity, String> require;
     private final RefusalCounter refusals;
 
-    /** Tokens that were good a moment ago: a signature takes a millisecond. */
+    /** Recently verified tokens. They are cached because checking a signature takes about a millisecond. */
     private final Map<String, Identity> verified = new HashMap<>();
 
     private long forgotAt = System.nanoTime();
 
-    /** With {@code require}, which throws the refusal if somebody may not make a call of {@link Access}. */
+    /** Creates an authenticator. {@code require} throws if a caller may not make a call in the {@link Access} table. */
     public HttpAuthenticator(Security security, BiConsumer<Identity, String> require, RefusalCounter refusals) {
         this.security = security;
         this.require = require;
@@ -48,12 +50,12 @@ public final class HttpAuthenticator {
         return refusals;
     }
 
-    /** What it speaks HTTPS with, if it does. */
+    /** Returns the credentials for serving HTTPS, if there are any. */
     Optional<Credentials> certificate() {
         return security.credentials().filter(own -> !own.identity().isPerson());
     }
 
-    /** Whether {@code request} has come over a network in the clear, though it need not have. */
+    /** Returns whether {@code request} arrived unencrypted over the network although this server offers HTTPS. */
     boolean needsTls(Request request) {
         return certificate().isPresent()
                 && !request.isSecure()
@@ -62,9 +64,9 @@ public final class HttpAuthenticator {
     }
 
     /**
-     * Who asks; empty in a cluster without certificates.
+     * Authenticates the caller and checks its permission. Returns empty in a cluster without certificates.
      *
-     * @throws StatusRuntimeException if it is nobody, or may not make {@code call}
+     * @throws StatusRuntimeException if the caller is not authenticated or may not make {@code call}
      */
     Optional<Identity> authorize(Request request, String call) {
         try {
@@ -88,7 +90,7 @@ public final class HttpAuthenticator {
             } else if (tls != null && tls.peerCertificates() != null) {
                 return own.verify(tls.sslSession());
             }
-            throw new CertificateException("nobody is logged in");
+            throw new CertificateException("you are not logged in");
         } catch (CertificateException e) {
             throw Errors.exception(ErrorCode.UNAUTHENTICATED, String.valueOf(e.getMessage()));
         }
@@ -100,10 +102,11 @@ public final class HttpAuthenticator {
             forgotAt = System.nanoTime();
         }
         Identity person = verified.containsKey(token) ? verified.get(token) : LoginToken.verify(token, own);
-        // With the very certificate: this process knows no revocations, and the masters see only its own.
+        // Require the same certificate: this process knows no revocations, and the masters see only its own
+        // certificate.
         if (own.identity().isPerson() && !person.equals(own.identity())) {
             throw new CertificateException(
-                    "this console serves only the profile of " + own.identity() + ": open a master's own");
+                    "this console serves only the profile of " + own.identity() + ": open the console of a master instead");
         }
         verified.put(token, person);
         return person;

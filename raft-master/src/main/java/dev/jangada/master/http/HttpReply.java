@@ -19,12 +19,12 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/** Holds an HTTP answer, and sends it. */
+/** An HTTP response with its status, content type and body. */
 record HttpReply(int status, String type, ByteBuffer body) {
     static final String JSON = "application/json";
     static final String TEXT = "text/plain; charset=utf-8";
 
-    /** Smaller answers are not worth the leader's time. */
+    /** Compressing smaller responses is not worth the CPU time. */
     private static final int COMPRESSED_FROM_BYTES = 32 << 10;
 
     static HttpReply of(int status, String type, String body) {
@@ -47,21 +47,21 @@ record HttpReply(int status, String type, ByteBuffer body) {
         BiFunction<Integer, String, HttpReply> error =
                 (status, remedy) -> error(status, why.getCode().name(), why.getMessage(), remedy);
         return switch (why.getCode()) {
-            case UNKNOWN_JOB -> error.apply(404, "Look at the jobs, or at the events, which outlive them.");
-            case UNKNOWN_WORKER -> error.apply(404, "Look at the list of workers.");
+            case UNKNOWN_JOB -> error.apply(404, "Check the job list, or the events, which are kept longer.");
+            case UNKNOWN_WORKER -> error.apply(404, "Check the list of workers.");
             case UNAUTHENTICATED ->
                 error.apply(
                         401,
-                        "With a valid profile, 'jangada console --link' prints a link that logs you in; curl and Prometheus show its certificate.");
+                        "With a valid profile, 'jangada console --link' prints a login link. " + "curl and Prometheus can use the profile's certificate.");
             case FORBIDDEN -> error.apply(403, "Ask an operator.");
-            case INVALID -> error.apply(400, "Change the request; /v1/openapi.json describes all.");
+            case INVALID -> error.apply(400, "Correct the request; see /v1/openapi.json.");
             case WRONG_STATE, TOKEN_CONFLICT, OUTPUT_IN_USE, MISSING_ARTIFACT, WRONG_CLUSTER, SUPERSEDED ->
-                error.apply(409, "Nothing was changed: look at how it stands now.");
+                error.apply(409, "Nothing was changed. Check the current state.");
             case LIMIT, OVERLOADED -> error.apply(429, "Try again later.");
             case NOT_LEADER, NOT_READY ->
-                error.apply(503, "Try again in a moment; 'jangada status' says why nobody leads.");
+                error.apply(503, "Try again in a moment; 'jangada status' shows why there is no leader.");
             case DATA_LOSS, INTERNAL, ERROR_CODE_UNSPECIFIED, UNRECOGNIZED ->
-                error.apply(500, "See the leader's log; 'jangada support' collects what a report needs.");
+                error.apply(500, "See the leader's log; 'jangada support' collects the data for a bug report.");
         };
     }
 

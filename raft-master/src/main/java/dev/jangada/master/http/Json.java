@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes maps, lists, texts and truth values as JSON, with keys in order. */
+/** Writes maps, lists, strings and booleans as JSON, with sorted keys. */
 final class Json {
     private Json() {}
 

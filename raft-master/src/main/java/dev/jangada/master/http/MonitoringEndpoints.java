@@ -3,20 +3,20 @@ package dev.jangada.master.http;
 import dev.jangada.protocol.HealthProbe;
 import java.io.IOException;
 
-/** Provides what a {@link ConsoleServer} tells of its own process. Thread-safe. */
+/** Supplies the metrics and health probes that a {@link ConsoleServer} serves for its own process. Thread-safe. */
 public interface MonitoringEndpoints {
-    /** Those of a process that only serves the console. */
+    /** The endpoints of a process that only serves the console. */
     MonitoringEndpoints NONE = () -> new byte[0];
 
-    /** The answer to {@code /metrics}, in the text form of Prometheus. */
+    /** Returns the body of {@code /metrics}, in the Prometheus text format. */
     byte[] metrics() throws IOException;
 
-    /** Fails only if starting the process again would help. */
+    /** Returns the liveness probe, which fails only if a restart would help. */
     default HealthProbe liveness() {
-        return new HealthProbe().check("http", true, "it answers", "");
+        return new HealthProbe().check("http", true, "responding", "");
     }
 
-    /** Fails while the process can't do its part. */
+    /** Returns the readiness probe, which fails while the process cannot serve requests. */
     default HealthProbe readiness() {
         return liveness();
     }

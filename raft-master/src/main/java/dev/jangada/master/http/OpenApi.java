@@ -9,7 +9,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Describes the HTTP API in OpenAPI 3.1, from the table of routes and the messages of their calls. Used once. */
+/**
+ * Generates the OpenAPI 3.1 description of the HTTP API from the routes and their protobuf messages. An instance is
+ * used once.
+ */
 final class OpenApi {
     private final Map<String, Object> schemas = new TreeMap<>();
 
@@ -33,7 +36,7 @@ final class OpenApi {
                 "operationId",
                 "Stream",
                 "summary",
-                "Server-sent events: 'status' (StatusResponse) each second, and each 'event' (EventInfo) once",
+                "Stream server-sent events: 'status' (StatusResponse) every " + "second, and each 'event' (EventInfo) once",
                 "parameters",
                 List.of(parameter(EventStream.LAST_ID, "header", false, Map.of("type", "integer"))),
                 "responses",
@@ -49,7 +52,7 @@ final class OpenApi {
                         "version",
                         "1",
                         "description",
-                        "Any master answers. Fields are explained in jangada/v1/jobs.proto and cluster.proto."),
+                        "Any master serves this API. The fields are documented in " + "jangada/v1/jobs.proto and cluster.proto."),
                 "paths",
                 paths,
                 "components",
@@ -93,9 +96,9 @@ final class OpenApi {
     private static Map<String, Object> responses(String type, Object schema) {
         return Map.of(
                 "200",
-                response("The answer", type, schema),
+                response("Success", type, schema),
                 "default",
-                response("A refusal", "application/json", reference("Error")));
+                response("An error", "application/json", reference("Error")));
     }
 
     private static Map<String, Object> response(String description, String type, Object schema) {
@@ -110,7 +113,7 @@ final class OpenApi {
         return Map.of("type", "object", "properties", properties, "required", required);
     }
 
-    /** As {@link ProtoJson} writes it. */
+    /** Adds the schema of a message, as {@link ProtoJson} writes it, and returns a reference to it. */
     private Map<String, Object> message(Descriptor type) {
         Map<String, Object> properties = new TreeMap<>();
         for (FieldDescriptor field : type.getFields()) {

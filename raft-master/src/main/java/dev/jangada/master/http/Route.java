@@ -15,38 +15,38 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Maps a path of the HTTP API to a call of the {@code Client} service. The fields of the call's request are the parameters, in the
- * path or the query, and its answer is the body: a new row is all that a new call needs, its OpenAPI description included.
+ * Maps a path of the HTTP API to a method of the {@code Client} service. The request's fields become path or query
+ * parameters, and the response becomes the JSON body. Adding a route also adds it to the OpenAPI description.
  *
- * @param verb GET for what only reads, else POST
+ * @param verb GET for reads, otherwise POST
  */
 record Route(String verb, String path, MethodDescriptor<? extends Message, ? extends Message> method, String summary) {
     static final List<Route> ALL = List.of(
-            new Route("GET", "/v1/status", ClientGrpc.getGetStatusMethod(), "How the cluster is, and what mends it"),
-            new Route("GET", "/v1/events", ClientGrpc.getListEventsMethod(), "What has happened"),
-            new Route("GET", "/v1/usage", ClientGrpc.getGetUsageMethod(), "Who has used the slots"),
-            new Route("GET", "/v1/jobs", ClientGrpc.getListJobsMethod(), "Jobs, the newest first"),
-            new Route("GET", "/v1/jobs/{job}", ClientGrpc.getGetJobMethod(), "One job"),
+            new Route("GET", "/v1/status", ClientGrpc.getGetStatusMethod(), "Get the cluster's health, problems and suggested fixes"),
+            new Route("GET", "/v1/events", ClientGrpc.getListEventsMethod(), "List cluster events"),
+            new Route("GET", "/v1/usage", ClientGrpc.getGetUsageMethod(), "Get slot usage by submitter, label or job"),
+            new Route("GET", "/v1/jobs", ClientGrpc.getListJobsMethod(), "List jobs, newest first"),
+            new Route("GET", "/v1/jobs/{job}", ClientGrpc.getGetJobMethod(), "Get a job"),
             new Route(
                     "GET",
                     "/v1/jobs/{job}/explain",
                     ClientGrpc.getExplainJobMethod(),
-                    "What happened to a job, and why"),
-            new Route("GET", "/v1/jobs/{job}/attempts", ClientGrpc.getListAttemptsMethod(), "The attempts of a job"),
-            new Route("GET", "/v1/jobs/{job}/logs", ClientGrpc.getGetJobLogsMethod(), "What attempts printed"),
-            new Route("GET", "/v1/workers", ClientGrpc.getListWorkersMethod(), "The workers"),
-            new Route("GET", "/v1/masters", ClientGrpc.getListMastersMethod(), "The masters"),
-            new Route("POST", "/v1/jobs/{job}/cancel", ClientGrpc.getCancelJobMethod(), "Stop a job"),
-            new Route("POST", "/v1/workers/{worker}/drain", ClientGrpc.getDrainWorkerMethod(), "Give it no new tasks"),
-            new Route("POST", "/v1/workers/{worker}/resume", ClientGrpc.getResumeWorkerMethod(), "Give it tasks again"),
-            new Route("POST", "/v1/masters/{to}/lead", ClientGrpc.getTransferLeadershipMethod(), "Let it lead"),
+                    "Explain a job's history and performance"),
+            new Route("GET", "/v1/jobs/{job}/attempts", ClientGrpc.getListAttemptsMethod(), "List a job's task attempts"),
+            new Route("GET", "/v1/jobs/{job}/logs", ClientGrpc.getGetJobLogsMethod(), "Get the logs of a job's attempts"),
+            new Route("GET", "/v1/workers", ClientGrpc.getListWorkersMethod(), "List workers"),
+            new Route("GET", "/v1/masters", ClientGrpc.getListMastersMethod(), "List masters"),
+            new Route("POST", "/v1/jobs/{job}/cancel", ClientGrpc.getCancelJobMethod(), "Cancel a job"),
+            new Route("POST", "/v1/workers/{worker}/drain", ClientGrpc.getDrainWorkerMethod(), "Stop assigning tasks to a worker"),
+            new Route("POST", "/v1/workers/{worker}/resume", ClientGrpc.getResumeWorkerMethod(), "Resume assigning tasks to a worker"),
+            new Route("POST", "/v1/masters/{to}/lead", ClientGrpc.getTransferLeadershipMethod(), "Transfer leadership to a master"),
             new Route(
                     "POST",
                     "/v1/masters",
                     ClientGrpc.getChangeMastersMethod(),
-                    "Add or remove one; repeat until done"));
+                    "Add or remove a master; repeat the request until it is done"));
 
-    /** The parameters in {@code asked}, if that is a path of this route. */
+    /** Returns the path parameters if {@code asked} matches this route. */
     Optional<Map<String, String>> match(String asked) {
         String[] pattern = path.split("/");
         String[] parts = asked.split("/");
@@ -70,7 +70,7 @@ record Route(String verb, String path, MethodDescriptor<? extends Message, ? ext
         return method.parseRequest(InputStream.nullInputStream());
     }
 
-    /** The way to the field of each parameter; one within a message is named like {@code add.id}. */
+    /** Returns the field path of each parameter. A nested field is named like {@code add.id}. */
     Map<String, List<FieldDescriptor>> parameters() {
         Map<String, List<FieldDescriptor>> parameters = new LinkedHashMap<>();
         for (FieldDescriptor field : emptyRequest().getDescriptorForType().getFields()) {
@@ -86,7 +86,10 @@ record Route(String verb, String path, MethodDescriptor<? extends Message, ? ext
         return parameters;
     }
 
-    /** The request with these parameters. One that it does not have is refused: a filter that is passed over misleads. */
+    /**
+     * Builds the request from parameter values. Unknown parameters are refused, because an ignored filter would
+     * mislead.
+     */
     Message request(Map<String, String> values) {
         Message.Builder request = emptyRequest().toBuilder();
         Map<String, List<FieldDescriptor>> known = parameters();
@@ -113,7 +116,7 @@ record Route(String verb, String path, MethodDescriptor<? extends Message, ? ext
 
     private static String checked(FieldDescriptor field, String text, String form, String words) {
         if (!text.matches(form)) {
-            throw Errors.exception(ErrorCode.INVALID, field.getJsonName() + " is " + words + ", not '" + text + "'");
+            throw Errors.exception(ErrorCode.INVALID, field.getJsonName() + " must be " + words + ", not '" + text + "'");
         }
         return text;
     }

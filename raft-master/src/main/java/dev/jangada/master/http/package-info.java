@@ -1,7 +1,9 @@
 /**
- * The operators' port of a master: JSON under {@code /v1}, Prometheus text at {@code /metrics}, {@code /healthz} and one
- * live page. It shows what others know and decides nothing. A master that does not lead passes a request on to the
- * leader, and when there is none answers from its own state, saying so.
+ * The HTTP port of a master: the web console, the JSON API under {@code /v1}, Prometheus metrics at {@code /metrics},
+ * and the probes {@code /livez} and {@code /readyz}.
+ *
+ * <p>This package makes no decisions. A follower forwards API requests to the leader. If there is no leader, it serves
+ * reads from its own state and marks them as stale.
  */
 @NullMarked
 package dev.jangada.master.http;

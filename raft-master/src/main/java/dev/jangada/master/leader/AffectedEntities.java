@@ -12,7 +12,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Gathers from the events of a batch who may have to be told something. Used once, by the leader's loop. */
+/**
+ * Collects the jobs, workers and attempts that the events of one batch affect, so that the leader notifies only the
+ * sessions and watchers concerned. An instance is used once, on the leader loop.
+ */
 final class AffectedEntities implements Event.Visitor {
     private final Set<WorkerId> workers = new HashSet<>();
     private final Set<WorkerRef> fenced = new HashSet<>();
@@ -23,42 +26,42 @@ final class AffectedEntities implements Event.Visitor {
     private final List<AttemptId> ended = new ArrayList<>();
     private int assigned;
 
-    /** Workers that were given attempts. */
+    /** Returns the workers that received attempts or changed state. */
     Set<WorkerId> workers() {
         return workers;
     }
 
-    /** Worker epochs that are void now. */
+    /** Returns the worker epochs that are no longer valid. */
     Set<WorkerRef> fenced() {
         return fenced;
     }
 
-    /** Jobs that look different to a client. */
+    /** Returns the jobs whose description for clients has changed. */
     Set<JobId> jobs() {
         return jobs;
     }
 
-    /** Jobs that reached another state. */
+    /** Returns the jobs that changed state. */
     Set<JobId> moved() {
         return moved;
     }
 
-    /** Jobs with a new map output, of which the workers that reduce have to hear. */
+    /** Returns the jobs with a new map output. The workers that run their reduce tasks must be notified. */
     Set<JobId> mapped() {
         return mapped;
     }
 
-    /** Jobs whose workers may have to do something else now: stop attempts, read other map outputs, forget it. */
+    /** Returns the jobs whose workers may have to stop attempts, fetch different map outputs or forget the job. */
     Set<JobId> known() {
         return known;
     }
 
-    /** Attempts that are not live any more. */
+    /** Returns the attempts that ended. */
     List<AttemptId> ended() {
         return ended;
     }
 
-    /** How many attempts were given to workers. */
+    /** Returns the number of attempts that were assigned. */
     int assigned() {
         return assigned;
     }
@@ -70,17 +73,17 @@ final class AffectedEntities implements Event.Visitor {
 
     @Override
     public void termBegan(Event.TermBegan event) {
-        // workers and clients learn of the leader from the leader
+        // Workers and clients discover the leader by connecting to it.
     }
 
     @Override
     public void formatRaised(Event.FormatRaised event) {
-        // it concerns masters only
+        // This affects only masters.
     }
 
     @Override
     public void incarnationBegan(Event.IncarnationBegan event) {
-        // jobs that come later say it
+        // The incarnation is sent with the descriptions of later jobs.
     }
 
     @Override
@@ -104,7 +107,7 @@ final class AffectedEntities implements Event.Visitor {
 
     @Override
     public void splitsAdded(Event.SplitsAdded event) {
-        // nobody needs them before the plan is committed
+        // Splits are not needed until the plan is committed.
     }
 
     @Override
@@ -161,7 +164,7 @@ final class AffectedEntities implements Event.Visitor {
     @Override
     public void attemptFailed(Event.AttemptFailed event) {
         ended(event.attempt());
-        if (event.failure().kind() == Failure.Kind.TIMED_OUT) { // any other failure its worker knows best
+        if (event.failure().kind() == Failure.Kind.TIMED_OUT) { // the worker reported any other failure itself
             known.add(event.attempt().task().job());
         }
     }
@@ -240,7 +243,7 @@ final class AffectedEntities implements Event.Visitor {
 
     @Override
     public void holderUnreachable(Event.HolderUnreachable event) {
-        // what follows from it is in other events
+        // Any consequences arrive as separate events.
     }
 
     @Override
@@ -285,11 +288,11 @@ final class AffectedEntities implements Event.Visitor {
 
     @Override
     public void eventRecorded(Event.EventRecorded event) {
-        // concerns no worker and no job
+        // This affects no worker and no job.
     }
 
     @Override
     public void revoked(Event.Revoked event) {
-        // whoever admits calls reads it from the state
+        // Authorization reads revocations from the state.
     }
 }

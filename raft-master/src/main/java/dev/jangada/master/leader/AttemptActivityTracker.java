@@ -11,7 +11,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Tracks the activity of live attempts since this leader knows them. Owned by the leader's loop. */
+/**
+ * Tracks the progress of live attempts since this leader first saw them, for speculation and timeouts. Owned by the
+ * leader loop.
+ */
 final class AttemptActivityTracker implements AttemptActivity.Source {
     private final long term;
     private final SoftState soft;
@@ -31,7 +34,7 @@ final class AttemptActivityTracker implements AttemptActivity.Source {
         private long signMillis;
         private boolean hasSlot;
         private boolean isRunning;
-        /** An attempt of an earlier term is somewhere already: where, its first report says. */
+        /** True for an attempt from an earlier term until its first report gives a baseline for its progress. */
         private boolean isToBeMeasured;
 
         private Track(WorkerId worker, long nowMillis) {
@@ -40,7 +43,10 @@ final class AttemptActivityTracker implements AttemptActivity.Source {
             this.signMillis = nowMillis;
         }
 
-        /** An attempt that does not run though a slot is free for it is being started, which may be slow, too. */
+        /**
+         * Starts the clock when a slot is available, even if the attempt is not running yet, because startup can be
+         * slow too.
+         */
         private void look(boolean runs, boolean hasFreeSlot, long nowMillis) {
             if (!hasSlot && (runs || hasFreeSlot)) {
                 hasSlot = true;
@@ -54,7 +60,7 @@ final class AttemptActivityTracker implements AttemptActivity.Source {
         }
     }
 
-    /** Looks at who is live; to be called often. {@code nowMillis} is the leader's monotonic clock. */
+    /** Updates the set of live attempts. Call this regularly. {@code nowMillis} is the leader's monotonic time. */
     void update(ClusterState state, long nowMillis) {
         updatedAtMillis = nowMillis;
         Map<AttemptId, Track> live = new HashMap<>();
@@ -78,11 +84,11 @@ final class AttemptActivityTracker implements AttemptActivity.Source {
         tracks = live;
     }
 
-    /** An attempt said how far it is, or at least that it lives. */
+    /** Records a progress report, which also shows that the attempt is alive. */
     void sign(AttemptId attempt, double fraction, long nowMillis) {
         Track track = tracks.get(attempt);
         if (track == null) {
-            return; // before the next look, which counts as one
+            return; // not tracked yet; the next update counts as activity
         }
         track.signMillis = nowMillis;
         track.fraction = Math.max(track.fraction, Math.min(1, fraction));

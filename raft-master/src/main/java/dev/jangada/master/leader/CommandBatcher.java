@@ -14,14 +14,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commands on their way into the log, many to an entry and several entries at a time. Owned by the leader's loop. A
- * first batch goes at once; while batches are in flight, the next one waits until it is worth an entry of its own or a
- * batch comes back, whichever is first, so that batches grow under load and nothing ever waits for a timer.
+ * Batches commands into Raft log entries and pipelines the entries. Owned by the leader loop.
+ *
+ * <p>A batch is proposed immediately if none is in flight. Otherwise it waits until it is large enough or an earlier
+ * batch completes. Batches therefore grow under load, and no command waits for a timer.
  */
 final class CommandBatcher {
-    /** Commands in one entry. */
+    /** Maximum number of commands in one log entry. */
     static final int BATCH_COMMANDS = 256;
-    /** Entries on their way at a time. */
+    /** Maximum number of log entries in flight. */
     static final int BATCHES_IN_FLIGHT = 8;
 
     private static final int BATCH_BYTES = 512 * 1024;
@@ -30,20 +31,20 @@ final class CommandBatcher {
 
     /** Receives the result of a command. */
     interface Callback {
-        /** Nobody waits for it. */
+        /** Ignores the result. */
         Callback NONE = (decision, applied) -> {};
 
-        /** It was decided. */
+        /** Called when the command has been applied or refused. */
         void decided(Decision decision, AppliedBatch applied);
 
-        /** Whether it was or will be applied is unknown. */
+        /** Called when leadership was lost, so the command may or may not be applied. */
         default void unknown(NotLeadingException why) {}
     }
 
-    /** A command and who waits for it. */
+    /** A command and the callback for its result. */
     record Proposal(Command command, Callback answer) {}
 
-    /** The proposals of one entry, and what came of them once that is known. */
+    /** The proposals of one log entry, and their result once it is known. */
     static final class Batch {
         private final List<Proposal> proposals;
         private @Nullable AppliedBatch applied;
@@ -67,13 +68,15 @@ final class CommandBatcher {
         this.inbox = inbox;
     }
 
-    /** Takes a command; the next {@link #flush} may send it. One that no log entry can hold is refused at once. */
+    /**
+     * Queues a command for the next {@link #flush}. A command that is too large for a log entry is refused immediately.
+     */
     void add(Command command, Callback answer) {
         if (CommandSize.of(command) > COMMAND_BYTES_MAX) {
             Reply refusal = new Reply.Refused(
                     Refusal.LIMIT,
-                    "the request takes more than " + COMMAND_BYTES_MAX
-                            + " bytes with what the masters add to it: put less into one");
+                    "the request exceeds " + COMMAND_BYTES_MAX
+                            + " bytes once encoded for the log: make it smaller");
             answer.decided(new Decision(List.of(), refusal), new AppliedBatch(term, 0, List.of()));
             return;
         }
@@ -81,7 +84,7 @@ final class CommandBatcher {
         pendingCommands.add(command);
     }
 
-    /** Sends what is worth sending now. */
+    /** Proposes the queued commands, as far as the batching rules allow. */
     void flush() {
         while (!waiting.isEmpty()
                 && inFlight.size() < BATCHES_IN_FLIGHT
@@ -91,8 +94,8 @@ final class CommandBatcher {
     }
 
     /**
-     * A batch came back. Tells those who wait in it, then {@code learn}; batches that come back before an older one wait
-     * for it, so that all is told in the order of the log.
+     * Handles an applied batch: runs its callbacks and then {@code learn}. A batch that completes before an older one
+     * is held back, so that results are delivered in log order.
      */
     void applied(Batch batch, AppliedBatch applied, Consumer<AppliedBatch> learn) {
         batch.applied = applied;
@@ -111,7 +114,7 @@ final class CommandBatcher {
         }
     }
 
-    /** Tells all who wait that the term is over. */
+    /** Notifies the callbacks of all queued and in-flight commands that the term has ended. */
     void abandon(NotLeadingException why) {
         inFlight.forEach(batch -> batch.proposals.forEach(proposal -> proposal.answer.unknown(why)));
         waiting.forEach(proposal -> proposal.answer.unknown(why));
@@ -119,12 +122,12 @@ final class CommandBatcher {
         waiting.clear();
     }
 
-    /** Commands that wait for an entry. */
+    /** Returns the number of queued commands. */
     int waiting() {
         return waiting.size();
     }
 
-    /** Entries on their way. */
+    /** Returns the number of log entries in flight. */
     int inFlight() {
         return inFlight.size();
     }

@@ -3,10 +3,10 @@ package dev.jangada.master.leader;
 import dev.jangada.core.command.Reply;
 
 /**
- * Holds the result of a command and its position.
+ * The result of a command and its position in the log.
  *
- * @param reply the core's answer
- * @param term term of the log entry that carried the command
- * @param index index of that entry
+ * @param reply the core's reply
+ * @param term the term of the log entry that carried the command
+ * @param index the index of that entry
  */
 public record CommandResult(Reply reply, long term, long index) {}

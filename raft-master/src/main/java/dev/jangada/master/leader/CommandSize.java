@@ -7,7 +7,10 @@ import dev.jangada.core.command.JobSpec;
 import dev.jangada.core.command.NextStep;
 import java.util.Optional;
 
-/** Estimates the size of a command in the log from above, in bytes; only those that may be large are looked into. */
+/**
+ * Estimates an upper bound of a command's size in the log, in bytes. Commands that are always small get a fixed
+ * estimate.
+ */
 final class CommandSize {
     private static final int SMALL = 200;
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Holds the session of the term that this master leads, while it leads one. Thread-safe. */
+/** Holds the {@link LeaderSession} of the current term while this master is the leader. Thread-safe. */
 public final class CurrentLeadership implements LeadershipListener {
     private static final Logger LOG = LoggerFactory.getLogger(CurrentLeadership.class);
 
@@ -22,12 +22,12 @@ public final class CurrentLeadership implements LeadershipListener {
         this.context = context;
     }
 
-    /** The session, if this master leads and is ready. */
+    /** Returns the session if this master is the leader and ready to serve. */
     public Optional<LeaderSession> session() {
         return Optional.ofNullable(session);
     }
 
-    /** What the sessions of all terms decided. */
+    /** Returns the meters, which are shared by the sessions of all terms. */
     public LeaderMeters meters() {
         return meters;
     }
@@ -42,10 +42,10 @@ public final class CurrentLeadership implements LeadershipListener {
 
     @Override
     public void notLeading() {
-        end("master " + context.self() + " does not lead any more");
+        end("master " + context.self() + " is no longer the leader");
     }
 
-    /** Waits until this master leads and is ready. Returns whether that came in time. */
+    /** Waits until this master is the leader and ready to serve. Returns false on timeout. */
     public synchronized boolean await(Duration timeout) throws InterruptedException {
         long until = System.nanoTime() + timeout.toNanos();
         while (session == null) {

@@ -6,25 +6,25 @@ import dev.jangada.protocol.v1.ErrorDetail;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Receives the jobs that have changed, from the leader's loop. Must be quick and must not block. */
+/** Receives notifications of job changes on the leader loop. Implementations must be fast and must not block. */
 public interface JobObserver {
-    /** Observes nothing. */
+    /** Ignores all notifications. */
     JobObserver NONE = (jobs, isUrgent) -> {};
 
-    /** The term is over, because of {@code why}: this master does not hear of changes in time any more. */
+    /** Called when the term ends. No further changes are reported for it. */
     default void termOver(ErrorDetail why) {}
 
     /**
-     * {@code jobs} changed.
+     * Called when {@code jobs} have changed.
      *
-     * @param isUrgent whether a job reached another state, rather than some of its tasks
+     * @param isUrgent true if the jobs changed state, false if only their tasks did
      */
     void changed(Set<JobId> jobs, boolean isUrgent);
 
-    /** A batch of this leader is part of the state, which may have gone on since. */
+    /** Called after a batch of this leader was applied. The state may have advanced since. */
     default void applied(AppliedBatch batch) {}
 
-    /** This observer, and then {@code other}. */
+    /** Returns an observer that calls this one and then also passes applied batches to {@code other}. */
     default JobObserver andThen(Consumer<AppliedBatch> other) {
         JobObserver first = this;
         return new JobObserver() {

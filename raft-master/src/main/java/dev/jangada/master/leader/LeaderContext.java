@@ -4,16 +4,16 @@ import dev.jangada.master.replication.FatalErrorHandler;
 import java.util.function.LongSupplier;
 
 /**
- * Provides a leader with its collaborators besides the replicated core.
+ * The dependencies of a leader other than the replicated core.
  *
  * @param self this master's id
- * @param clusterId id of the cluster
- * @param incarnation what to call a life of the cluster that begins with this leader; random for each process
- * @param settings times and bounds
- * @param clock monotonic, in ms
- * @param wallClock ms since the Unix epoch, as in the stamps of the log
- * @param jobs is told which jobs changed
- * @param fatal is told of a bug that makes it impossible to go on; ends the process
+ * @param clusterId the cluster's id
+ * @param incarnation the id for a cluster incarnation that starts under this leader; random for each process
+ * @param settings timeouts and limits
+ * @param clock monotonic time in milliseconds
+ * @param wallClock milliseconds since the Unix epoch, consistent with the timestamps in the log
+ * @param jobs is notified of job changes
+ * @param fatal ends the process after an unrecoverable bug
  */
 public record LeaderContext(
         String self,
@@ -24,7 +24,7 @@ public record LeaderContext(
         LongSupplier wallClock,
         JobObserver jobs,
         FatalErrorHandler fatal) {
-    /** The machine's monotonic clock. */
+    /** Returns the system's monotonic time in milliseconds. */
     public static long monotonicMillis() {
         return System.nanoTime() / 1_000_000;
     }

@@ -6,12 +6,12 @@ import dev.jangada.protocol.v1.Hello;
 import dev.jangada.protocol.v1.Report;
 import java.util.concurrent.CompletableFuture;
 
-/** Describes an event from clients, workers or the log to a leader. */
+/** An input to the leader loop, from a client, a worker or the Raft log. */
 public sealed interface LeaderEvent {
     /** Calls the method of {@code handler} for this kind of event. */
     void accept(Handler handler);
 
-    /** A client or operator wants something. */
+    /** A client or operator submitted a command. */
     record CommandSubmitted(Command command, CompletableFuture<CommandResult> answer) implements LeaderEvent {
         @Override
         public void accept(Handler handler) {
@@ -19,7 +19,7 @@ public sealed interface LeaderEvent {
         }
     }
 
-    /** A worker said Hello on a stream. */
+    /** A worker sent Hello on a stream. */
     record HelloReceived(WorkerChannel channel, Hello hello) implements LeaderEvent {
         @Override
         public void accept(Handler handler) {
@@ -27,7 +27,7 @@ public sealed interface LeaderEvent {
         }
     }
 
-    /** A worker reported. */
+    /** A worker sent a report. */
     record ReportReceived(WorkerChannel channel, Report report) implements LeaderEvent {
         @Override
         public void accept(Handler handler) {
@@ -35,7 +35,7 @@ public sealed interface LeaderEvent {
         }
     }
 
-    /** A worker's stream takes messages again. */
+    /** A worker's stream can accept messages again. */
     record Writable(WorkerChannel channel) implements LeaderEvent {
         @Override
         public void accept(Handler handler) {
@@ -43,7 +43,7 @@ public sealed interface LeaderEvent {
         }
     }
 
-    /** A worker's stream is no more. */
+    /** A worker's stream was closed. */
     record StreamClosed(WorkerChannel channel) implements LeaderEvent {
         @Override
         public void accept(Handler handler) {
@@ -51,7 +51,7 @@ public sealed interface LeaderEvent {
         }
     }
 
-    /** A batch is applied. */
+    /** A batch was applied. */
     record BatchApplied(CommandBatcher.Batch batch, AppliedBatch applied) implements LeaderEvent {
         @Override
         public void accept(Handler handler) {
@@ -59,7 +59,7 @@ public sealed interface LeaderEvent {
         }
     }
 
-    /** Reports that the result of a batch is unknown. */
+    /** The result of a batch is unknown, so the term must end. */
     record BatchUnknown(Throwable cause) implements LeaderEvent {
         @Override
         public void accept(Handler handler) {
@@ -67,7 +67,7 @@ public sealed interface LeaderEvent {
         }
     }
 
-    /** The term is over. */
+    /** The term has ended. */
     record TermEnded(String why) implements LeaderEvent {
         @Override
         public void accept(Handler handler) {

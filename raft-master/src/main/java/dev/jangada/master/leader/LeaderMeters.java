@@ -3,13 +3,13 @@ package dev.jangada.master.leader;
 import com.codahale.metrics.Meter;
 
 /**
- * Counts the decisions of this master as a leader, in all the terms that it led since it started. Thread-safe.
+ * Counts this master's decisions as the leader, over all terms since the process started. Thread-safe.
  *
- * @param commands commands decided, those refused included
- * @param assignments attempts given to workers
+ * @param commands commands decided, including refused ones
+ * @param assignments attempts assigned to workers
  */
 public record LeaderMeters(Meter commands, Meter assignments) {
-    /** All at zero. */
+    /** Creates meters that start at zero. */
     public LeaderMeters() {
         this(new Meter(), new Meter());
     }

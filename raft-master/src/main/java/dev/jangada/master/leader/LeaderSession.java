@@ -17,12 +17,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One term led by this master, as a loop: a single thread takes events from the inbox, gives them to a
- * {@link LeaderTerm}, which does all the work, and lets it act. The public methods are thread-safe and only put events
- * into the inbox. Heartbeats do not wake the loop: thousands a second would keep it and the threads of the network busy
- * with waking each other. They are taken in with what comes next, at the next tick at the latest.
+ * Runs the leader loop for one term. A single thread takes events from an inbox and passes them to a
+ * {@link LeaderTerm}, which does the work. The public methods are thread-safe and only add events to the inbox.
  *
- * <p>The inbox is bounded: clients by {@link LeaderSettings#waitingCommands}, workers by {@link WorkerChannel#MESSAGES_AHEAD} messages each (one more is asked for when one is taken in), batches by {@link CommandBatcher#BATCHES_IN_FLIGHT}.
+ * <p>Heartbeats do not wake the loop, because thousands of wake-ups per second are expensive. They are processed with
+ * the next other event, or at the next tick.
+ *
+ * <p>The inbox is bounded. Client commands are limited by {@link LeaderSettings#waitingCommands}, each worker by
+ * {@link WorkerChannel#MESSAGES_AHEAD}, and batch results by {@link CommandBatcher#BATCHES_IN_FLIGHT}.
  */
 public final class LeaderSession {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderSession.class);
@@ -35,7 +37,7 @@ public final class LeaderSession {
     private final LeaderTerm leading;
     private final Thread loop;
 
-    /** Written by the loop, once: why no more commands are taken. */
+    /** The reason why commands are no longer accepted. Written once, by the loop. */
     private volatile @Nullable NotLeadingException over;
 
     private LeaderSession(
@@ -47,7 +49,7 @@ public final class LeaderSession {
         this.loop.setDaemon(true);
     }
 
-    /** Begins to lead {@code term}; nobody led for {@code outageMillis} before. */
+    /** Starts the loop for {@code term}. {@code outageMillis} is the time for which the cluster had no leader. */
     public static LeaderSession start(
             long term, long outageMillis, ReplicatedCore core, LeaderContext context, LeaderMeters meters) {
         LeaderSession session = new LeaderSession(term, outageMillis, core, context, meters);
@@ -55,55 +57,58 @@ public final class LeaderSession {
         return session;
     }
 
-    /** The term that it leads. */
+    /** Returns the Raft term of this session. */
     public long term() {
         return term;
     }
 
-    /** What this leader knows and does not replicate. */
+    /** Returns the leader's unreplicated state. */
     public SoftState soft() {
         return leading.soft();
     }
 
-    /** Commands and batches on their way, for metrics: a look from outside, which may be off by a few. */
+    /** Returns the approximate number of submitted commands that have no result yet, for metrics. */
     public int waitingCommands() {
         return waitingCommands.get();
     }
 
     /**
-     * Has a command decided.
+     * Submits a command to the replicated core.
      *
-     * @return completes with the core's answer; exceptionally with {@link NotLeadingException} (whether the command was
-     *     applied is then unknown) or {@link OverloadedException} (it was not)
+     * @return the core's reply. The future fails with {@link NotLeadingException} if the command may or may not have
+     *     been applied, and with {@link OverloadedException} if it was not applied.
      */
     public CompletableFuture<CommandResult> submit(Command command) {
         CompletableFuture<CommandResult> answer = new CompletableFuture<>();
         if (waitingCommands.incrementAndGet() > context.settings().waitingCommands()) {
             waitingCommands.decrementAndGet();
-            answer.completeExceptionally(new OverloadedException("the leader has "
-                    + context.settings().waitingCommands() + " requests to answer already: try again later"));
+            answer.completeExceptionally(new OverloadedException("the leader already has "
+                    + context.settings().waitingCommands() + " pending requests: try again later"));
             return answer;
         }
         var unused = answer.whenComplete((decided, error) -> waitingCommands.decrementAndGet());
         enqueue(new LeaderEvent.CommandSubmitted(command, answer));
         NotLeadingException ended = over;
         if (ended != null) {
-            answer.completeExceptionally(ended); // the loop may have looked into the inbox for the last time
+            answer.completeExceptionally(ended); // the loop may already have drained the inbox
         }
         return answer;
     }
 
-    /** Puts {@code event} into the journal; completes when that is done or can't be, for nothing depends on it. */
+    /**
+     * Records {@code event} in the journal, on a best-effort basis. The future says whether that worked and never
+     * fails.
+     */
     public CompletableFuture<Boolean> record(ClusterEvent event) {
         return submit(new Command.RecordEvent(event)).handle((decided, failure) -> failure == null);
     }
 
-    /** A worker said Hello on a stream. */
+    /** Queues a worker's Hello. */
     public void helloReceived(WorkerChannel channel, Hello hello) {
         enqueue(channel, new LeaderEvent.HelloReceived(channel, hello));
     }
 
-    /** A worker reported. */
+    /** Queues a worker's report. */
     public void reportReceived(WorkerChannel channel, Report report) {
         LeaderEvent event = new LeaderEvent.ReportReceived(channel, report);
         if (WorkerReports.isHeartbeat(report)) {
@@ -114,12 +119,12 @@ public final class LeaderSession {
         }
     }
 
-    /** A stream takes messages again. */
+    /** Signals that a stream can accept messages again. */
     public void writable(WorkerChannel channel) {
         enqueue(channel, new LeaderEvent.Writable(channel));
     }
 
-    /** A stream is no more. */
+    /** Signals that a stream was closed. */
     public void streamClosed(WorkerChannel channel) {
         enqueue(channel, new LeaderEvent.StreamClosed(channel));
     }
@@ -140,7 +145,7 @@ public final class LeaderSession {
         }
     }
 
-    /** Ends the term: every stream ends, and who waits for an answer hears that this master does not lead. */
+    /** Ends the term. All worker streams are closed, and pending commands fail with {@link NotLeadingException}. */
     public void end(String why) {
         enqueue(new LeaderEvent.TermEnded(why));
     }
@@ -160,19 +165,19 @@ public final class LeaderSession {
             }
             leading.over().ifPresent(this::stop);
         } catch (InterruptedException e) {
-            end(new NotLeadingException("this master stops"));
+            end(new NotLeadingException("this master is stopping"));
         } catch (RuntimeException | Error e) {
             LOG.error("leader loop of term {} failed; the master stops", term, e);
             end(new NotLeadingException("this leader failed: " + e));
             context.fatal()
                     .end(
                             FatalErrorHandler.INVARIANT_BROKEN,
-                            "the leader's loop of term " + term + " met a bug: report it",
+                            "the leader's loop of term " + term + " failed because of a bug: please report it",
                             e);
         }
     }
 
-    /** Takes in all that is there, after waiting for something if there is nothing. */
+    /** Processes the queued events, up to a limit. If there are none, first waits for an event or the next tick. */
     private void takeIn() throws InterruptedException {
         long wait = leading.dueInMillis();
         if (wait > 0 && inbox.isEmpty()) {

@@ -3,17 +3,17 @@ package dev.jangada.master.leader;
 import java.time.Duration;
 
 /**
- * The times and bounds of a leader.
+ * The timeouts and limits of a leader.
  *
  * @param lease how long a worker may be silent before it is fenced
- * @param detachedGrace how long a worker whose stream broke may stay away before it is fenced
- * @param heartbeat how often a worker reports when it has nothing to tell
- * @param tick how often the policies look at the time
- * @param waitingCommands how many commands of clients may wait for an answer
+ * @param detachedGrace how long a worker whose stream broke has to reconnect before it is fenced
+ * @param heartbeat the interval at which an idle worker reports
+ * @param tick the interval at which time-based policies run
+ * @param waitingCommands the maximum number of client commands that may be pending
  */
 public record LeaderSettings(
         Duration lease, Duration detachedGrace, Duration heartbeat, Duration tick, int waitingCommands) {
-    /** For a cluster and a laptop alike. */
+    /** The defaults, which suit both a cluster and a single machine. */
     public static final LeaderSettings DEFAULT = new LeaderSettings(
             Duration.ofSeconds(5), Duration.ofSeconds(2), Duration.ofSeconds(1), Duration.ofMillis(200), 10_000);
 

@@ -29,10 +29,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One term led by this master, without a thread: events in, and on {@link #act} proposals to the core and messages to
- * workers out. It takes in what clients and workers say, adds what the policies propose, puts it all into as few log
- * entries as it can, and tells those concerned what came of it. It knows no time but that of the clock that it is given,
- * so a simulator can drive it. Not thread-safe: owned by one loop, such as that of {@link LeaderSession}.
+ * The logic of a leader for one term. {@link #take} accepts events from clients, workers and the log. {@link #act} runs
+ * the policies, proposes commands in batches, and sends directives to workers.
+ *
+ * <p>This class has no thread and reads only the clocks that it is given, so the simulator can drive it. Not
+ * thread-safe: it is owned by one loop, normally a {@link LeaderSession}.
  */
 public final class LeaderTerm {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderTerm.class);
@@ -55,9 +56,10 @@ public final class LeaderTerm {
     private long nextTickMillis;
 
     /**
-     * Begins to lead {@code term}, for which nobody led for {@code outageMillis} before.
+     * Starts leading {@code term}.
      *
-     * @param inbox hears what became of batches, on any thread; the owner hands it to {@link #take}
+     * @param outageMillis the time for which the cluster had no leader
+     * @param inbox receives the results of batches, on any thread; the owner must pass them to {@link #take}
      */
     public LeaderTerm(
             long term,
@@ -81,27 +83,27 @@ public final class LeaderTerm {
         propose(core.read(this::upkeep));
     }
 
-    /** What this leader knows and does not replicate. */
+    /** Returns the leader's unreplicated state. */
     public SoftState soft() {
         return soft;
     }
 
-    /** Why no more events are taken; empty while the term goes on. */
+    /** Returns the reason why the term ended, or empty while it is running. */
     public Optional<NotLeadingException> over() {
         return Optional.ofNullable(over);
     }
 
-    /** In how many ms {@link #act} should be called if no event comes before; 0 or less: at once. */
+    /** Returns the milliseconds until {@link #act} is due if no event arrives. Zero or less means now. */
     public long dueInMillis() {
         return proposals.inFlight() == 0 && proposals.waiting() > 0 ? 0 : nextTickMillis - clock.getAsLong();
     }
 
-    /** Takes in one event; what follows from it is done by {@link #act}, after as many more as are there. */
+    /** Processes one event. Call {@link #act} after all available events have been processed. */
     public void take(LeaderEvent event) {
         event.accept(events);
     }
 
-    /** Proposes what should be proposed and tells workers what they should know. */
+    /** Runs the policies that are due, proposes queued commands, and sends directives to workers. */
     public void act() {
         long now = clock.getAsLong();
         if (now >= nextTickMillis) {
@@ -119,14 +121,14 @@ public final class LeaderTerm {
         proposals.flush();
         for (WorkerSession deaf : sessions.tell(now)) {
             if (now - deaf.unreadableSince() > context.settings().lease().toMillis()) {
-                LOG.warn("worker={} term={} does not read what it is told; its session ends", deaf.worker(), term);
+                LOG.warn("worker={} term={} is not reading its messages; closing its session", deaf.worker(), term);
                 drop(deaf.channel());
                 deaf.channel().end();
             }
         }
     }
 
-    /** What concerns the cluster as a whole. */
+    /** Returns the cluster-wide commands that are due: raising the log format and starting an incarnation. */
     private List<Command> upkeep(ClusterState state) {
         List<Command> due = new ArrayList<>();
         Optional<Command.RaiseFormat> raise = FormatUpgrade.due(state, core.knownFormats());
@@ -146,12 +148,12 @@ public final class LeaderTerm {
     private void drop(WorkerChannel channel) {
         Optional<WorkerId> speaker = sessions.on(channel).map(WorkerSession::worker);
         sessions.remove(channel).ifPresent(worker -> LOG.info("worker={} term={} is detached", worker, term));
-        // The time to reconnect starts now, also for a worker that hung up before it was welcomed.
+        // The grace period for reconnecting starts now, even if the worker disconnected before its Welcome.
         speaker.filter(worker -> sessions.of(worker).isEmpty())
                 .ifPresent(worker -> soft.heard(worker, false, clock.getAsLong()));
     }
 
-    /** Ends the term: every stream ends, and who waits for an answer hears {@code why}. */
+    /** Ends the term. All worker streams are closed, and pending commands fail with {@code why}. */
     public void stop(NotLeadingException why) {
         over = why;
         proposals.abandon(why);
@@ -169,7 +171,8 @@ public final class LeaderTerm {
     private void register(WorkerSession session) {
         Command register = new Command.RegisterWorker(session.worker(), session.incarnation(), session.profile());
         sessions.add(session);
-        // Before it is registered: then it must not be fenced for the silence of its former self.
+        // Record the contact before registering, so that the silence of a previous process cannot get the worker
+        // fenced.
         soft.heard(session.worker(), false, clock.getAsLong());
         proposals.add(register, (decision, applied) -> welcome(session, decision));
     }
@@ -178,7 +181,7 @@ public final class LeaderTerm {
         boolean isCurrent =
                 sessions.on(session.channel()).filter(known -> known == session).isPresent();
         if (!isCurrent) {
-            return; // it hung up meanwhile
+            return; // the stream was closed in the meantime
         }
         if (!(decision.reply() instanceof Reply.WorkerAccepted accepted)) {
             Reply reply = decision.reply();
@@ -220,7 +223,7 @@ public final class LeaderTerm {
                 session.profile().slots());
     }
 
-    /** Takes in one event. */
+    /** Processes each kind of event. */
     private final class EventHandler implements LeaderEvent.Handler {
         @Override
         public void commandSubmitted(LeaderEvent.CommandSubmitted event) {
@@ -253,10 +256,10 @@ public final class LeaderTerm {
             scheduler.heardWorker();
             WorkerSession session = sessions.on(event.channel()).orElse(null);
             if (session == null) {
-                return; // the stream ends
+                return; // the stream is closing
             }
             try {
-                if (session.ref().isPresent()) { // else it reports again after the Welcome
+                if (session.ref().isPresent()) { // otherwise the worker reports again after the Welcome
                     WorkerRef worker = session.ref().get();
                     soft.heard(worker.worker(), true, clock.getAsLong());
                     reports.take(session, worker, event.report());
@@ -271,12 +274,12 @@ public final class LeaderTerm {
 
         private void refuse(WorkerChannel channel, MalformedMessageException why) {
             drop(channel);
-            channel.refuse(Errors.detail(ErrorCode.INVALID, why.getMessage() + ": worker and master do not agree"));
+            channel.refuse(Errors.detail(ErrorCode.INVALID, why.getMessage() + ": the worker and the master disagree about the protocol"));
         }
 
         @Override
         public void writable(LeaderEvent.Writable event) {
-            // the next round looks at all sessions that have something to tell
+            // The next round checks all sessions with pending directives.
         }
 
         @Override
@@ -310,8 +313,9 @@ public final class LeaderTerm {
         }
 
         /**
-         * Whether the last plan has counted with it: places that commits free are given away while the commits are on their
-         * way ({@link PendingCommands}), so most batches that come back leave nothing to place.
+         * Returns whether the last scheduling round already accounted for this event. A slot is reassigned while the
+         * commit that frees it is still in flight (see {@link PendingCommands}), so most applied batches need no new
+         * round.
          */
         private boolean isPlannedWith(Event fact) {
             return fact instanceof Event.AttemptAssigned
@@ -319,10 +323,10 @@ public final class LeaderTerm {
                     || fact instanceof Event.AttemptCommitted;
         }
 
-        /** One line a change of state that an operator looks for. */
+        /** Logs the state changes that matter to an operator. */
         private void log(Event fact) {
             if (fact instanceof Event.FormatRaised raised) {
-                LOG.info("term={} every master knows log format {}, which holds from now on", term, raised.format());
+                LOG.info("term={} all masters support log format {}; it is now in use", term, raised.format());
 
             } else if (fact instanceof Event.WorkerFenced fenced) {
                 LOG.warn("worker={} term={} is fenced: {}", fenced.worker(), term, fenced.reason());

@@ -1,6 +1,6 @@
 package dev.jangada.master.leader;
 
-/** A bound of this leader is reached. Trying again later can help. */
+/** Thrown when the leader has too many pending requests. A later retry may succeed. */
 public final class OverloadedException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -15,9 +15,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks commands in flight, so that policies do not propose them twice. Owned by the leader's loop. The state may be
- * ahead of what the loop has heard of; so each question is answered against the state at hand, and a command that is
- * applied already counts once.
+ * Tracks commands in flight, so that policies do not propose them twice. Owned by the leader loop.
+ *
+ * <p>The state may already include a command whose result has not reached the loop. Queries therefore check the given
+ * state, so that such a command is counted only once.
  */
 final class PendingCommands {
     private final Map<TaskId, WorkerRef> assigning = new HashMap<>();
@@ -26,7 +27,7 @@ final class PendingCommands {
     private final Map<WorkerRef, Set<AttemptId>> endingOf = new HashMap<>();
     private final Set<Object> proposed = new HashSet<>();
 
-    /** {@code command} is on its way. */
+    /** Records that {@code command} is in flight. */
     void add(Command command) {
         if (command instanceof Command.AssignAttempt assign) {
             assigning.put(assign.task(), assign.worker());
@@ -45,7 +46,7 @@ final class PendingCommands {
         }
     }
 
-    /** {@code command} is decided. */
+    /** Records that {@code command} has been decided. */
     void remove(Command command) {
         if (command instanceof Command.AssignAttempt assign) {
             assigning.remove(assign.task());
@@ -67,24 +68,25 @@ final class PendingCommands {
         }
     }
 
-    /** The tasks of which an assignment is on its way. */
+    /** Returns the tasks with an assignment in flight. */
     Set<TaskId> assigning() {
         return Collections.unmodifiableSet(assigning.keySet());
     }
 
-    /** Whether an outcome of {@code attempt} is on its way. */
+    /** Returns whether an outcome of {@code attempt} is in flight. */
     boolean isEnding(AttemptId attempt) {
         return ending.contains(attempt);
     }
 
-    /** Whether a policy's proposal like {@code command} is on its way. */
+    /** Returns whether a policy's command equivalent to {@code command} is in flight. */
     boolean isProposed(Command command) {
         return proposed.contains(key(command));
     }
 
     /**
-     * How many attempts {@code worker} will hold when everything on its way is decided as hoped. Takes as long as there is
-     * on its way, for thousands of workers with long queues are asked about at a time.
+     * Returns how many attempts {@code worker} will hold if all commands in flight are accepted. The cost is
+     * proportional to the worker's commands in flight, not to its queue, because each round calls this for thousands of
+     * workers.
      */
     int heldBy(Worker worker, ClusterState state) {
         int held = worker.live().size();
@@ -117,10 +119,10 @@ final class PendingCommands {
                 .isPresent();
     }
 
-    /** An attempt of which an outcome is on its way, and who says so. */
+    /** An attempt with an outcome in flight, and the worker that reported it. */
     private record Ending(AttemptId attempt, WorkerRef worker) {}
 
-    /** What {@code command} ends if it is accepted; null for nothing. */
+    /** Returns the attempt that {@code command} ends if it is accepted, or null. */
     private static @Nullable Ending ends(Command command) {
         if (command instanceof Command.CommitAttempt commit) {
             return new Ending(commit.attempt(), commit.worker());
@@ -133,7 +135,9 @@ final class PendingCommands {
                 : null;
     }
 
-    /** What a proposal is known by: a timeout by its attempt, for the silence in it grows. */
+    /**
+     * Returns the key for detecting duplicates. A timeout is keyed by its attempt, because its duration keeps growing.
+     */
     private static Object key(Command command) {
         return command instanceof Command.TimeOutAttempt timeOut ? timeOut.attempt() : command;
     }

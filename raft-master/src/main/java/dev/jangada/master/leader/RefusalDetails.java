@@ -6,11 +6,11 @@ import dev.jangada.protocol.Errors;
 import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ErrorDetail;
 
-/** The core's refusals as they go out to clients and workers. */
+/** Converts the core's refusals to the error details that clients and workers receive. */
 public final class RefusalDetails {
     private RefusalDetails() {}
 
-    /** The detail that tells of {@code refused}. */
+    /** Returns the error detail for {@code refused}. */
     public static ErrorDetail detail(Reply.Refused refused) {
         return Errors.detail(code(refused.code()), refused.message());
     }

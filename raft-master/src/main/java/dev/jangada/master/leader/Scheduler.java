@@ -33,19 +33,21 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * Asks the policies what to propose, with what the leader knows beside the state and what is on its way. Owned by the
- * leader's loop; {@link #atTick} and {@link #place} run under the lock of the state.
+ * Runs the core's scheduling, liveness and retention policies on the replicated state, the soft state and the commands
+ * in flight, and returns the commands to propose.
+ *
+ * <p>Owned by the leader loop. {@link #atTick} and {@link #place} run under the state lock.
  */
 final class Scheduler implements WorkerReports.Listener {
-    /** So many attempts of a lost worker keep their last words; a job remembers no more. */
+    /** Maximum number of log tails to save when a worker is fenced. A job keeps no more than this. */
     private static final int LOGS_KEPT = Limits.RECENT_FAILURES;
 
-    /** How many attempts a plan places; there may be more to place after one that does. */
+    /** Maximum number of assignments per round. If a round reaches it, another round follows. */
     static final int MAX_ASSIGNMENTS_PER_ROUND = 1_024;
 
     private static final int MAX_FORGOTTEN_PER_CLEANUP = 100;
     private static final int TICKS_PER_CLEANUP = 5;
-    /** Attempts are given seconds at least: to look at thousands with every tick costs more than their heartbeats. */
+    /** Attempt timeouts are seconds or longer, and checking thousands of attempts on every tick is expensive. */
     private static final int TICKS_PER_ATTEMPT_CHECK = 5;
 
     private static final double WEIGHT_OF_LAST_RUN = 0.1;
@@ -63,7 +65,7 @@ final class Scheduler implements WorkerReports.Listener {
     private final long tickMillis;
     private final Map<JobId, Map<TaskKind, Double>> meanRunMillis = new HashMap<>();
     private Exclusion exclusion = Exclusion.NONE;
-    /** What {@link #exclusion} was computed with. */
+    /** The availability from which {@link #exclusion} was computed. */
     private Availability availability = Availability.ALL;
 
     private long fencingSuspendedUntil;
@@ -93,15 +95,15 @@ final class Scheduler implements WorkerReports.Listener {
         this.lastTickMillis = soft.readyAtMillis();
     }
 
-    /** Notes that a worker was heard, so this leader is not cut off from all of them. */
+    /** Records a message from a worker, which shows that this leader is not cut off from all workers. */
     void heardWorker() {
         cutOffUntil = Long.MIN_VALUE;
     }
 
-    /** What the passing of time asks for: fences, backups, timeouts, and dropping what is old. */
+    /** Returns the commands that depend on time: fencing, speculative attempts, timeouts and retention. */
     List<Command> atTick(ClusterState state, long nowMillis) {
         if (nowMillis - lastTickMillis > Math.max(2 * tickMillis, leaseMillis / 4)) {
-            // This process stood still; workers may have reported all the while.
+            // This process was paused, so the workers' silence proves nothing.
             fencingSuspendedUntil = Math.max(fencingSuspendedUntil, nowMillis + leaseMillis);
         }
         lastTickMillis = nowMillis;
@@ -113,7 +115,7 @@ final class Scheduler implements WorkerReports.Listener {
                             worker.id(),
                             new Liveness.LastContact(contact.heardMillis(), connected.contains(worker.id()))));
         }
-        // Once begun, the wait outlasts the silent streams, which gRPC's keep-alive ends after 15 s.
+        // The wait continues after gRPC's keep-alive has closed the silent streams, which takes 15 s.
         if (nowMillis >= cutOffUntil && liveness.isLeaderCutOff(state, seen, nowMillis)) {
             cutOffUntil = nowMillis + liveness.maxCutOffMillis();
         }
@@ -142,7 +144,7 @@ final class Scheduler implements WorkerReports.Listener {
     }
 
     private void forgetWorkers(ClusterState state, long nowMillis, List<Command> wanted) {
-        if (nowMillis >= fencingSuspendedUntil) { // until then, a drained worker may be looking for this leader
+        if (nowMillis >= fencingSuspendedUntil) { // until then, a drained worker may still be searching for this leader
             Retention.departed(state, soft::isAttached, wallClock.getAsLong()).stream()
                     .limit(MAX_FORGOTTEN_PER_CLEANUP)
                     .forEach(wanted::add);
@@ -171,7 +173,7 @@ final class Scheduler implements WorkerReports.Listener {
         exclusion = Exclusion.of(state, wallClock.getAsLong(), availability);
     }
 
-    /** What the attempts of a worker that is about to be fenced printed last, as far as it was heard. */
+    /** Returns the last reported log tails of the attempts on a worker that is about to be fenced. */
     private List<LogTail> logsOf(ClusterState state, WorkerRef worker) {
         List<LogTail> logs = new ArrayList<>();
         state.trusted(worker).ifPresent(known -> {
@@ -185,7 +187,7 @@ final class Scheduler implements WorkerReports.Listener {
         return logs;
     }
 
-    /** Backups take free slots only, never places in a queue. */
+    /** Returns speculative assignments. They use only free slots and are never queued. */
     private List<Command.AssignAttempt> speculate(ClusterState state) {
         List<Placement.FreeCapacity> spare = new ArrayList<>();
         for (WorkerSession session : sessions.registered()) {
@@ -210,7 +212,7 @@ final class Scheduler implements WorkerReports.Listener {
         return ready;
     }
 
-    /** Which ready tasks go to which attached workers. */
+    /** Returns assignments of ready tasks to attached workers. */
     List<Command> place(ClusterState state) {
         if (readyTasks(state) == 0) {
             return List.of();
@@ -258,7 +260,10 @@ final class Scheduler implements WorkerReports.Listener {
                         (mean, last) -> mean + WEIGHT_OF_LAST_RUN * (last - mean));
     }
 
-    /** The longest mean of a stage with ready tasks; NaN if one is not known, for a queue of long tasks does harm. */
+    /**
+     * Returns the longest mean run time among the stages with ready tasks. Returns NaN if any mean is unknown, because
+     * queueing tasks that turn out to be long is harmful.
+     */
     private double runMillisOfReady(ClusterState state) {
         double longest = 0;
         for (Job job : state.liveJobs()) {

@@ -20,7 +20,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Predicate;
 
-/** Holds the state that a leader does not replicate. Written by the leader's loop, read by anybody. */
+/**
+ * The leader's unreplicated state: worker contacts, metrics, progress and log tails. It is rebuilt from worker reports
+ * in each term. Written by the leader loop; any thread may read it.
+ */
 public final class SoftState {
     private static final int METRICS_BYTES = 2_048;
     private static final SoftState NONE = new SoftState(0);
@@ -30,17 +33,17 @@ public final class SoftState {
     private final Map<WorkerId, Contact> contacts = new ConcurrentHashMap<>();
     private final Map<WorkerId, WorkerMetrics> metrics = new ConcurrentHashMap<>();
     private final Map<AttemptId, Double> progress = new ConcurrentHashMap<>();
-    /** Of live attempts that printed something, a few KB each. */
+    /** The log tails of live attempts, a few KB each. */
     private final Map<AttemptId, String> logs = new ConcurrentHashMap<>();
 
     private volatile Availability availability = Availability.ALL;
     private volatile List<StallDetector.Stall> stalls = List.of();
 
     /**
-     * Holds the time of the last message of a worker.
+     * The leader's latest contact with a worker.
      *
-     * @param isAttached whether it has a session
-     * @param heardMillis when it last said something, on the leader's monotonic clock
+     * @param isAttached whether the worker has a session
+     * @param heardMillis the time of its last message, on the leader's monotonic clock
      */
     public record Contact(boolean isAttached, long heardMillis) {}
 
@@ -48,30 +51,30 @@ public final class SoftState {
         this.readyAtMillis = readyAtMillis;
     }
 
-    /** What a master knows that does not lead: nothing. */
+    /** Returns the empty soft state that a follower uses. */
     public static SoftState none() {
         return NONE;
     }
 
-    /** The leader's contact with {@code worker} in this term. */
+    /** Returns the latest contact with {@code worker} in this term. */
     public Optional<Contact> contact(WorkerId worker) {
         return Optional.ofNullable(contacts.get(worker));
     }
 
-    /** Whether {@code worker} has a session. */
+    /** Returns whether {@code worker} has a session. */
     public boolean isAttached(WorkerId worker) {
         return contact(worker).map(Contact::isAttached).orElse(false);
     }
 
-    /** What an attached worker has measured last. */
+    /** Returns the latest metrics of an attached worker. */
     public Optional<WorkerMetrics> metrics(WorkerId worker) {
         return Optional.ofNullable(metrics.get(worker));
     }
 
-    /** Holds calls that a worker has refused at its data port. */
+    /** Calls that a worker refused at its data port. */
     public record Refused(WorkerId worker, RefusedCalls calls) {}
 
-    /** Those that workers have told of since the last call. */
+    /** Removes and returns the refusals that workers have reported since the last call. */
     public List<Refused> takeRefusals() {
         List<Refused> taken = new ArrayList<>();
         refusals.drainTo(taken);
@@ -91,7 +94,7 @@ public final class SoftState {
         }
     }
 
-    /** The links that are down, and the workers that get no tasks because of links or disks. */
+    /** Returns the broken links, and the workers that get no tasks because of broken links or full disks. */
     public Availability availability() {
         return availability;
     }
@@ -100,7 +103,7 @@ public final class SoftState {
         availability = latest;
     }
 
-    /** The jobs that fail attempts and make no progress. */
+    /** Returns the jobs whose attempts keep failing without progress. */
     public List<StallDetector.Stall> stalls() {
         return stalls;
     }
@@ -109,17 +112,20 @@ public final class SoftState {
         stalls = List.copyOf(latest);
     }
 
-    /** How many workers have a session. */
+    /** Returns the number of workers that have a session. */
     public int attachedWorkers() {
         return (int) contacts.values().stream().filter(Contact::isAttached).count();
     }
 
-    /** How far a live attempt is, from 0 to 1; 0 if it did not say. */
+    /** Returns the progress of a live attempt from 0 to 1, or 0 if none was reported. */
     public double progress(AttemptId attempt) {
         return progress.getOrDefault(attempt, 0.0);
     }
 
-    /** The sum of the progress of a job's running tasks of one kind; of an attempt and its backup, the better one counts. */
+    /**
+     * Returns the summed progress of a job's running tasks of one kind. For each task, the most advanced attempt
+     * counts.
+     */
     public double progressOf(JobId job, TaskKind kind) {
         Map<TaskId, Double> best = new HashMap<>();
         progress.forEach((attempt, fraction) -> {
@@ -131,7 +137,7 @@ public final class SoftState {
         return best.values().stream().mapToDouble(Double::doubleValue).sum();
     }
 
-    /** When the leader became ready, on its monotonic clock. */
+    /** Returns when the leader became ready, on its monotonic clock. */
     public long readyAtMillis() {
         return readyAtMillis;
     }
@@ -147,7 +153,7 @@ public final class SoftState {
         contact(worker).ifPresent(last -> heard(worker, false, last.heardMillis()));
     }
 
-    /** Drops the contacts with unknown workers that have no session and were last heard before a time. */
+    /** Removes the contacts of unknown workers that have no session and were last heard before {@code beforeMillis}. */
     void dropContacts(Predicate<WorkerId> isUnknown, long beforeMillis) {
         contacts.entrySet()
                 .removeIf(entry -> !entry.getValue().isAttached()
@@ -159,7 +165,7 @@ public final class SoftState {
         progress.put(attempt, Math.min(1.0, Math.max(0.0, fraction)));
     }
 
-    /** What a live attempt printed last; empty if nothing was heard of it. */
+    /** Returns the log tail of a live attempt, or an empty string if none was reported. */
     public String log(AttemptId attempt) {
         return logs.getOrDefault(attempt, "");
     }

@@ -4,25 +4,28 @@ import dev.jangada.protocol.v1.ErrorDetail;
 import dev.jangada.protocol.v1.LeaderMessage;
 
 /**
- * The stream to one worker process, as the leader's loop sees it. Its methods are called by the loop only and never
- * block; after {@link #refuse} and {@link #end} the others do nothing.
+ * The leader's side of the stream to one worker process. Only the leader loop calls these methods, and they never
+ * block. After {@link #refuse} or {@link #end}, all methods do nothing.
  */
 public interface WorkerChannel {
-    /** So many messages a worker may send before one is taken in: what has news is not held up by a heartbeat. */
+    /**
+     * The flow control window for a worker's messages. It is two, so that an unprocessed heartbeat does not delay a
+     * report.
+     */
     int MESSAGES_AHEAD = 2;
 
-    /** Whether a message sent now would go out without waiting for the worker to read. */
+    /** Returns whether a message can be sent now without being buffered. */
     boolean isReady();
 
     /** Sends one message. */
     void send(LeaderMessage message);
 
-    /** Lets the worker send one more message, since one is taken in. */
+    /** Allows the worker to send one more message. Called after a message has been processed. */
     void receiveNext();
 
-    /** Says why and ends the stream. */
+    /** Sends an error and closes the stream. */
     void refuse(ErrorDetail why);
 
-    /** Ends the stream; the worker may come back at once. */
+    /** Closes the stream. The worker may reconnect immediately. */
     void end();
 }

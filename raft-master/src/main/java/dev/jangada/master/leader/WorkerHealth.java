@@ -25,13 +25,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects the input of {@link Availability}: it asks workers to probe their links, and notes their disks. It publishes the
- * decision in the {@link SoftState}. Owned by the leader's loop.
+ * Collects the inputs of {@link Availability}: it asks workers to probe their network links and tracks full disks. The
+ * result is published in the {@link SoftState}. Owned by the leader loop.
  */
 final class WorkerHealth {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerHealth.class);
 
-    /** A round without an answer is given up after this time. Workers end their rounds sooner. */
+    /** A probe round without a response is abandoned after this time. Workers use a shorter timeout. */
     private static final long ROUND_TIMEOUT_MILLIS = 20_000;
 
     private static final Pattern LOOPBACK = Pattern.compile("(127\\.[0-9.]+|localhost|\\[::1]):\\d+");
@@ -47,7 +47,7 @@ final class WorkerHealth {
     /** The last round of each trusted worker that answers probe requests. */
     private final Map<WorkerId, Round> rounds = new TreeMap<>();
 
-    /** The machine of each endpoint, in the order of the sweep; empty for a master. */
+    /** The host of each endpoint, in probing order. A master's host is the empty string. */
     private Map<Endpoint, String> machines = Map.of();
 
     private List<Endpoint> endpoints = List.of();
@@ -55,7 +55,7 @@ final class WorkerHealth {
     private long lastRoundId;
     private boolean isStale;
 
-    /** A request for probes. It has no targets once it is answered. */
+    /** A round of probes. Its targets are cleared once the worker has responded. */
     private record Round(long id, long startMillis, List<Endpoint> targets) {}
 
     WorkerHealth(long term, ReplicatedCore core, SoftState soft, LeaderContext context) {
@@ -66,7 +66,7 @@ final class WorkerHealth {
         this.silenceMillis = 2 * context.settings().heartbeat().toMillis();
     }
 
-    /** A worker has a new session. */
+    /** Starts tracking a worker's new session. */
     void attached(WorkerSession session) {
         if (session.answersProbes()) {
             rounds.put(session.worker(), new Round(0, clock.getAsLong() - ROUND_TIMEOUT_MILLIS, List.of()));
@@ -76,7 +76,7 @@ final class WorkerHealth {
         measured(session.worker(), session.resources());
     }
 
-    /** A worker has measured its disk. */
+    /** Records a worker's disk measurement. */
     void measured(WorkerId worker, Resources resources) {
         if (ResourceUse.isDiskFull(resources)) {
             isStale |= fullDisks.put(worker, resources.getDiskFreeBytes()) == null;
@@ -85,7 +85,7 @@ final class WorkerHealth {
         }
     }
 
-    /** Follows changes of the workers and masters. Called about once a second. */
+    /** Updates the sets of workers and masters. Called about once per second. */
     void update(ClusterState state) {
         rounds.keySet().removeIf(worker -> !isTrusted(state, worker));
         fullDisks.keySet().removeIf(worker -> !isTrusted(state, worker));
@@ -106,7 +106,7 @@ final class WorkerHealth {
         return state.worker(worker).filter(Worker::isTrusted).isPresent();
     }
 
-    /** Returns the current decision. */
+    /** Returns the current availability, recomputing it if an input has changed. */
     Availability availability(ClusterState state) {
         if (isStale) {
             isStale = false;
@@ -115,7 +115,7 @@ final class WorkerHealth {
         return soft.availability();
     }
 
-    /** Sends a request to each worker whose next round is due. Must not be called under the lock of the state. */
+    /** Sends a request to each worker whose next round is due. Must not be called under the state lock. */
     void requestProbes(Iterable<WorkerSession> sessions, long nowMillis) {
         masters = core.leadership().masters().stream()
                 .map(master -> new Endpoint(Endpoint.Kind.MASTER, master.id(), master.apiAddress()))
@@ -128,8 +128,7 @@ final class WorkerHealth {
             }
             long interval = last.targets().isEmpty() ? links.intervalMillis(worker) : ROUND_TIMEOUT_MILLIS;
             if (nowMillis - last.startMillis() >= interval) {
-                // Workers of one machine have no network between them, so their links matter only after a fetch has
-                // failed.
+                // There is no network between workers on one host, so those links are probed only after a failed fetch.
                 String machine = session.profile().machine();
                 List<Endpoint> targets = links.nextRound(worker, endpoints, to -> !machine.equals(machines.get(to)));
                 Round round = new Round(++lastRoundId, nowMillis, targets);
@@ -151,7 +150,7 @@ final class WorkerHealth {
         return LeaderMessage.newBuilder().setTerm(term).setProbeRequest(request).build();
     }
 
-    /** Records the answer of {@code from}. An answer to anything but its current round is ignored. */
+    /** Records the probe results of {@code from}. Results for any round but the current one are ignored. */
     void probed(WorkerId from, ProbeResults results) {
         Round round = rounds.get(from);
         if (round == null || round.id() != results.getId() || round.targets().size() != results.getErrorsCount()) {
@@ -171,7 +170,10 @@ final class WorkerHealth {
         }
     }
 
-    /** A worker that the leader does not hear either may be dead. That is a matter for the liveness policy. */
+    /**
+     * Returns false for a worker that the leader does not hear either. It may be dead, which the liveness policy
+     * handles.
+     */
     private boolean isRunning(Endpoint endpoint) {
         return endpoint.worker()
                 .map(worker -> soft.contact(worker)

@@ -27,7 +27,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Turns what workers report into commands, and settles each report once it is decided. Owned by the leader's loop. */
+/**
+ * Turns workers' reports into commands, and acknowledges each outcome once its command is decided. Owned by the leader
+ * loop.
+ */
 final class WorkerReports {
     private final CommandBatcher proposals;
     private final PendingCommands pendingCommands;
@@ -51,16 +54,16 @@ final class WorkerReports {
         this.health = health;
     }
 
-    /** Receives the activity of attempts, for planning. */
+    /** Receives the progress and run times of attempts, for scheduling. */
     interface Listener {
-        /** A live attempt is so far, or as far as before and says that it lives. */
+        /** Called when a live attempt reports progress. The fraction may be unchanged. */
         void progressed(AttemptId attempt, double fraction);
 
-        /** An attempt of this task ran for so long. */
+        /** Called with the run time of an attempt that succeeded. */
         void ran(AttemptId attempt, long runMillis);
     }
 
-    /** The jobs of which {@code report} tells progress. */
+    /** Returns the jobs for which {@code report} contains progress. */
     static Set<JobId> jobsInProgress(Report report) throws MalformedMessageException {
         Set<JobId> jobs = new HashSet<>();
         for (AttemptProgress progress : report.getProgressList()) {
@@ -69,7 +72,7 @@ final class WorkerReports {
         return jobs;
     }
 
-    /** Whether a report says only that its worker lives, and how far its attempts are: nobody waits for that. */
+    /** Returns whether a report contains only liveness and progress, so that processing it is not urgent. */
     static boolean isHeartbeat(Report report) {
         return report.getStartedCount() == 0
                 && report.getOutcomesCount() == 0
@@ -78,14 +81,14 @@ final class WorkerReports {
                 && !report.getDraining();
     }
 
-    /** Takes in a report of {@code worker}. */
+    /** Processes a report from {@code worker}. */
     void take(WorkerSession session, WorkerRef worker, Report report) throws MalformedMessageException {
         Set<AttemptRef> done = new HashSet<>();
         if (report.getStartedCount() > 0) {
             report.getOutcomesList().forEach(outcome -> done.add(outcome.getAttempt()));
         }
         for (AttemptRef started : report.getStartedList()) {
-            if (!done.contains(started)) { // its outcome says as much
+            if (!done.contains(started)) { // an outcome implies the start
                 proposals.add(new Command.StartAttempt(IdCodec.decode(started), worker), CommandBatcher.Callback.NONE);
             }
         }
@@ -93,7 +96,7 @@ final class WorkerReports {
             addSplits(worker, chunk);
         }
         for (LostOutput lost : report.getLostOutputsList()) {
-            take(worker, lost); // before the outcome of its reader, which is not heard once it has ended
+            take(worker, lost); // must precede the reader's outcome, after which the core ignores it
         }
         for (Outcome outcome : report.getOutcomesList()) {
             take(worker, outcome);
@@ -129,7 +132,7 @@ final class WorkerReports {
     private void addSplits(WorkerRef worker, PlanChunk chunk) throws MalformedMessageException {
         AttemptId attempt = IdCodec.decode(chunk.getAttempt());
         if (pendingCommands.isEnding(attempt)) {
-            return; // sent again after its outcome was taken in
+            return; // a duplicate, sent after the outcome
         }
         List<Blob> splits =
                 chunk.getSplitsList().stream().map(BlobCodec::decode).toList();
@@ -141,7 +144,7 @@ final class WorkerReports {
     private void take(WorkerRef worker, Outcome outcome) throws MalformedMessageException {
         AttemptId attempt = IdCodec.decode(outcome.getAttempt());
         if (pendingCommands.isEnding(attempt)) {
-            return; // sent again while it is being decided
+            return; // a duplicate of an outcome in flight
         }
         Command command = switch (outcome.getOutcomeCase()) {
             case COMMITTED ->
@@ -165,7 +168,7 @@ final class WorkerReports {
         });
     }
 
-    /** What the core can never accept fails the attempt, which would else be live for ever. */
+    /** Fails the attempt if the core refused its command permanently. Otherwise the attempt would stay live forever. */
     private boolean failIfImpossible(AttemptId attempt, WorkerRef worker, Decision decision) {
         if (!(decision.reply() instanceof Reply.Refused refused)
                 || (refused.code() != Refusal.INVALID && refused.code() != Refusal.LIMIT)) {
@@ -182,7 +185,7 @@ final class WorkerReports {
 
     private void settle(AttemptId attempt, WorkerRef worker, Decision decision) {
         if (isOfAnotherTerm(decision)) {
-            return; // the next leader hears it again
+            return; // the worker resends the outcome to the next leader
         }
         soft.ended(attempt);
         sessions.of(worker).ifPresent(session -> session.settle(attempt));

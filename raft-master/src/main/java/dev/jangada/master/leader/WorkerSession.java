@@ -38,8 +38,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * One stream of one worker process: what it holds and knows, as far as it said or was told on this stream. Owned by the
- * leader's loop. What it is told next is the difference between that and the state.
+ * Tracks which attempts, jobs and map outputs one worker process knows about, based on the messages on its current
+ * stream. The next directives are the difference between this knowledge and the replicated state. Owned by the leader
+ * loop.
  */
 final class WorkerSession {
     private final WorkerChannel channel;
@@ -59,11 +60,11 @@ final class WorkerSession {
     private boolean hasAskedForDrain;
     private long unreadableSince;
 
-    /** Tracks what a worker has been sent of a job. */
+    /** The information about a job that has been sent to the worker. */
     private static final class KnownJob {
         private boolean isDescribed;
         private boolean hasPlan;
-        /** Whether the worker was given a reduce attempt, and so may have to hear of each map output that changes. */
+        /** Whether the worker was assigned a reduce attempt, and so needs changes to the map outputs. */
         private boolean isReduced;
 
         private long mapOutputs;
@@ -82,7 +83,7 @@ final class WorkerSession {
         }
         for (JobVersion known : hello.getKnownJobsList()) {
             KnownJob job = new KnownJob();
-            job.isDescribed = true; // but perhaps without its plan, which is then told again
+            job.isDescribed = true; // the worker may lack the plan, so that is sent again
             job.mapOutputs = known.getMapOutputsVersion();
             jobs.put(IdCodec.job(known.getJob()), job);
         }
@@ -99,7 +100,7 @@ final class WorkerSession {
         return known;
     }
 
-    /** The session that {@code hello} asks for. */
+    /** Creates the session for a worker's {@code hello}. */
     static WorkerSession greeted(WorkerChannel channel, Hello hello) throws MalformedMessageException {
         if (hello.getIncarnation().isEmpty()) {
             throw new MalformedMessageException("a worker's Hello names no incarnation");
@@ -127,22 +128,22 @@ final class WorkerSession {
         return answersProbes;
     }
 
-    /** The worker's disk and heap when it said Hello. */
+    /** Returns the worker's disk and heap use at the time of its Hello. */
     Resources resources() {
         return resources;
     }
 
-    /** The worker with its epoch; empty until it is registered and after it is fenced. */
+    /** Returns the worker with its epoch. Empty before it is registered and after it is fenced. */
     Optional<WorkerRef> ref() {
         return ref;
     }
 
-    /** Whether it is registered as {@code other}. */
+    /** Returns whether the worker is registered as {@code other}. */
     boolean is(WorkerRef other) {
         return ref.isPresent() && ref.get().equals(other);
     }
 
-    /** The worker is registered; what it held in another epoch is void. */
+    /** Records the registration. If the epoch has changed, stops all attempts that the worker holds. */
     void registered(WorkerRef now, long term) {
         ref = Optional.of(now);
         isDirty = true;
@@ -158,7 +159,7 @@ final class WorkerSession {
         }
     }
 
-    /** The worker is fenced: it must say Hello again. */
+    /** Notifies the worker that it was fenced. It must then send Hello again. */
     void fenced(long term) {
         ref = Optional.empty();
         given.clear();
@@ -171,43 +172,43 @@ final class WorkerSession {
         fence.finish().forEach(channel::send);
     }
 
-    /** Whether the worker holds {@code attempt}, as far as was said on this stream. */
+    /** Returns whether the worker holds {@code attempt}, according to the messages on this stream. */
     boolean holds(AttemptId attempt) {
         return given.contains(attempt);
     }
 
-    /** Whether the worker keeps something for {@code job}. */
+    /** Returns whether the worker has state for {@code job}. */
     boolean knows(JobId job) {
         return jobs.containsKey(job);
     }
 
-    /** Whether the worker reads the map outputs of {@code job}. */
+    /** Returns whether the worker reads the map outputs of {@code job}. */
     boolean reduces(JobId job) {
         KnownJob known = jobs.get(job);
         return known != null && known.isReduced;
     }
 
-    /** An outcome is decided: the worker need not send it again, and holds the attempt no more. */
+    /** Queues the acknowledgement of an outcome. The worker then drops the attempt and stops resending the outcome. */
     void settle(AttemptId attempt) {
         given.remove(attempt);
         settled.add(IdCodec.encode(attempt));
         isDirty = true;
     }
 
-    /** A report of a lost output is decided. */
+    /** Queues the acknowledgement of a lost-output report. */
     void settleLoss(AttemptId lost) {
         settledLosses.add(IdCodec.encode(lost));
         isDirty = true;
     }
 
-    /** Whether it is the first time on this stream that the worker asks to be drained. */
+    /** Records a drain request, and returns whether it is the first one on this stream. */
     boolean askForDrain() {
         boolean isFirst = !hasAskedForDrain;
         hasAskedForDrain = true;
         return isFirst;
     }
 
-    /** The state may ask something else of the worker now. */
+    /** Marks the session as possibly needing new directives. */
     void touch() {
         isDirty = true;
     }
@@ -216,7 +217,7 @@ final class WorkerSession {
         return isDirty && ref.isPresent();
     }
 
-    /** Since when its worker has not read what was sent while there is more to send; 0: it reads. */
+    /** Returns since when the stream has been blocked with directives pending, or 0 if it is not blocked. */
     long unreadableSince() {
         return unreadableSince;
     }
@@ -226,22 +227,22 @@ final class WorkerSession {
     }
 
     /**
-     * The difference between what the state asks of the worker and what it was told; it counts as told from now on.
+     * Returns the directives that bring the worker up to date with {@code state}, and records them as sent.
      *
-     * @param outputs makes lists of map outputs of that state
-     * @param isDeciding says of an attempt that an outcome of it is on its way
+     * @param outputs builds the map output lists for the same state
+     * @param isDeciding tests whether an attempt has an outcome in flight
      */
     List<LeaderMessage> tell(ClusterState state, MapOutputLists outputs, Predicate<AttemptId> isDeciding, Terms terms) {
         DirectiveBuilder out = new DirectiveBuilder(terms.term());
-        // One that is drained stays in its epoch, and still has files to delete when their jobs end.
+        // A drained worker keeps its epoch, and must still delete files when their jobs end.
         Optional<Worker> me =
                 state.worker(worker).filter(known -> is(known.ref()) && (known.isTrusted() || known.isDrained()));
         isDirty = false;
         if (me.isEmpty()) {
-            return out.finish(); // the event that fenced it is about to come
+            return out.finish(); // the fencing event is about to be processed
         }
         if (me.get().state() == WorkerState.ACTIVE) {
-            hasAskedForDrain = false; // if it was resumed while its process ends, it is drained again
+            hasAskedForDrain = false; // a worker that is resumed during shutdown must be drained again
         }
         int liveAndGiven = 0;
         for (Attempt attempt : me.get().live()) {
@@ -268,9 +269,9 @@ final class WorkerSession {
     }
 
     /**
-     * Holds the identity that messages carry besides the worker.
+     * The leader's identity, as included in messages to workers.
      *
-     * @param term the term that the leader leads
+     * @param term the leader's Raft term
      */
     record Terms(long term, String clusterId) {}
 
@@ -291,7 +292,7 @@ final class WorkerSession {
         out.assign(JobMessages.assign(attempt, job, state));
     }
 
-    /** Stops what is not wanted any more; an attempt that won is not stopped but settled. */
+    /** Stops the attempts that are no longer live. A committed attempt is acknowledged instead. */
     private void tellEnded(ClusterState state, Predicate<AttemptId> isGoingOn, DirectiveBuilder out) {
         for (Iterator<AttemptId> all = given.iterator(); all.hasNext(); ) {
             AttemptId attempt = all.next();
@@ -322,7 +323,7 @@ final class WorkerSession {
     private void tellMapOutputs(Job job, KnownJob known, MapOutputLists outputs, DirectiveBuilder out) {
         if (known.mapOutputs < job.mapOutputsVersion()) {
             if (located.size() > Limits.WORKERS) {
-                located.clear(); // most have left by now; the others are sent again when they are needed
+                located.clear(); // most of these workers have left; the others are resent when needed
             }
             outputs.tell(job, known.mapOutputs, located, out);
             known.mapOutputs = job.mapOutputsVersion();

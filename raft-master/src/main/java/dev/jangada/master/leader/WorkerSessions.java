@@ -17,14 +17,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The sessions of a term: by stream from Hello on, by worker once registered. Owned by the leader's loop. */
+/** The worker sessions of one term, indexed by stream and, after registration, by worker. Owned by the leader loop. */
 final class WorkerSessions {
     private final WorkerSession.Terms terms;
     private final ReplicatedCore core;
     private final PendingCommands pendingCommands;
     private final Map<WorkerChannel, WorkerSession> byChannel = new LinkedHashMap<>();
     private final Map<WorkerId, WorkerSession> byWorker = new HashMap<>();
-    /** Whether a session may have something to tell: to look at thousands after each heartbeat takes longer than the rest. */
+    /**
+     * Whether any session may have pending directives. This avoids scanning thousands of sessions after each heartbeat.
+     */
     private boolean mayTell;
 
     WorkerSessions(WorkerSession.Terms terms, ReplicatedCore core, PendingCommands pendingCommands) {
@@ -33,28 +35,28 @@ final class WorkerSessions {
         this.pendingCommands = pendingCommands;
     }
 
-    /** A worker said Hello on a stream, for the first time or again after a fence. */
+    /** Adds the session for a Hello, which is either the first on its stream or follows a fence. */
     void add(WorkerSession session) {
         byChannel.put(session.channel(), session);
     }
 
-    /** The session on a stream. */
+    /** Returns the session on a stream. */
     Optional<WorkerSession> on(WorkerChannel channel) {
         return Optional.ofNullable(byChannel.get(channel));
     }
 
-    /** The session of a worker in this epoch. */
+    /** Returns the session of a worker if it is registered with this epoch. */
     Optional<WorkerSession> of(WorkerRef worker) {
         return of(worker.worker()).filter(session -> session.is(worker));
     }
 
-    /** The session of a worker. */
+    /** Returns the session of a registered worker. */
     Optional<WorkerSession> of(WorkerId worker) {
         mayTell = true;
         return Optional.ofNullable(byWorker.get(worker));
     }
 
-    /** All sessions of registered workers. */
+    /** Returns the sessions of all registered workers. */
     Collection<WorkerSession> registered() {
         return byWorker.values();
     }
@@ -64,7 +66,7 @@ final class WorkerSessions {
         return byChannel.values().stream().map(WorkerSession::worker).collect(Collectors.toSet());
     }
 
-    /** The worker of {@code session} is registered; a session that it had before ends. */
+    /** Records the registration of the session's worker, and closes that worker's previous session. */
     void registered(WorkerSession session, WorkerRef worker) {
         WorkerSession before = byWorker.put(worker.worker(), session);
         if (before != null && before.channel() != session.channel()) {
@@ -83,7 +85,7 @@ final class WorkerSessions {
         mayTell = true;
     }
 
-    /** This epoch is void: whoever has it must say Hello again. */
+    /** Fences the session with this epoch, if there is one. Its worker must send Hello again. */
     void fence(WorkerRef worker) {
         of(worker).ifPresent(session -> {
             byWorker.remove(worker.worker());
@@ -91,7 +93,7 @@ final class WorkerSessions {
         });
     }
 
-    /** The stream is no more; returns the worker that is not attached any more because of it. */
+    /** Removes the session of a closed stream. Returns the worker that became detached, if any. */
     Optional<WorkerId> remove(WorkerChannel channel) {
         WorkerSession session = byChannel.remove(channel);
         return session != null && byWorker.remove(session.worker(), session)
@@ -99,7 +101,7 @@ final class WorkerSessions {
                 : Optional.empty();
     }
 
-    /** The events of a batch may ask something else of workers. */
+    /** Marks the sessions that the events of a batch may affect. */
     void touch(AffectedEntities touched) {
         touched.workers().forEach(worker -> of(worker).ifPresent(WorkerSession::touch));
         if (touched.known().isEmpty() && touched.mapped().isEmpty()) {
@@ -114,7 +116,7 @@ final class WorkerSessions {
         }
     }
 
-    /** Tells every worker what the state asks of it now; returns those that do not read. */
+    /** Sends the pending directives to all workers. Returns the sessions whose streams are blocked. */
     List<WorkerSession> tell(long nowMillis) {
         List<WorkerSession> unreadable = new ArrayList<>();
         if (!mayTell) {
@@ -152,7 +154,7 @@ final class WorkerSessions {
         }
     }
 
-    /** Ends every stream. */
+    /** Closes all streams. */
     void endAll() {
         byChannel.keySet().forEach(WorkerChannel::end);
         byChannel.clear();

@@ -1,11 +1,11 @@
 /**
- * What a master does while it leads. {@link dev.jangada.master.leader.LeaderTerm} is one term of it: it turns what
- * clients and workers say into batches of commands, asks the policies what else to propose, and tells workers what the
- * state asks of them. {@link dev.jangada.master.leader.LeaderSession} is the thread that drives it.
+ * The work of the Raft leader. {@link dev.jangada.master.leader.LeaderTerm} turns client requests and worker reports
+ * into batches of commands, runs the scheduling policies, and sends directives to workers.
+ * {@link dev.jangada.master.leader.LeaderSession} is the thread that drives it.
  *
- * <p>Invariants: everything here dies with the term and can be lost at any moment without loss of work. What a worker is
- * told is computed from the replicated state, never remembered as a message. What does not belong here: gRPC streams
- * (package {@code grpc}) and decisions (the coordinator core).
+ * <p>All state in this package is discarded when the term ends, and losing it loses no work. Directives are computed
+ * from the replicated state and are never stored. gRPC streams belong in {@code master.grpc}, and decisions in the
+ * core.
  */
 @NullMarked
 package dev.jangada.master.leader;

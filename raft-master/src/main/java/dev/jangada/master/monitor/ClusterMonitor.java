@@ -26,14 +26,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Diagnoses the cluster every two seconds while this master leads, whether anybody looks or not, and records in the journal what
- * has changed. A cluster at rest gets no log entry from it. Its state belongs to its thread.
+ * Diagnoses the cluster every two seconds while this master is the leader, and records changes in the event journal. It
+ * writes no log entries while nothing changes. The monitor's own thread owns its state.
  */
 public final class ClusterMonitor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMonitor.class);
     private static final long INTERVAL_SECONDS = 2;
 
-    /** Refusals of one reason at one process make an event so often at most; it has their number. */
+    /**
+     * The minimum interval between events for refusals with the same reason at the same process. Each event carries a
+     * count.
+     */
     private static final long REFUSALS_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private static final int REFUSERS_MAX = 200;
@@ -55,7 +58,7 @@ public final class ClusterMonitor implements AutoCloseable {
 
     private record Refuser(String subject, String reason) {}
 
-    /** Begins to look. */
+    /** Starts the monitor thread. */
     public ClusterMonitor(ReplicatedCore core, CurrentLeadership currentLeadership, PeerCalls peers) {
         this.core = core;
         this.currentLeadership = currentLeadership;
@@ -63,12 +66,15 @@ public final class ClusterMonitor implements AutoCloseable {
         var unused = thread.scheduleWithFixedDelay(this::check, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** What the last look found; nothing unless this master leads. Thread-safe. */
+    /** Returns the problems found by the latest check, or an empty list on a follower. Thread-safe. */
     List<Problem> problems() {
         return problems;
     }
 
-    /** The calls that data ports have refused while this master led, by reason. Thread-safe. */
+    /**
+     * Returns the number of calls, by reason, that workers' data ports refused while this master was the leader.
+     * Thread-safe.
+     */
     Map<String, Long> refusedByWorkers() {
         return refusedByWorkers;
     }
@@ -85,11 +91,11 @@ public final class ClusterMonitor implements AutoCloseable {
             } else {
                 problems = List.of();
                 problemEvents = new ProblemEvents();
-                peers.survey(false).join(); // The leader asks this master whom it reaches.
+                peers.survey(false).join(); // Keeps the link reports current for the leader.
             }
         } catch (RuntimeException e) {
             if (!thread.isShutdown()) {
-                LOG.warn("the cluster could not be diagnosed; that is tried again", e);
+                LOG.warn("could not diagnose the cluster; will retry", e);
             }
         }
     }
@@ -103,7 +109,7 @@ public final class ClusterMonitor implements AutoCloseable {
         });
         problems = core.read(state -> ClusterDiagnosis.problems(
                 state, leader.soft(), masters, Math.max(state.timeMillis(), System.currentTimeMillis())));
-        // A cluster that is being founded lacks masters and workers, and that is no event.
+        // Missing masters and workers are expected while a new cluster starts, so no events are recorded.
         List<ClusterEvent> events = core.read(
                 state -> problemEvents.update(state.workers().isEmpty() ? List.of() : problems, state.journal()));
         addRefusals(events);
@@ -111,7 +117,7 @@ public final class ClusterMonitor implements AutoCloseable {
             events.add(new ClusterEvent(
                     EventKind.OPERATION,
                     "master",
-                    "The masters are " + String.join(", ", members) + " now; they were "
+                    "The masters are now " + String.join(", ", members) + "; they were "
                             + String.join(", ", membersBefore) + ".",
                     false));
         }

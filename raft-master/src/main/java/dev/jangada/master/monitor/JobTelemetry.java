@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs, counts and traces what happens to jobs under this leader. Called by the leader's loop; never blocks. */
+/**
+ * Emits log lines, metrics and trace spans for job state changes under this leader. Runs on the leader loop and never
+ * blocks.
+ */
 public final class JobTelemetry implements Consumer<AppliedBatch>, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JobTelemetry.class);
 

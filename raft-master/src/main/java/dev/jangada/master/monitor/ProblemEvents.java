@@ -13,46 +13,53 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Turns the problems of each moment into events: one when a condition begins, and one when it is over. Which are open is read from
- * the journal, so a new leader repeats none and ends those of the old one. Not thread-safe.
+ * Turns the current list of problems into journal events: one when a problem starts and one when it ends.
+ *
+ * <p>Open problems are read from the journal, so a new leader does not repeat them and can close them. Not thread-safe.
  */
 final class ProblemEvents {
     private static final int MAX_EVENTS_PER_UPDATE = 50;
 
-    /** The kinds that the core can't know of, and how their ends are told; a hot key has no end. */
+    /**
+     * The text of the end event for each kind of problem that the core cannot detect itself. A hot key has no end
+     * event.
+     */
     private static final Map<EventKind, String> ENDS = new EnumMap<>(Map.of(
             EventKind.MASTER_DOWN,
-            "Master %s is not missing any more.",
+            "Master %s is no longer missing.",
             EventKind.MASTER_BEHIND,
-            "Master %s is not reported as behind any more.",
+            "Master %s is no longer reported as behind.",
             EventKind.DISK_SLOW,
-            "The disk of %s is not reported as slow any more.",
+            "The disk of %s is no longer reported as slow.",
             EventKind.DISK_FULL,
-            "The disk of %s is not reported as full any more.",
+            "The disk of %s is no longer reported as full.",
             EventKind.NO_WORKERS,
-            "A worker takes tasks.",
+            "A worker is available again.",
             EventKind.WORKER_FLAPPING,
-            "Worker %s does not flap any more.",
+            "Worker %s is no longer flapping.",
             EventKind.WORKER_EXCLUDED,
-            "Worker %s is not excluded any more.",
+            "Worker %s is no longer excluded.",
             EventKind.JOB_WAITING,
-            "%s waits no longer.",
+            "%s is no longer waiting.",
             EventKind.JOB_SKEWED,
             "",
             EventKind.CERTIFICATE_ENDING,
-            "The certificate of %s is not reported as ending any more."));
+            "The certificate of %s is no longer reported as expiring."));
 
     static {
-        ENDS.put(EventKind.LINK_DOWN, "No link of %s is reported as down any more.");
-        ENDS.put(EventKind.JOB_STALLED, "%s is not reported as stalled any more.");
+        ENDS.put(EventKind.LINK_DOWN, "The links of %s are no longer reported as down.");
+        ENDS.put(EventKind.JOB_STALLED, "%s is no longer reported as stalled.");
     }
 
     private record Change(EventKind kind, String subject, boolean isOver) {}
 
-    /** A change counts when two looks in a row find it: a master that is late once is not down. */
+    /**
+     * The changes seen by the previous check. A change needs two consecutive checks, so one late response causes no
+     * event.
+     */
     private Set<Change> suspected = Set.of();
 
-    /** What to record, now that {@code problems} are all there are. */
+    /** Returns the events to record, given the complete list of current problems. */
     List<ClusterEvent> update(List<Problem> problems, Journal journal) {
         Map<Change, String> changes = new LinkedHashMap<>();
         ENDS.forEach((kind, end) -> {

@@ -21,22 +21,38 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Renders Dropwizard's gauges and timers in the text form that Prometheus reads, with what they lack for that: a help text and a
- * label. A name that ends in {@code _total} is a counter. Thread-safe once all are registered.
+ * Renders Dropwizard gauges and timers in the Prometheus text format, adding help texts and labels. A metric whose name
+ * ends in {@code _total} is exported as a counter. Thread-safe once all metrics are registered.
  */
 final class PrometheusText {
     private final List<Supplier<MetricSnapshot>> families = new ArrayList<>();
+    private final List<Definition> definitions = new ArrayList<>();
 
-    /** Registers one series. */
+    /**
+     * Describes a registered metric.
+     *
+     * @param type counter, gauge or summary
+     * @param label the name of its label, or an empty string if it has none
+     */
+    record Definition(String name, String type, String label, String help) {}
+
+    /** Returns the registered metrics, in the order of registration. */
+    List<Definition> definitions() {
+        return List.copyOf(definitions);
+    }
+
+    /** Registers a metric without labels. */
     void add(String name, String help, Gauge<Number> gauge) {
         add(name, help, "", () -> Map.of("", gauge.getValue()));
     }
 
-    /** Registers a series for each value of {@code label} that the gauge has at the time. */
+    /** Registers a metric with one label. The gauge returns the current value for each label value. */
     void add(String name, String help, String label, Gauge<Map<String, ? extends Number>> gauge) {
         Function<String, Labels> labels = value -> label.isEmpty() ? Labels.EMPTY : Labels.of(label, value);
+        boolean isCounter = name.endsWith("_total");
+        definitions.add(new Definition(name, isCounter ? "counter" : "gauge", label, help));
         families.add(() -> {
-            if (name.endsWith("_total")) {
+            if (isCounter) {
                 var counter = CounterSnapshot.builder()
                         .name(PrometheusNaming.sanitizeMetricName(name))
                         .help(help);
@@ -57,8 +73,9 @@ final class PrometheusText {
         });
     }
 
-    /** Registers a summary in seconds; a timer does not keep the sum. */
+    /** Registers a summary in seconds. The sum is supplied separately because a timer does not keep it. */
     void add(String name, String help, Timer timer, DoubleSupplier sumSeconds) {
+        definitions.add(new Definition(name, "summary", "quantile", help));
         families.add(() -> {
             var recent = timer.getSnapshot();
             Quantiles quantiles = Quantiles.builder()

@@ -24,9 +24,11 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Exports a span for each job and, beneath it, for each attempt, by OTLP over HTTP. A span is made when its subject ends, from the
- * times in the replicated state, so it may have begun under another leader. Spans are dropped when 16,384 wait, and those of the
- * last 200 ms are lost with a leader that is killed. Owned by the leader's loop.
+ * Exports one span per job and a child span per attempt, using OTLP over HTTP. Owned by the leader loop.
+ *
+ * <p>A span is created when its job or attempt ends, from the times in the replicated state, so it may have started
+ * under another leader. Spans are dropped when 16,384 are queued. A leader that is killed loses the spans of its last
+ * 200 ms.
  */
 final class TraceExporter implements AutoCloseable {
     private static final String PATH = "/v1/traces";
@@ -34,7 +36,7 @@ final class TraceExporter implements AutoCloseable {
     private final SdkTracerProvider provider;
     private final Tracer tracer;
 
-    /** Of the span that is being made: the SDK takes ids from a generator only. */
+    /** The ids of the span being created. The SDK accepts ids only through an {@link IdGenerator}. */
     private String traceId = "";
 
     private String spanId = "";

@@ -1,4 +1,6 @@
-/** Watches a cluster for its operators: conditions for the journal, metrics and traces. No job depends on any of it. */
+/**
+ * Monitoring for operators: journal events for problems, Prometheus metrics and traces. No job depends on this package.
+ */
 @NullMarked
 package dev.jangada.master.monitor;
 

@@ -31,8 +31,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The core as the raft library drives it. {@link #applyTransaction}, {@link #takeSnapshot} and {@link #reinitialize} run
- * on the library's apply thread; notifications arrive on several threads, some under its locks, and never block.
+ * Adapts the coordinator core to the Ratis state machine interface.
+ *
+ * <p>{@link #applyTransaction}, {@link #takeSnapshot} and {@link #reinitialize} run on the Ratis apply thread.
+ * Notifications arrive on several threads, some under Ratis locks, and must never block.
  */
 final class CoordinatorStateMachine extends BaseStateMachine {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorStateMachine.class);
@@ -48,7 +50,11 @@ final class CoordinatorStateMachine extends BaseStateMachine {
     private final FatalErrorHandler fatal;
     private volatile boolean dismissed;
 
-    /** @param localClient whose writes are accepted: nobody else may write to the log, though the port is open to others */
+    /**
+     * Creates the state machine.
+     *
+     * @param localClient the only Ratis client whose writes are accepted
+     */
     CoordinatorStateMachine(
             String masterId,
             ClientId localClient,
@@ -69,11 +75,11 @@ final class CoordinatorStateMachine extends BaseStateMachine {
     }
 
     /**
-     * Ends the process around the state machine.
+     * The state machine's links to the enclosing process.
      *
-     * @param directory where the master keeps everything
-     * @param outageMillis how long no leader was heard
-     * @param fatal how to end the process
+     * @param directory the master's data directory
+     * @param outageMillis supplies the time since a leader was last heard
+     * @param fatal ends the process
      */
     record Ends(Path directory, LongSupplier outageMillis, FatalErrorHandler fatal) {}
 
@@ -102,8 +108,8 @@ final class CoordinatorStateMachine extends BaseStateMachine {
     }
 
     /**
-     * The library puts a snapshot of the leader's in the place of the directory next: one of our own that is being written
-     * is finished first, and none begins.
+     * Called before Ratis replaces the snapshot directory with the leader's snapshot. Waits for a local snapshot that
+     * is being written, and blocks new ones.
      */
     @Override
     public void pause() {
@@ -121,7 +127,7 @@ final class CoordinatorStateMachine extends BaseStateMachine {
         } catch (IOException | RuntimeException e) {
             fatal.end(
                     FatalErrorHandler.STORAGE_LOST,
-                    StorageFailures.message(masterId, "could not keep the snapshot that its leader sent", directory, e),
+                    StorageFailures.message(masterId, "could not store the snapshot from its leader", directory, e),
                     e);
             throw e;
         }
@@ -138,7 +144,7 @@ final class CoordinatorStateMachine extends BaseStateMachine {
     public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
         TransactionContext transaction = super.startTransaction(request);
         if (!request.getClientId().equals(localClient)) {
-            transaction.setException(new IOException("only the leading master itself writes to the log"));
+            transaction.setException(new IOException("only the leader itself may write to the log"));
         }
         return transaction;
     }
@@ -156,13 +162,13 @@ final class CoordinatorStateMachine extends BaseStateMachine {
             fatal.end(
                     FatalErrorHandler.INVARIANT_BROKEN,
                     "master " + masterId + " could not apply log entry " + place.getIndex() + " of term "
-                            + place.getTerm() + ", and so it must not go on: " + e.getMessage(),
+                            + place.getTerm() + ", and must stop: " + e.getMessage(),
                     e);
             throw e;
         }
         updateLastAppliedTermIndex(place);
         if (outcome.proposer().isEmpty()) {
-            LOG.error("log entry is unreadable and was passed over master={} entry={}", masterId, place);
+            LOG.error("skipped an unreadable log entry master={} entry={}", masterId, place);
         }
         if (outcome.proposer().equals(masterId)) {
             proposals.applied(
@@ -174,12 +180,13 @@ final class CoordinatorStateMachine extends BaseStateMachine {
     }
 
     /**
-     * The raft library goes on as a follower whose log has failed once: it counts as alive, and takes no entry any more.
+     * Ends the process. After a log failure, Ratis would keep running as a follower that looks alive but accepts no
+     * entries.
      */
     @Override
     public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
         if (cause instanceof ClosedByInterruptException) {
-            return; // it is being closed
+            return; // the log is being closed
         }
         fatal.end(
                 FatalErrorHandler.STORAGE_LOST,
@@ -202,7 +209,7 @@ final class CoordinatorStateMachine extends BaseStateMachine {
         return snapshots.take(getLastAppliedTermIndex(), core::freeze);
     }
 
-    /** A snapshot that was begun at the stop is finished. */
+    /** Waits for the snapshot that is written at shutdown. */
     @Override
     public void close() throws IOException {
         super.close();
@@ -221,11 +228,11 @@ final class CoordinatorStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyServerShutdown(RoleInfoProto role, boolean wholeServer) {
-        // The raft library closes a single replica by itself only because it is no member of its group any more.
+        // Ratis closes a single replica on its own only when that replica was removed from the group.
         dismissed |= !wholeServer;
     }
 
-    /** Whether this master was removed from its group. */
+    /** Returns whether this master was removed from its group. */
     boolean isDismissed() {
         return dismissed;
     }

@@ -2,7 +2,7 @@ package dev.jangada.master.ratis;
 
 import java.util.concurrent.ThreadFactory;
 
-/** Threads that have a name and do not keep the process alive. */
+/** Creates named daemon threads. */
 final class DaemonThreads {
     private DaemonThreads() {}
 

@@ -12,7 +12,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 
-/** Shows the raft group as this replica sees it at the moment. Thread-safe. */
+/** Reports this replica's current view of the Raft group. Thread-safe. */
 final class GroupView {
     private final MasterAddress self;
     private final RaftServer.Division division;
@@ -70,7 +70,7 @@ final class GroupView {
                 .toList();
     }
 
-    /** The group remembers the addresses that a master was added with; of itself, this one knows better. */
+    /** Prefers this master's current addresses to the ones recorded when it was added to the group. */
     private MasterAddress masterOf(RaftPeer peer) {
         return peer.getId().equals(division.getId()) ? self : RaftPeers.master(peer);
     }

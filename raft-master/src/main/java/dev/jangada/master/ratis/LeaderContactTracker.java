@@ -5,18 +5,18 @@ import org.apache.ratis.proto.RaftProtos.FollowerInfoProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 
 /**
- * Tracks the time of the last message of a leader, on this master's monotonic clock. The raft library knows it only as
- * long as the master follows, and forgets it with the first election, so it is sampled. Guarded by itself.
+ * Tracks when this master last heard from a leader, on its monotonic clock. The time is sampled, because Ratis discards
+ * it when an election starts. Guarded by this object's lock.
  */
 final class LeaderContactTracker {
     private boolean heard;
     private long lastNanos;
 
-    /** Takes a sample of the raft library's own view at {@code nowNanos}. */
+    /** Samples the Ratis role information at {@code nowNanos}. */
     synchronized void sample(RoleInfoProto role, boolean leaderKnown, boolean leadsAndIsReady, long nowNanos) {
         switch (role.getRole()) {
             case LEADER -> {
-                // Until it is ready, an elected leader is part of the outage.
+                // The outage lasts until the elected leader is ready.
                 if (leadsAndIsReady) {
                     remember(nowNanos);
                 }
@@ -29,7 +29,7 @@ final class LeaderContactTracker {
                 }
             }
             default -> {
-                // A candidate hears of no leader.
+                // A candidate has no leader.
             }
         }
     }
@@ -41,7 +41,7 @@ final class LeaderContactTracker {
         }
     }
 
-    /** How long ago the last sign was; 0 if there never was one. */
+    /** Returns the time since the last leader contact, or 0 if there has never been one. */
     synchronized long silentMillis(long nowNanos) {
         return heard ? Math.max(1, TimeUnit.NANOSECONDS.toMillis(nowNanos - lastNanos)) : 0;
     }

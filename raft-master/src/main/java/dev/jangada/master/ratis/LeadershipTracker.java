@@ -5,8 +5,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks whether this master leads, and in which term, from the raft library's callbacks; passes changes on in order.
- * Guarded by itself. Its methods never block: callbacks arrive under locks of the raft library.
+ * Tracks from Ratis callbacks whether this master is the leader and in which term, and notifies a listener in order.
+ * Guarded by this object's lock. No method blocks, because the callbacks run under Ratis locks.
  */
 final class LeadershipTracker {
     private final Executor callbacks;
@@ -15,22 +15,26 @@ final class LeadershipTracker {
     private long outageMillis;
     private @Nullable LeadershipListener listener;
 
-    /** @param callbacks runs one task after the other, on another thread */
+    /**
+     * Creates a tracker.
+     *
+     * @param callbacks runs the notifications sequentially, on another thread
+     */
     LeadershipTracker(Executor callbacks) {
         this.callbacks = callbacks;
     }
 
-    /** The term in which this master leads and may answer for the cluster; 0 if it does not. */
+    /** Returns the term in which this master is the leader and ready to serve, or 0 if it is not. */
     long readyTerm() {
         return readyTerm;
     }
 
-    /** The configuration entry that each new leader begins its term with was applied. */
+    /** Records that a configuration entry was applied. Each leader starts its term with one. */
     synchronized void configurationApplied(long term) {
         configurationTerm = term;
     }
 
-    /** This master leads the term of the last configuration entry, and has applied all that came before. */
+    /** Records that this master leads the term of the last configuration entry and has applied all earlier entries. */
     synchronized void ready(long outage) {
         if (readyTerm == configurationTerm) {
             return;
@@ -45,7 +49,7 @@ final class LeadershipTracker {
         }
     }
 
-    /** This master does not lead, or is not sure of it any more. */
+    /** Records that this master is not, or may no longer be, the leader. */
     synchronized void lost() {
         if (readyTerm == 0) {
             return;
@@ -57,17 +61,17 @@ final class LeadershipTracker {
         }
     }
 
-    /** Ends what is left of a term that the raft library has ended without telling: a net under the callbacks. */
+    /** Ends a term that Ratis has ended without a callback. */
     synchronized void reconcile(boolean leads, long term) {
         if (readyTerm != 0 && (!leads || term != readyTerm)) {
             lost();
         }
     }
 
-    /** Registers the listener; it hears at once if this master leads already. */
+    /** Registers the listener. It is notified immediately if this master is already the leader. */
     synchronized void listen(LeadershipListener newListener) {
         if (listener != null) {
-            throw new IllegalStateException("there is a listener to leadership already");
+            throw new IllegalStateException("a leadership listener is already registered");
         }
         listener = newListener;
         long term = readyTerm;

@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Gives leadership away, to a certain master or to the one that answered last. Thread-safe. */
+/** Transfers leadership to a given master, or to the follower that responded most recently. Thread-safe. */
 final class LeadershipTransfer {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfer.class);
-    /** A handover is over after this time, one way or the other. */
+    /** A transfer succeeds or fails within this time. */
     static final long TIMEOUT_MILLIS = 3_000;
 
-    /** Who has not answered for so long is not asked to lead. */
+    /** A follower that has been silent for this long is not chosen as the successor. */
     private static final long SILENT_MILLIS = 1_000;
 
     private final RaftServer server;
@@ -38,10 +38,10 @@ final class LeadershipTransfer {
     private final Executor executor;
 
     /**
-     * A way to give leadership away.
+     * Creates the transfer logic for a replica.
      *
-     * @param executor runs what follows an answer of the raft library. It gives one under the lock of its replica when this
-     *     master is elected again at that moment; and whoever asks for a transfer waits for a thread that needs the lock
+     * @param executor runs the continuations of Ratis replies. Ratis may reply under the replica's lock when this
+     *     master is re-elected, and starting another transfer from that thread would deadlock.
      */
     LeadershipTransfer(
             RaftServer server, RaftServer.Division division, ClientId client, AtomicLong callIds, Executor executor) {
@@ -52,17 +52,20 @@ final class LeadershipTransfer {
         this.executor = executor;
     }
 
-    /** Completes with the id of the new leader; {@code to} may be empty. */
+    /**
+     * Transfers leadership to {@code to}, or to any responsive follower if it is empty. Completes with the new leader's
+     * id.
+     */
     CompletableFuture<String> transfer(String to) {
         RoleInfoProto role = division.getInfo().getRoleInfoProto();
         if (!role.hasLeaderInfo()) {
             return CompletableFuture.failedFuture(
-                    new NotLeadingException("master " + division.getId() + " does not lead, and can't hand it over"));
+                    new NotLeadingException("master " + division.getId() + " is not the leader and cannot transfer leadership"));
         }
         List<RaftPeerId> candidates = to.isEmpty() ? byFreshness(role) : List.of(RaftPeers.id(to));
         if (candidates.isEmpty()) {
             return CompletableFuture.failedFuture(
-                    new IllegalStateException("there is no other master that answers and could lead"));
+                    new IllegalStateException("no other master is responding, so none can take over"));
         }
         if (!to.isEmpty() && division.getRaftConf().getPeer(candidates.get(0)) == null) {
             return CompletableFuture.failedFuture(
@@ -91,10 +94,10 @@ final class LeadershipTransfer {
         return reply.isSuccess()
                 ? CompletableFuture.completedFuture(candidate.toString())
                 : CompletableFuture.failedFuture(new NotLeadingException(
-                        "leadership was not handed over to " + candidate + ": " + reply.getException()));
+                        "leadership was not transferred to " + candidate + ": " + reply.getException()));
     }
 
-    /** Gives leadership up without naming a successor. Does not wait. */
+    /** Steps down without naming a successor. Does not wait. */
     void stepDown() {
         var unused = send(null).whenComplete((reply, failure) -> {
             if (failure != null || !reply.isSuccess()) {
@@ -106,7 +109,7 @@ final class LeadershipTransfer {
         });
     }
 
-    /** Gives leadership away before this master stops, and waits for it, but not for longer than {@code millis}. */
+    /** Transfers leadership before this master stops, and waits at most {@code millis} for the result. */
     void handOver(long millis) {
         try {
             String leader = transfer("").get(millis, TimeUnit.MILLISECONDS);

@@ -11,12 +11,15 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 
-/** Remembers which log formats the other masters said that they know. Thread-safe. */
+/** Records the newest log format that each other master supports. Thread-safe. */
 final class MasterFormats {
-    /** Masters greet each other every few seconds; one that did not for so long may come back as an older version. */
+    /**
+     * Masters exchange handshakes every few seconds. A master that is silent for this long may return as an older
+     * version.
+     */
     private static final long FRESH_NANOS = 20_000_000_000L;
 
-    /** Masters come and go; a cluster never sees so many. */
+    /** A safety limit that no real cluster reaches. */
     private static final int MAX_PEERS = 1_000;
 
     private final int own;
@@ -26,16 +29,16 @@ final class MasterFormats {
     private record Heard(int format, long atNanos) {}
 
     /**
-     * Of a master that knows the formats up to {@code own}.
+     * Creates the record for a master that supports formats up to {@code own}.
      *
-     * @param agreed the format that its log has reached
+     * @param agreed supplies the format that the log currently uses
      */
     MasterFormats(int own, IntSupplier agreed) {
         this.own = own;
         this.agreed = agreed;
     }
 
-    /** What this master says of itself. */
+    /** Returns this master's formats, for its handshake. */
     PeerHandshake.Formats self() {
         return new PeerHandshake.Formats(own, agreed.getAsInt());
     }
@@ -46,7 +49,9 @@ final class MasterFormats {
         }
     }
 
-    /** What the masters of a group know; in the midst of a change these are the old and the new ones. */
+    /**
+     * Returns the formats that the group's members support. During a membership change, both old and new members count.
+     */
     FormatUpgrade.SupportedFormats of(RaftConfiguration group, RaftPeerId self, long nowNanos) {
         List<Integer> others = Stream.concat(group.getCurrentPeers().stream(), group.getPreviousPeers().stream())
                 .map(RaftPeer::getId)

@@ -17,14 +17,14 @@ import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.server.RaftServer;
 
 /**
- * Adds masters to the group and removes them, one at a time; the leader does it. A change that starts from another group
- * than the one at hand when it was asked for is turned away. Thread-safe.
+ * Adds and removes members of the Raft group, one at a time, on the leader. A change is rejected if the configuration
+ * has changed since it was requested. Thread-safe.
  */
 final class Membership {
-    /** A new master may have a large snapshot to fetch; one that makes no progress is given up much earlier. */
+    /** A new master may have to fetch a large snapshot. Ratis gives up much earlier on one that makes no progress. */
     private static final long TIMEOUT_MILLIS = 600_000;
 
-    /** A follower answers several times a second. */
+    /** A healthy follower responds several times per second. */
     private static final long SILENT_MILLIS = 1_500;
 
     private final RaftServer server;
@@ -34,9 +34,9 @@ final class Membership {
     private final Executor executor;
 
     /**
-     * The members of a group.
+     * Creates the membership logic for a replica.
      *
-     * @param executor runs what follows an answer of the raft library, which may hold locks when it gives one
+     * @param executor runs the continuations of Ratis replies, which may arrive under Ratis locks
      */
     Membership(
             RaftServer server, RaftServer.Division division, ClientId client, AtomicLong callIds, Executor executor) {
@@ -52,14 +52,14 @@ final class Membership {
         List<RaftPeer> current = current();
         if (current.stream().anyMatch(peer -> peer.getId().toString().equals(master.id()))) {
             return CompletableFuture.failedFuture(
-                    new IllegalArgumentException("master '" + master.id() + "' is in this cluster already"));
+                    new IllegalArgumentException("master '" + master.id() + "' is already in this cluster"));
         }
         List<RaftPeer> next = new ArrayList<>(current);
         next.add(RaftPeers.peer(master));
         return change(current, next);
     }
 
-    /** Completes once the master is no member any more; its process ends by itself. */
+    /** Completes once the master is no longer a member. Its process then exits on its own. */
     CompletableFuture<Void> remove(String id) {
         List<RaftPeer> current = current();
         List<RaftPeer> next = current.stream()
@@ -71,12 +71,12 @@ final class Membership {
         }
         if (next.isEmpty()) {
             return CompletableFuture.failedFuture(
-                    new IllegalArgumentException("master '" + id + "' is the last one of this cluster, and must stay"));
+                    new IllegalArgumentException("master '" + id + "' is the last master of this cluster and cannot be removed"));
         }
         return change(current, next);
     }
 
-    /** The members that were heard a moment ago, the leader included; empty if this one does not lead. */
+    /** Returns the members that responded recently, including the leader. Returns an empty list on a follower. */
     List<String> responding() {
         RoleInfoProto role = division.getInfo().getRoleInfoProto();
         if (!role.hasLeaderInfo()) {

@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Meets the other masters, again and again: remembers on which disk each runs and how far it has come, and ends this one
- * when another remembers it differently. Thread-safe; greets from a thread of its own.
+ * Periodically exchanges handshakes with the other masters and records their disk ids and log positions. Ends this
+ * master if another master's record shows that its disk is stale. Thread-safe; the handshakes run on an internal
+ * thread.
  */
 public final class PeerIdentityCheck {
     private static final Logger LOG = LoggerFactory.getLogger(PeerIdentityCheck.class);
@@ -47,7 +48,7 @@ public final class PeerIdentityCheck {
         this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named(address.id() + "-encounters"));
     }
 
-    /** Greets the other masters now and every few seconds. */
+    /** Starts exchanging handshakes, now and then every few seconds. */
     public void begin(HandshakeClient introducer) {
         var unused = thread.scheduleWithFixedDelay(
                 () -> handshakeWithAll(introducer), 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
@@ -63,12 +64,12 @@ public final class PeerIdentityCheck {
                 introducer.handshake(self(), others).forEach(this::judge);
             }
         } catch (RuntimeException e) {
-            // An executor forgets a task that throws.
-            LOG.warn("greeting the other masters failed master={}", address.id(), e);
+            // An executor stops repeating a task that throws.
+            LOG.warn("handshake with the other masters failed master={}", address.id(), e);
         }
     }
 
-    /** Another master introduces itself; the answer is how this one does. */
+    /** Processes another master's handshake, and returns this master's handshake. */
     public PeerHandshake accept(PeerHandshake caller) {
         PeerHandshake self = self();
         if (!caller.disk().isEmpty()) {
@@ -87,7 +88,7 @@ public final class PeerIdentityCheck {
             directory.knownPeers().note(other, System.nanoTime());
         } catch (IOException e) {
             LOG.warn(
-                    "could not note master={} in the directory of master={}: {}",
+                    "could not record master={} in the directory of master={}: {}",
                     other.master(),
                     address.id(),
                     e.toString());
@@ -104,7 +105,9 @@ public final class PeerIdentityCheck {
         fatal.end(FatalErrorHandler.STORAGE_LOST, String.valueOf(why.getMessage()), null);
     }
 
-    /** What is committed and synced here: nothing that may happen to this process takes it away from its disk. */
+    /**
+     * Returns this master's handshake. It claims only entries that are committed and synced, which no crash can remove.
+     */
     private PeerHandshake self() {
         long held = Math.min(
                 division.getRaftLog().getLastCommittedIndex(),

@@ -11,8 +11,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The batches that this master has proposed and not heard of yet. Guarded by itself. Futures complete on the executor,
- * never on the apply thread, in the order of the log.
+ * The batches that this master has proposed and that have no result yet. Guarded by this object's lock. Futures
+ * complete in log order on the given executor, never on the apply thread.
  */
 final class PendingProposals {
     private final Executor replies;
@@ -20,8 +20,10 @@ final class PendingProposals {
     private final Map<Long, Pending> pending = new HashMap<>();
 
     /**
-     * @param replies runs one task after the other
-     * @param bound how many batches may be under way
+     * Creates an empty set.
+     *
+     * @param replies completes the futures sequentially
+     * @param bound the maximum number of pending batches
      */
     PendingProposals(Executor replies, int bound) {
         this.replies = replies;
@@ -30,7 +32,7 @@ final class PendingProposals {
 
     private record Pending(long term, CompletableFuture<AppliedBatch> future) {}
 
-    /** Adds a batch; null if the bound is reached. */
+    /** Adds a batch and returns its future, or null if too many batches are pending. */
     synchronized @Nullable CompletableFuture<AppliedBatch> add(long term, long batch) {
         if (pending.size() >= bound) {
             return null;
@@ -41,8 +43,8 @@ final class PendingProposals {
     }
 
     /**
-     * A batch of this master was applied. Batch numbers begin again when a process starts, but a process that starts
-     * again never leads the same term, so the term that it was proposed in and its number together name a batch.
+     * Completes a batch of this master. Batch numbers restart with the process, but a restarted process never leads the
+     * same term again, so the term and the number together identify a batch.
      */
     synchronized void applied(long proposedTerm, long batch, AppliedBatch applied) {
         Pending proposal = pending.get(batch);
@@ -52,7 +54,7 @@ final class PendingProposals {
         }
     }
 
-    /** Nobody knows whether the batch will be applied; true if it was waited for. */
+    /** Fails a batch whose outcome is unknown. Returns whether it was pending. */
     synchronized boolean unknown(long batch, String why) {
         Pending proposal = pending.remove(batch);
         if (proposal == null) {
@@ -60,12 +62,12 @@ final class PendingProposals {
         }
         replies.execute(() -> proposal.future()
                 .completeExceptionally(new NotLeadingException(
-                        "it is unknown whether the batch was applied, since this master does not lead any more: "
+                        "it is unknown whether the batch was applied, because " + "this master is no longer the leader: "
                                 + why)));
         return true;
     }
 
-    /** The same for all batches. */
+    /** Fails all pending batches. */
     synchronized void allUnknown(String why) {
         List<Long> batches = new ArrayList<>(pending.keySet());
         batches.sort(null);
@@ -74,7 +76,7 @@ final class PendingProposals {
         }
     }
 
-    /** How many batches are under way. */
+    /** Returns the number of pending batches. */
     synchronized int size() {
         return pending.size();
     }

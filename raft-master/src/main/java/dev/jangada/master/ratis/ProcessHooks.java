@@ -3,9 +3,8 @@ package dev.jangada.master.ratis;
 import org.apache.ratis.util.ExitUtils;
 
 /**
- * Takes two liberties from the raft library: to end the process when its port is taken, and to end it when any thread of
- * the process, ours and users' included, dies of an exception. We end processes ourselves, with a sentence, and an
- * embedded master never does.
+ * Stops Ratis from exiting the JVM. By default it exits when its port is in use, and when any thread in the process
+ * dies of an uncaught exception. A master decides itself when to exit, and an embedded master never does.
  */
 final class ProcessHooks {
     static {
@@ -17,6 +16,6 @@ final class ProcessHooks {
 
     private ProcessHooks() {}
 
-    /** Has no effect but to run the initializer, once. */
+    /** Triggers the static initializer, which does the work once. */
     static void disableRatisExits() {}
 }

@@ -14,8 +14,8 @@ import org.apache.ratis.thirdparty.com.codahale.metrics.MetricRegistry;
 import org.apache.ratis.thirdparty.com.codahale.metrics.Timer;
 
 /**
- * The raft library's own measurements of one replica, for export. The library keeps them in a shaded copy of a metrics
- * library, which no other package should have to know. Registries come and go with leadership, so ask again each time.
+ * Exposes the Ratis metrics of one replica without exposing the shaded metrics library that Ratis uses. Registries
+ * appear and disappear with leadership, so do not cache the result.
  */
 public final class RaftMetrics {
     private static final double NANOS_PER_SECOND = 1e9;
@@ -29,8 +29,8 @@ public final class RaftMetrics {
     }
 
     /**
-     * Name to value: counters and gauges as they are, timers as {@code .count}, {@code .p50.seconds} and
-     * {@code .p99.seconds}. Names look like {@code ratis.log_worker.flushTime.p99.seconds}.
+     * Returns the metrics by name, such as {@code ratis.log_worker.flushTime.p99.seconds}. Each timer appears three
+     * times, with the suffixes {@code .count}, {@code .p50.seconds} and {@code .p99.seconds}.
      */
     public Map<String, DoubleSupplier> all() {
         Map<String, DoubleSupplier> values = new TreeMap<>();
@@ -69,7 +69,7 @@ public final class RaftMetrics {
     }
 
     private static String name(String component, String key) {
-        // Keys repeat application, component and member; what follows the last of them says what is measured.
+        // A key starts with the application, component and member. The metric's own name follows.
         int member = key.lastIndexOf('@');
         int dot = member < 0 ? -1 : key.indexOf('.', member);
         String name = dot < 0 ? key.substring(key.lastIndexOf('.') + 1) : key.substring(dot + 1);
@@ -80,7 +80,7 @@ public final class RaftMetrics {
         try {
             return gauge.getValue() instanceof Number;
         } catch (RuntimeException e) {
-            // A gauge of a replica that is being closed; it is gone the next time.
+            // The replica is closing, and the gauge is about to be removed.
             return false;
         }
     }

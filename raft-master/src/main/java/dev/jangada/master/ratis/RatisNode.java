@@ -49,15 +49,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This master's replica of the core, in a raft group of Apache Ratis. Thread-safe. Proposals are serialised by a lock of
- * their own, so that they reach the log in the order of the calls; futures complete on one reply thread, and the
- * leadership listener is called on another.
+ * This master's replica of the core, implemented with Apache Ratis. Thread-safe.
+ *
+ * <p>Proposals are serialized by a dedicated lock, so they reach the log in call order. Their futures complete on one
+ * reply thread. The leadership listener is called on another thread.
  */
 public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseable {
-    /** The largest batch that {@link #propose} takes, in encoded bytes. */
+    /** The maximum size of a batch for {@link #propose}, in encoded bytes. */
     public static final int BATCH_BYTES_MAX = RaftSettings.ENTRY_BYTES_MAX;
 
-    /** How many batches may be under way; a leader that keeps more than a few has lost count. */
+    /** A safety limit on pending batches. A correct leader has only a few. */
     public static final int BATCHES_IN_FLIGHT_MAX = 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(RatisNode.class);
@@ -90,15 +91,15 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     private volatile boolean closed;
 
     /**
-     * Starts the replica; returns once it takes part in the group, which is before anybody leads.
+     * Starts the replica. Returns once it participates in the group, which may be before a leader is elected.
      *
-     * @throws MasterStartException with what stands in the way and the remedy
+     * @throws MasterStartException if it cannot start; the message says why and what to do
      */
     public static RatisNode start(RatisConfiguration configuration) throws MasterStartException {
         return start(configuration, HandshakeClient.none());
     }
 
-    /** The same, after a word with the other masters, who may know more of this one's disk than it does itself. */
+    /** Starts the replica after a handshake with the other masters, which can reveal that its disk is stale. */
     public static RatisNode start(RatisConfiguration configuration, HandshakeClient introducer)
             throws MasterStartException {
         ProcessHooks.disableRatisExits();
@@ -181,7 +182,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         }
     }
 
-    /** The cluster that this replica belongs to. */
+    /** Returns the id of this replica's cluster. */
     public String clusterId() {
         return directory.identity().clusterId();
     }
@@ -189,17 +190,17 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     /**
      * {@inheritDoc}
      *
-     * <p>When a batch is turned away before it reaches the log, this master gives up the term: later batches must not be
-     * applied without it.
+     * <p>If a batch is rejected before it reaches the log, this master gives up the term, because later batches must
+     * not be applied without it.
      *
-     * @throws IllegalArgumentException for a batch of more than {@link #BATCH_BYTES_MAX}, which changes nothing
+     * @throws IllegalArgumentException if the encoded batch is too large; nothing is changed
      */
     @Override
     public CompletableFuture<AppliedBatch> propose(long term, List<Command> batch) {
         synchronized (proposalLock) {
             if (closed || term != tracker.readyTerm() || term == abandonedTerm) {
                 return CompletableFuture.failedFuture(
-                        new NotLeadingException("master " + selfId + " does not lead term " + term));
+                        new NotLeadingException("master " + selfId + " is not the leader of term " + term));
             }
             long number = callIds.incrementAndGet();
             byte[] entry = LogEntryCodec.encode(
@@ -213,16 +214,16 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
             }
             CompletableFuture<AppliedBatch> future = proposals.add(term, number);
             if (future == null) {
-                abandonTerm(term, "more than " + BATCHES_IN_FLIGHT_MAX + " batches are under way", false);
+                abandonTerm(term, "more than " + BATCHES_IN_FLIGHT_MAX + " batches are in flight", false);
                 return CompletableFuture.failedFuture(
-                        new NotLeadingException("too many batches are under way; this master gives up term " + term));
+                        new NotLeadingException("too many batches are in flight; this master gives up term " + term));
             }
             submit(term, number, entry);
             return future;
         }
     }
 
-    /** The time that entries are stamped with, in ms since the Unix epoch: see {@link LogClock}. */
+    /** Returns the timestamp for log entries, in milliseconds since the Unix epoch. See {@link LogClock}. */
     public long logMillis() {
         return clock.millis(core.read(ClusterState::timeMillis));
     }
@@ -233,7 +234,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
                 .setType(RaftClientRequest.writeRequestType())
                 .build();
         try {
-            // Returns once the entry is in the local log's queue, so calls one after the other keep their order.
+            // This returns once the entry is queued for the local log, so consecutive calls keep their order.
             var unused = server.submitClientRequestAsync(request)
                     .orTimeout(PROPOSAL_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                     .whenComplete((reply, failure) -> answered(term, number, reply, failure));
@@ -244,12 +245,11 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
 
     private void answered(long term, long number, @Nullable RaftClientReply reply, @Nullable Throwable failure) {
         if (reply != null && reply.isSuccess()) {
-            // The apply thread has passed the decisions on already.
+            // The apply thread has already delivered the decisions.
             return;
         }
         Throwable cause = reply != null ? reply.getException() : failure;
-        // A batch that times out while this master still leads spoils the term as well: nobody waits for it any more,
-        // so a leader that stayed would lead without a session.
+        // A timeout also ends the term. The leader session has stopped, so this master must not remain the leader.
         boolean ledUntilNow = !(cause instanceof NotLeaderException);
         if (proposals.unknown(number, String.valueOf(cause)) && ledUntilNow) {
             abandonTerm(term, String.valueOf(cause), cause instanceof LeaderSteppingDownException);
@@ -257,9 +257,9 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     }
 
     /**
-     * No batch of the term may follow one that was turned away.
+     * Gives up a term after one of its batches was rejected, so that no later batch is applied.
      *
-     * @param inTransfer whether leadership is being handed over, which ends the term by itself if it succeeds
+     * @param inTransfer whether a leadership transfer is in progress, which ends the term anyway if it succeeds
      */
     private void abandonTerm(long term, String why, boolean inTransfer) {
         synchronized (proposalLock) {
@@ -268,13 +268,13 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
             }
             abandonedTerm = term;
         }
-        // Never in this thread, which may be one of the raft library's that holds the lock of the replica.
+        // Step down on another thread, because this may be a Ratis thread that holds the replica's lock.
         long delay = inTransfer ? LeadershipTransfer.TIMEOUT_MILLIS : 0;
         Executor later = CompletableFuture.delayedExecutor(delay, TimeUnit.MILLISECONDS, administration);
         later.execute(() -> {
             if (!closed && tracker.readyTerm() == term) {
                 LOG.warn(
-                        "giving up leadership, since a batch was turned away master={} term={} reason={}",
+                        "giving up leadership, because a batch was rejected master={} term={} reason={}",
                         selfId,
                         term,
                         why);
@@ -320,7 +320,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         return point;
     }
 
-    /** A leader of one answers reads before it knows what it has committed; the raft library does not check that. */
+    /** In a group of one, Ratis serves reads before the leader knows its commit index, so this is checked here. */
     private boolean leadsButIsNotReady() {
         return division.getInfo().isLeader() && tracker.readyTerm() == 0;
     }
@@ -331,7 +331,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
             point.complete(core.appliedIndex());
         } else {
             Throwable cause = reply != null ? reply.getException() : failure;
-            point.completeExceptionally(new NotLeadingException("no leader confirms the state: " + cause));
+            point.completeExceptionally(new NotLeadingException("no leader confirmed the read: " + cause));
         }
     }
 
@@ -378,29 +378,31 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         return membership.responding();
     }
 
-    /** The hash of this replica's state, and the log index that it belongs to. Costs time in proportion to the state. */
+    /**
+     * Returns the hash of this replica's state with its log index. The cost is proportional to the size of the state.
+     */
     public StateDigest stateDigest() {
         return core.digest();
     }
 
-    /** The index of the last entry in this replica's log, committed or not. */
+    /** Returns the index of the last entry in this replica's log, committed or not. */
     public long lastIndex() {
         return division.getRaftLog().getNextIndex() - 1;
     }
 
-    /** Where this master meets the others. */
+    /** Returns the handler for handshakes with other masters. */
     public PeerIdentityCheck identityCheck() {
         return identityCheck;
     }
 
-    /** The raft library's own measurements of this replica, by name. */
+    /** Returns the Ratis metrics of this replica. */
     public RaftMetrics metrics() {
         return new RaftMetrics(selfId.toString(), proposals::size);
     }
 
     /**
-     * Hands leadership over if this master leads and somebody answers who can take it, and stops. Returns when the raft
-     * port and the directory are free again, which takes about a second.
+     * Stops the replica, after transferring leadership if possible. Returns when the Raft port and the directory are
+     * released, which takes about a second.
      */
     @Override
     public void close() {
@@ -410,10 +412,10 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     }
 
     /**
-     * The same for a process that ends now: does not wait until the log is closed, which is fit for a restart at any
-     * moment.
+     * Like {@link #close}, but does not wait for the log to close. This is safe for a process that is about to exit,
+     * because the log is crash-safe.
      *
-     * @return completes when the raft port and the directory are free
+     * @return a future that completes when the Raft port and the directory are released
      */
     public CompletableFuture<Void> closeInBackground() {
         CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -429,12 +431,12 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         return stopped;
     }
 
-    /** The raft library's view of this replica. */
+    /** Returns the Ratis object for this replica. */
     public RaftServer.Division division() {
         return division;
     }
 
-    /** Stops at once without a word to the others, as if the process had ended. */
+    /** Stops without transferring leadership, as in a crash. */
     void abandon() {
         if (beginStop(false)) {
             finishStop();
@@ -461,7 +463,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
 
     private void finishStop() {
         ServerShutdown.complete(server, division);
-        proposals.allUnknown("this master stops");
+        proposals.allUnknown("this master is stopping");
         replies.shutdown();
         callbacks.shutdown();
         administration.shutdown();
@@ -469,7 +471,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
         LOG.info("replica stopped cluster={} master={}", clusterId(), selfId);
     }
 
-    /** The log index of its latest snapshot; 0 if it has none. */
+    /** Returns the log index of the latest snapshot, or 0 if there is none. */
     public long snapshotIndex() {
         var latest = division.getStateMachine().getLatestSnapshot();
         return latest == null ? 0 : latest.getIndex();

@@ -24,10 +24,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks after the replica from a thread of its own: samples when the leader was last heard, ends a leadership that the
- * raft library has dropped without a word or that never gets ready, connects anew to masters from which nothing comes,
- * warns of a full disk and of a standstill, and ends the process when the library has closed the replica, which it does
- * on a failing disk while everything else in the process goes on as if nothing had happened.
+ * Monitors the local Ratis replica from its own thread, and handles failures that Ratis does not report.
+ *
+ * <p>It samples the time of the last leader contact, detects leadership that was lost without a notification, and steps
+ * down a leader that never becomes ready. It reconnects to silent masters, and warns about a nearly full disk or a
+ * stalled apply thread.
+ *
+ * <p>It also ends the process when Ratis has closed the replica. Ratis does that on a disk failure, and would leave the
+ * rest of the process running.
  */
 final class ReplicaWatchdog {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaWatchdog.class);
@@ -35,12 +39,14 @@ final class ReplicaWatchdog {
     private static final int TICKS_BETWEEN_STALL_CHECKS = 5;
     private static final int TICKS_BETWEEN_DISK_CHECKS = 200;
 
-    /** The raft library first closes the replica, which takes time, and then says if the master was removed. */
+    /**
+     * How long to wait for the cause of a closed replica. Ratis reports a removal only after closing, which takes time.
+     */
     private static final int TICKS_UNTIL_CLOSED = 60;
 
     private static final int TICKS_AFTER_CLOSE = 4;
 
-    /** A snapshot that takes longer to install is told of, too, though nothing is wrong. */
+    /** Installing a snapshot that takes longer than this also triggers the warning, although nothing is wrong. */
     private static final Duration APPLY_TIMEOUT = Duration.ofSeconds(30);
 
     private final RaftServer server;
@@ -91,10 +97,10 @@ final class ReplicaWatchdog {
     }
 
     /**
-     * Holds the facts that tell a removed master from one whose disk failed.
+     * Distinguishes a removed master from one whose disk failed.
      *
-     * @param dismissed whether the raft library has said that this master is no member any more
-     * @param data where that is noted
+     * @param dismissed whether Ratis has reported that this master is no longer a member
+     * @param data the directory in which the removal is recorded
      */
     record Removal(BooleanSupplier dismissed, DataDirectory data) {}
 
@@ -106,8 +112,8 @@ final class ReplicaWatchdog {
         try {
             look();
         } catch (RuntimeException e) {
-            // An executor forgets a task that throws, and then nobody would watch any more.
-            LOG.warn("looking after the replica failed master={}", master, e);
+            // An executor stops repeating a task that throws.
+            LOG.warn("replica check failed master={}", master, e);
         }
     }
 
@@ -149,15 +155,18 @@ final class ReplicaWatchdog {
                 .toList();
         boolean isLeaderKnown = info.getLeaderId() != null;
         for (RaftPeerId peer : reconnects.due(info.getRoleInfoProto(), isLeaderKnown, others, System.nanoTime())) {
-            LOG.debug("nothing comes from a master, connecting anew master={} to={}", master, peer);
-            // Closes the old connection, which takes some seconds when its streams do not end.
+            LOG.debug("reconnecting to a silent master master={} to={}", master, peer);
+            // Closing the old connection can take seconds if its streams do not end.
             connecting.execute(() -> server.getServerRpc().handleException(peer, new IOException("silent"), true));
         }
     }
 
-    /** Decision 71. The last entry of a leader that is not ready is the first of its term. */
+    /**
+     * Steps down if the term's first entry does not commit although all followers have it. Until the leader is ready,
+     * that entry is its last one. See decision 71.
+     */
     private void stepDownIfNeverReady(DivisionInfo info) {
-        long[] next = info.getFollowerNextIndices(); // null unless it leads
+        long[] next = info.getFollowerNextIndices(); // null on a follower
         long last = division.getRaftLog().getNextIndex() - 1;
         boolean shouldBeReady =
                 next != null && tracker.readyTerm() == 0 && Arrays.stream(next).allMatch(index -> index >= last);
@@ -178,8 +187,7 @@ final class ReplicaWatchdog {
                 .orElse(applied);
         if (applying.isStalled(applied, committed > applied, System.nanoTime())) {
             LOG.error(
-                    "this master applies nothing although more is committed: start it again, and if that does not help,"
-                            + " replace it (jangada masters replace): master={} appliedIndex={} committedIndex={}",
+                    "this master is not applying committed entries: restart it, and if" + " that does not help, replace it (jangada masters replace): " + "master={} appliedIndex={} committedIndex={}",
                     master,
                     applied,
                     committed);
@@ -206,24 +214,23 @@ final class ReplicaWatchdog {
             fatal.end(
                     FatalErrorHandler.REMOVED,
                     "master " + master + " was removed from its cluster; its directory " + directory
-                            + " is of no more use, and can be deleted",
+                            + " is no longer needed and can be deleted",
                     null);
         } else {
             fatal.end(
                     FatalErrorHandler.STORAGE_LOST,
-                    "raft has closed the replica of master " + master + " (its log says why, above): check the disk"
-                            + " of " + directory + " and start the master again",
+                    "Raft has closed the replica of master " + master + " (see the log above for the cause): check the disk of " + directory + " and start the master again",
                     null);
         }
     }
 
-    /** Stops watching, and waits for a look that is under way. */
+    /** Stops the watchdog and waits for a running check. */
     void stop() {
         thread.shutdownNow();
         connecting.shutdownNow();
         try {
             if (!thread.awaitTermination(1, TimeUnit.SECONDS)) {
-                LOG.warn("the watch did not stop in time master={}", master);
+                LOG.warn("the replica watchdog did not stop in time master={}", master);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes a raft server without waiting for its event loops. The library first closes the port and the replica, which
- * takes milliseconds, and then waits two seconds for idle event loops, on which nothing here depends.
+ * Closes a Ratis server without waiting for its event loops. Ratis closes the port and the replica within milliseconds,
+ * but then waits two seconds for idle event loops.
  */
 final class ServerShutdown {
     private static final Logger LOG = LoggerFactory.getLogger(ServerShutdown.class);
@@ -18,7 +18,7 @@ final class ServerShutdown {
 
     private ServerShutdown() {}
 
-    /** Begins to close the server, and does not wait. */
+    /** Starts closing the server in the background. */
     static Thread begin(RaftServer server) {
         Thread closer = new Thread(
                 () -> {
@@ -34,7 +34,7 @@ final class ServerShutdown {
         return closer;
     }
 
-    /** Closes the server; returns once its port, its log and its directory are free. */
+    /** Closes the server, and returns once its port, log and directory are released. */
     static void complete(RaftServer server, RaftServer.Division division) {
         Thread closer = begin(server);
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);

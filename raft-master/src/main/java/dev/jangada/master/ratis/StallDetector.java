@@ -2,7 +2,7 @@ package dev.jangada.master.ratis;
 
 import java.time.Duration;
 
-/** Detects that an index which should advance stands still. Pure: time comes in. Not thread-safe. */
+/** Detects that an index has stopped advancing although it should. The caller supplies the time. Not thread-safe. */
 final class StallDetector {
     private final long timeoutNanos;
     private long index = Long.MIN_VALUE;
@@ -13,7 +13,7 @@ final class StallDetector {
         this.sinceNanos = nowNanos;
     }
 
-    /** True when {@code indexNow} has not moved for the time of patience though it should, and then again after each such time. */
+    /** Returns true once per timeout period for as long as {@code indexNow} should move but does not. */
     boolean isStalled(long indexNow, boolean shouldMove, long nowNanos) {
         boolean isWell = indexNow != index || !shouldMove;
         boolean isDue = nowNanos - sinceNanos >= timeoutNanos;

@@ -7,7 +7,7 @@ import dev.jangada.master.replication.MasterStartException.Reason;
 import java.net.BindException;
 import org.jspecify.annotations.Nullable;
 
-/** Explains in one sentence why the raft library did not start. */
+/** Converts a Ratis startup failure to a message that says what went wrong and what to do. */
 final class StartFailures {
     private StartFailures() {}
 
@@ -19,10 +19,9 @@ final class StartFailures {
         if (find(failure, BindException.class) != null || bindFailed(failure)) {
             return new MasterStartException(
                     Reason.ADDRESS_UNAVAILABLE,
-                    "master " + configuration.self().id() + " can't listen on its raft address "
+                    "master " + configuration.self().id() + " cannot listen on its raft address "
                             + configuration.self().raftAddress()
-                            + ": another process does, or this machine does not have it; stop that process or choose"
-                            + " another address",
+                            + ": another process uses it, or it is not an address of this " + "machine; stop that process or choose another address",
                     failure);
         }
         SnapshotDamagedException damaged = find(failure, SnapshotDamagedException.class);
@@ -32,9 +31,8 @@ final class StartFailures {
         return new MasterStartException(
                 Reason.STORAGE_DAMAGED,
                 "the log of master " + configuration.self().id() + " in " + configuration.directory()
-                        + " can't be used (" + rootMessage(failure)
-                        + "): free space on its disk if it is full; else remove this master from its cluster and add a"
-                        + " new one with another id and an empty directory",
+                        + " cannot be used (" + rootMessage(failure)
+                        + "): if the disk is full, free some space; otherwise remove this master from its " + "cluster and add a new one with another id and an empty directory",
                 failure);
     }
 
@@ -48,7 +46,7 @@ final class StartFailures {
         return false;
     }
 
-    /** What the innermost cause says: the raft library wraps what the disk said. */
+    /** Returns the message of the root cause, since Ratis wraps I/O errors. */
     static String rootMessage(Throwable failure) {
         Throwable root = failure;
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

@@ -3,7 +3,9 @@ package dev.jangada.master.ratis;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** Explains in one sentence why a master ends when its disk fails: what it could not do, where, why, and the remedy. */
+/**
+ * Builds the message for a master that exits after a disk failure: the operation, the directory, the cause and the fix.
+ */
 final class StorageFailures {
     private StorageFailures() {}
 

@@ -1,10 +1,10 @@
 /**
- * Replicates the coordinator core with Apache Ratis: the state machine that applies the log, snapshots, the identity of a
- * data directory, leadership, and the watch that ends a master whose raft has died. The only package that knows Ratis.
+ * Replicates the coordinator core with Apache Ratis: the state machine, leadership, membership, and the watchdog for
+ * the replica. Only this package and its subpackages may use Ratis.
  *
- * <p>Invariants: the core changes on the apply thread only, under its lock; an entry that was not proposed in the term
- * that it was committed in changes nothing; an exception while applying ends the master; nothing formats a directory
- * without being asked to.
+ * <p>Only the apply thread changes the core, and it holds the core's lock. An entry that is committed in a different
+ * term than it was proposed in changes nothing. An exception while applying ends the master. A directory is initialized
+ * only on explicit request.
  */
 @NullMarked
 package dev.jangada.master.ratis;

@@ -4,10 +4,10 @@ import dev.jangada.core.decide.Decision;
 import java.util.List;
 
 /**
- * A batch as it was applied.
+ * The result of applying one batch of commands.
  *
- * @param term term of its log entry
- * @param index index of its log entry
- * @param decisions one for each command, in order
+ * @param term the term of the batch's log entry
+ * @param index the index of that entry
+ * @param decisions one decision per command, in order
  */
 public record AppliedBatch(long term, long index, List<Decision> decisions) {}

@@ -22,8 +22,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The core and the place in the log that it has reached, under one lock. The apply thread alone changes it; anybody may
- * read. Knows log entries, but not how they got here.
+ * Applies log entries to the coordinator core, and guards the core and its log position with one lock. Only the apply
+ * thread changes it; any thread may read it. It is independent of how entries are replicated.
  */
 public final class AppliedCore {
     private final String clusterId;
@@ -34,39 +34,39 @@ public final class AppliedCore {
     private long appliedTerm;
     private boolean broken;
 
-    /** An empty core, before the first entry. */
+    /** Creates an empty core that supports all log formats of this version. */
     public AppliedCore(String clusterId) {
         this(clusterId, LogFormat.LATEST);
     }
 
-    /** The same, of a master that knows log formats up to {@code knownFormat} only. */
+    /** Creates an empty core that supports log formats up to {@code knownFormat}. */
     public AppliedCore(String clusterId, int knownFormat) {
         this.clusterId = clusterId;
         this.knownFormat = knownFormat;
     }
 
     /**
-     * Holds the position of an entry in the log.
+     * The position of an entry in the log.
      *
-     * @param term the raft term in which it was appended
-     * @param index its index
+     * @param term the Raft term in which the entry was appended
+     * @param index the entry's index
      */
     public record LogPosition(long term, long index) {}
 
     /**
-     * An entry as it was applied.
+     * The result of applying one entry.
      *
-     * @param proposer the master that proposed it; empty if the entry could not be read
+     * @param proposer the master that proposed it, or an empty string if the entry was unreadable
      * @param leaderTerm the term in which it was proposed
      * @param batch its number among the proposer's batches
-     * @param decisions one for each command
+     * @param decisions one decision per command
      */
     public record Outcome(String proposer, long leaderTerm, long batch, List<Decision> decisions) {}
 
     /**
-     * Applies one entry. What the entry itself has wrong is refused by value.
+     * Applies one entry. Invalid commands produce refusals, not exceptions.
      *
-     * @throws RuntimeException when the core is broken or the entry was written by a newer version: this master must end
+     * @throws RuntimeException if the core is broken or the entry has a newer format; the master must then exit
      */
     public Outcome apply(LogPosition place, ByteBuffer bytes) {
         lock.lock();
@@ -98,8 +98,8 @@ public final class AppliedCore {
         }
         if (entry.getFormat() > knownFormat) {
             throw new IllegalStateException(
-                    "it has log format " + entry.getFormat() + ", and this version knows formats up to " + knownFormat
-                            + " only: start a newer version on this directory");
+                    "it has log format " + entry.getFormat() + ", but this version supports only formats up to " + knownFormat
+                            + ": start a newer version on this directory");
         }
         List<Decision> decisions = new ArrayList<>(entry.getCommandsCount());
         Reply.Refused refusal = refusalOfAll(place, entry);
@@ -137,7 +137,7 @@ public final class AppliedCore {
         return coordinator.apply(stamp, command);
     }
 
-    /** Entries of the raft library itself count as applied, too. */
+    /** Advances the position over one of Raft's own entries, which carry no commands. */
     public void passed(LogPosition place) {
         lock.lock();
         try {
@@ -150,7 +150,7 @@ public final class AppliedCore {
         }
     }
 
-    /** Reads under the lock. */
+    /** Runs {@code reader} under the state lock. */
     public <T> T read(Function<ClusterState, T> reader) {
         lock.lock();
         try {
@@ -160,12 +160,12 @@ public final class AppliedCore {
         }
     }
 
-    /** The state as values, with the index that it reflects; only whoever writes them down waits for the disk. */
+    /** Returns an immutable copy of the state, which can be written to disk without holding the lock. */
     public Frozen freeze() {
         lock.lock();
         try {
             if (broken) {
-                throw new IllegalStateException("the core is broken and must not be written down");
+                throw new IllegalStateException("the core is broken and must not be written to a snapshot");
             }
             ClusterState state = coordinator.state();
             return new Frozen(appliedIndex, state.hash(), state.image());
@@ -174,10 +174,10 @@ public final class AppliedCore {
         }
     }
 
-    /** A moment of the state. */
+    /** An immutable copy of the state, with its log index and hash. */
     public record Frozen(long index, long hash, ClusterImage image) {}
 
-    /** The hash of the state, and the log index that it belongs to. */
+    /** Returns the hash of the state with its log index. */
     public StateDigest digest() {
         lock.lock();
         try {
@@ -187,7 +187,7 @@ public final class AppliedCore {
         }
     }
 
-    /** The place of the last entry applied; term 0 before the first. */
+    /** Returns the position of the last applied entry. The term is 0 before the first entry. */
     public LogPosition applied() {
         lock.lock();
         try {
@@ -197,7 +197,7 @@ public final class AppliedCore {
         }
     }
 
-    /** The last log index applied. */
+    /** Returns the index of the last applied entry. */
     public long appliedIndex() {
         lock.lock();
         try {
@@ -207,7 +207,7 @@ public final class AppliedCore {
         }
     }
 
-    /** Goes on from a snapshot. */
+    /** Replaces the state with that of a snapshot. */
     public void restore(ClusterState state, LogPosition place) {
         lock.lock();
         try {

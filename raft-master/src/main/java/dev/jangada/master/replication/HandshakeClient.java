@@ -3,13 +3,16 @@ package dev.jangada.master.replication;
 import java.util.Collection;
 import java.util.List;
 
-/** Introduces this master to others. */
+/** Exchanges a {@link PeerHandshake} with other masters. */
 @FunctionalInterface
 public interface HandshakeClient {
-    /** Greets the masters at these API addresses, and returns how those that answer at once introduce themselves. */
+    /**
+     * Sends {@code self} to the masters at these API addresses, and returns the handshakes of the masters that respond
+     * in time.
+     */
     List<PeerHandshake> handshake(PeerHandshake self, Collection<String> addresses);
 
-    /** For a master that has nobody to ask. */
+    /** Returns a client that contacts no masters. */
     static HandshakeClient none() {
         return (self, addresses) -> List.of();
     }

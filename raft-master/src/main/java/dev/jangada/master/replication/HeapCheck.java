@@ -7,21 +7,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks that a master's heap can hold what the cluster may put into the replicated state. The bound is the same on all
- * masters, so one with less memory would end when jobs come near it, and again at each start.
+ * Checks that a master's heap can hold the largest replicated state that the cluster allows. That limit is the same on
+ * all masters, so a master with less memory would crash when the state grows, and again at every restart.
  */
 public final class HeapCheck {
     private static final Logger LOG = LoggerFactory.getLogger(HeapCheck.class);
     private static final int SHIFT_TO_MIB = 20;
 
-    /** The state, the log entries that carry it, and a snapshot on its way. A JVM counts a little less than its -Xmx. */
+    /**
+     * Room for the state, the log entries that carry it, and a snapshot being written. A JVM reports slightly less than
+     * -Xmx.
+     */
     static final long MIN_HEAP_BYTES = 3 * Limits.STATE_BYTES;
 
     private static final long HEAP_MIB_ADVISED = (4 * Limits.STATE_BYTES) >> SHIFT_TO_MIB;
 
     private HeapCheck() {}
 
-    /** What is wrong with a heap of {@code bytes}, in a sentence with the remedy; empty if it is large enough. */
+    /** Returns an error message if a heap of {@code bytes} is too small, and otherwise empty. */
     public static Optional<String> problem(long bytes) {
         return bytes >= MIN_HEAP_BYTES
                 ? Optional.empty()
@@ -29,10 +32,12 @@ public final class HeapCheck {
                         + " MiB, and jobs may need more than that: " + remedy());
     }
 
-    /** Ends this process when a thread is gone for want of memory: the rest would answer half of what it is asked. */
+    /**
+     * Makes the process exit when any thread dies of an OutOfMemoryError, so that it does not keep running half broken.
+     */
     public static void endWhenExhausted(FatalErrorHandler fatal) {
         Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> {
-            LOG.error("thread {} has ended", thread.getName(), thrown);
+            LOG.error("thread {} died of an uncaught exception", thread.getName(), thrown);
             if (isExhausted(thrown)) {
                 fatal.end(FatalErrorHandler.OUT_OF_MEMORY, remedy(), thrown);
             }
@@ -40,7 +45,7 @@ public final class HeapCheck {
     }
 
     static String remedy() {
-        return "start it with JANGADA_JAVA_OPTS=-Xmx" + HEAP_MIB_ADVISED + "m or more; its data is whole";
+        return "start it with JANGADA_JAVA_OPTS=-Xmx" + HEAP_MIB_ADVISED + "m or more; its data is intact";
     }
 
     static boolean isExhausted(@Nullable Throwable thrown) {

@@ -4,18 +4,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A master's view of its raft group.
+ * A master's view of its Raft group at one moment.
  *
- * @param self id of this master
- * @param role its role now
- * @param term current term
- * @param leader id of the leader, if known
- * @param silentMillis how long ago this master last heard of a leader, or was one; 0: never
- * @param leaderReady whether this master leads and has caught up; only then it may answer for the cluster
- * @param appliedIndex last log index applied here
- * @param commitIndex last log index known to be committed
- * @param alive whether the raft division still works; false means that the process must end
- * @param masters all masters of the group
+ * @param self this master's id
+ * @param role its Raft role
+ * @param term the current term
+ * @param leader the leader, if known
+ * @param silentMillis the time since this master last heard from a leader or was one; 0 if never
+ * @param leaderReady whether this master is the leader and has caught up, which it needs in order to serve requests
+ * @param appliedIndex the last log index applied locally
+ * @param commitIndex the last log index known to be committed
+ * @param alive whether the replica is running; if not, the process must exit
+ * @param masters all members of the group
  */
 public record Leadership(
         String self,
@@ -28,13 +28,16 @@ public record Leadership(
         long commitIndex,
         boolean alive,
         List<MasterAddress> masters) {
-    /** Raft role. */
+    /** A Raft role. */
     public enum Role {
         LEADER,
         FOLLOWER,
         CANDIDATE
     }
 
-    /** One master: id, and {@code host:port} of its three services; {@code httpAddress} is empty if it has none. */
+    /**
+     * A master's id and the {@code host:port} of its three services. {@code httpAddress} is empty if it has no HTTP
+     * port.
+     */
     public record MasterAddress(String id, String raftAddress, String apiAddress, String httpAddress) {}
 }

@@ -1,15 +1,14 @@
 package dev.jangada.master.replication;
 
-/** Receives the beginning and end of this master's leadership. */
+/** Receives notifications when this master gains or loses leadership. */
 public interface LeadershipListener {
     /**
-     * This master leads {@code term} and has applied everything of the terms before.
+     * Called when this master leads {@code term} and has applied all entries of earlier terms.
      *
-     * @param outageMillis how long ago, on this master's monotonic clock, it last heard of the leader before; 0 if it
-     *     never heard of one
+     * @param outageMillis the time since it last heard from the previous leader, or 0 if it never did
      */
     void leading(long term, long outageMillis);
 
-    /** This master does not lead any more; sessions of the term must end. */
+    /** Called when this master is no longer the leader. The term's sessions must end. */
     void notLeading();
 }

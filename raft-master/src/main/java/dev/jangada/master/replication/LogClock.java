@@ -3,11 +3,12 @@ package dev.jangada.master.replication;
 import java.util.function.LongSupplier;
 
 /**
- * The time that a leader stamps its entries with and plans by: the wall clock, as long as that is sane. The time of the
- * state never goes back, so a leader whose wall clock is behind it (because it jumped, or because that of the leader
- * before was ahead) would stamp one and the same moment until the wall clock has caught up, and every back-off, timeout
- * and deadline would stand still with it. Therefore the time here is never behind the state and always goes on; while
- * it is ahead of the wall clock it goes slower by a tenth, until the two meet. Thread-safe.
+ * The clock for log timestamps and scheduling. It normally equals the wall clock. Thread-safe.
+ *
+ * <p>The time in the replicated state never goes backwards. If the leader's wall clock is behind it, because the clock
+ * jumped or the previous leader's clock was ahead, all backoffs and timeouts would freeze until the wall clock caught
+ * up. This clock therefore never falls behind the state and never stops. While it is ahead of the wall clock, it runs
+ * 10% slower.
  */
 public final class LogClock {
     private static final long TENTHS = 10;
@@ -19,8 +20,10 @@ public final class LogClock {
     private long lastMonotonic;
 
     /**
-     * @param wallMillis ms since the Unix epoch
-     * @param monotonicMillis ms since any moment; never goes back
+     * Creates a clock.
+     *
+     * @param wallMillis milliseconds since the Unix epoch
+     * @param monotonicMillis a monotonic time in milliseconds
      */
     public LogClock(LongSupplier wallMillis, LongSupplier monotonicMillis) {
         this.wallMillis = wallMillis;
@@ -28,7 +31,7 @@ public final class LogClock {
         this.lastMonotonic = monotonicMillis.getAsLong();
     }
 
-    /** The time now, in ms since the Unix epoch; {@code stateMillis} is the time of the state. */
+    /** Returns the current time in milliseconds since the Unix epoch, given the time of the state. */
     public synchronized long millis(long stateMillis) {
         long monotonic = monotonicMillis.getAsLong();
         long goneTenths = (monotonic - lastMonotonic) * TENTHS_WHILE_AHEAD;

@@ -4,23 +4,26 @@ import dev.jangada.master.replication.Leadership.MasterAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The group of masters as its leader changes it: one member at a time, while it works. Thread-safe. */
+/** Changes the membership of the Raft group on the leader, one member at a time and without downtime. Thread-safe. */
 public interface MasterGroup {
     /**
-     * Adds a master that was started with an empty log; it votes only once it has caught up.
+     * Adds a master that was started with an empty log. It votes only after it has caught up.
      *
-     * @return completes once it is a member; exceptionally with {@link NotLeadingException} when nothing was changed or
-     *     it is not known
+     * @return a future that completes when it is a member, or fails with {@link NotLeadingException} if the change
+     *     failed or its outcome is unknown
      */
     CompletableFuture<Void> addMaster(MasterAddress master);
 
     /**
-     * Removes a master, whether it runs or not. Its process ends by itself.
+     * Removes a master, whether or not it is running. Its process then exits on its own.
      *
-     * @return completes once it is no member any more; exceptionally as above
+     * @return a future that completes when it is no longer a member, or fails as for {@link #addMaster}
      */
     CompletableFuture<Void> removeMaster(String id);
 
-    /** The ids of the members that this leader has heard a moment ago, its own included; empty if it does not lead. */
+    /**
+     * Returns the ids of the members that responded recently, including the leader. Returns an empty list on a
+     * follower.
+     */
     List<String> responding();
 }

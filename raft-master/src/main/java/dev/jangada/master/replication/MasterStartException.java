@@ -2,7 +2,7 @@ package dev.jangada.master.replication;
 
 import org.jspecify.annotations.Nullable;
 
-/** A master can't start. The message is one sentence or two for people: what is wrong, and the remedy. */
+/** Thrown when a master cannot start. The message tells the operator what is wrong and how to fix it. */
 public final class MasterStartException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -17,20 +17,20 @@ public final class MasterStartException extends Exception {
         this.reason = reason;
     }
 
-    /** What kind of obstacle it is. */
+    /** Returns the kind of failure. */
     public Reason reason() {
         return reason;
     }
 
-    /** Kinds of obstacles. */
+    /** The reasons why a master cannot start. */
     public enum Reason {
-        /** The configuration contradicts itself. */
+        /** The configuration is inconsistent. */
         INVALID_CONFIGURATION,
-        /** The directory is empty, and neither bootstrap nor join was asked for. */
+        /** The directory is empty, and neither bootstrap nor join was requested. */
         NOT_INITIALIZED,
-        /** Another process works in the directory. */
+        /** Another process is using the directory. */
         DIRECTORY_IN_USE,
-        /** The directory can't be created, read or written, or its disk is full. */
+        /** The directory cannot be created, read or written, or its disk is full. */
         DIRECTORY_UNUSABLE,
         /** The directory belongs to another cluster. */
         WRONG_CLUSTER,
@@ -38,23 +38,23 @@ public final class MasterStartException extends Exception {
         REMOVED,
         /** The directory belongs to another master. */
         WRONG_MASTER,
-        /** Another master knows this one with another disk, which was lost. */
+        /** Another master knows this master with a different disk, so its original disk was lost. */
         DISK_LOST,
-        /** Another master has seen later states of this disk. */
+        /** The disk is an old copy: another master has seen a newer state of it. */
         DISK_OLD,
-        /** The cluster was recovered from the loss of its majority without this master. */
+        /** The cluster went through a quorum recovery without this master. */
         LEFT_BEHIND,
-        /** No master answers that could say what cluster there is to join. */
+        /** No master of the cluster to join responded. */
         NOBODY_ANSWERS,
-        /** The identity is there, but the log that belongs to it is gone. */
+        /** The identity file exists, but the log is missing. */
         STORAGE_MISSING,
-        /** A log is there, but no identity that says whose it is. */
+        /** A log exists, but the identity file is missing. */
         IDENTITY_MISSING,
         /** The identity, the log or a snapshot is damaged. */
         STORAGE_DAMAGED,
         /** The directory was written by a newer version. */
         NEWER_FORMAT,
-        /** Another process listens on the raft address, or this machine does not have it. */
+        /** An address is in use by another process, or does not belong to this machine. */
         ADDRESS_UNAVAILABLE
     }
 }

@@ -1,6 +1,9 @@
 package dev.jangada.master.replication;
 
-/** This master does not lead, or lost leadership before it knew the outcome. Trying again at the leader can help. */
+/**
+ * Thrown when this master is not the leader, or lost leadership before an outcome was known. A retry at the leader may
+ * succeed.
+ */
 public final class NotLeadingException extends Exception {
     private static final long serialVersionUID = 1L;
 

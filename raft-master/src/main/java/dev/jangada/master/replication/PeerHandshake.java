@@ -5,19 +5,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A master as it introduces itself to another one.
+ * The identity and log position that a master sends to its peers. Masters use it to detect stale disks and to agree on
+ * the log format.
  *
- * @param cluster its cluster
- * @param master its id
- * @param api where it answers, {@code host:port}
- * @param disk drawn at random when its directory was made; empty for one that has none yet
- * @param boot how often it was started on that disk
- * @param start drawn at random at each start, so that a copy of a disk that is started in its place has another one
- * @param generation of the cluster, as far as it knows: one more after each recovery from the loss of a majority
- * @param index a log index that it holds on disk and that is committed as far as it knows; when it starts, its last one
- * @param runs whether it takes part; false while it is about to start
- * @param formats of the log: what it knows, and what its log has reached
- * @param known the masters that it has met
+ * @param cluster the cluster's id
+ * @param master the sender's id
+ * @param api the sender's API address, as {@code host:port}
+ * @param disk the random id of its data directory, or an empty string if that is not initialized
+ * @param boot how many times it has started on that disk
+ * @param start a random id for this start, which distinguishes copies of a disk with the same boot count
+ * @param generation the cluster's generation as the sender knows it; each quorum recovery increments it
+ * @param index a committed log index that it has on disk; before it has started, the index of its last entry
+ * @param runs whether it participates in the group; false while it is starting
+ * @param formats the log formats that it supports and uses
+ * @param known its records of the other masters
  */
 public record PeerHandshake(
         String cluster,
@@ -36,31 +37,31 @@ public record PeerHandshake(
     }
 
     /**
-     * Which log formats a master can apply.
+     * The log formats of a master.
      *
-     * @param known the latest one that it knows
-     * @param agreed the one that its log has reached; {@link LogFormat#FIRST} for one that is about to start
+     * @param known the newest format that it supports
+     * @param agreed the format that its log uses; {@link LogFormat#FIRST} while it is starting
      */
     public record Formats(int known, int agreed) {
-        /** Of a master that is about to start. */
+        /** Returns the formats of a master that is starting. */
         public static Formats beforeStart(int known) {
             return new Formats(known, LogFormat.FIRST);
         }
     }
 
     /**
-     * A master as another one remembers it.
+     * One master's record of another.
      *
-     * @param master its id
-     * @param api where it answered
-     * @param disk the disk that it ran on
-     * @param boot how often it had been started on that disk
-     * @param start the last of these starts
-     * @param index the committed log index that it held
+     * @param master the other master's id
+     * @param api its API address
+     * @param disk its disk id
+     * @param boot its boot count on that disk
+     * @param start the id of its latest start
+     * @param index the committed log index that it had
      */
     public record KnownPeer(String master, String api, String disk, long boot, String start, long index) {}
 
-    /** What this master remembers of another one. */
+    /** Returns the sender's record of master {@code other}. */
     public Optional<KnownPeer> known(String other) {
         return known.stream().filter(peer -> peer.master().equals(other)).findFirst();
     }

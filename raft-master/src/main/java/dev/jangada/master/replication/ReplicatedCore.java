@@ -9,51 +9,55 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * The coordinator core as this master sees it: replicated by raft, applied in log order. Thread-safe. What raft library
- * is below shows nowhere in this interface.
+ * The coordinator core, replicated with Raft and applied in log order. This interface hides the Raft library.
+ * Thread-safe.
  */
 public interface ReplicatedCore {
     /**
-     * Proposes one batch in the current term. Batches proposed one after the other from one thread are applied in that
-     * order, or a suffix of them is not applied at all.
+     * Proposes a batch of commands in {@code term}. Batches from one thread are applied in the order proposed. If one
+     * is not applied, no later one is.
      *
-     * @return completes once the batch is committed and applied here; exceptionally with {@link NotLeadingException}
-     *     when this master does not lead (any more): whether the batch was applied is then unknown
+     * @return a future that completes when the batch is committed and applied locally. It fails with
+     *     {@link NotLeadingException} if this master is not or no longer the leader; the batch may or may not have been
+     *     applied.
      */
     CompletableFuture<AppliedBatch> propose(long term, List<Command> batch);
 
     /**
-     * Reads this master's own copy of the state, which may be stale, under the lock that guards it; {@code reader} must
-     * be quick, must not call back into this object and must not let the state escape.
+     * Runs {@code reader} on the local state, which may be stale, under the state lock. The reader must be fast, must
+     * not call back into this object, and must not leak references to the state.
      */
     <T> T read(Function<ClusterState, T> reader);
 
     /**
-     * A linearizable read point: completes, on any master, once the local state holds everything that was acknowledged
-     * before this call; exceptionally with {@link NotLeadingException} when no leader confirms it in time.
+     * Waits for a linearizable read point, on any master. The future completes when the local state includes everything
+     * that was acknowledged before this call. It fails with {@link NotLeadingException} if no leader confirms that in
+     * time.
      *
-     * @return the applied log index
+     * @return a future with the applied log index
      */
     CompletableFuture<Long> readPoint();
 
-    /** The place of the last log entry applied here, atomically: the state read afterwards holds at least that. */
+    /** Returns the position of the last entry applied locally. A state read afterwards includes at least that entry. */
     AppliedCore.LogPosition applied();
 
-    /** The term of the log entry at an index; empty if this master does not have that entry (any more). */
+    /** Returns the term of the log entry at {@code index}, or empty if this master does not have that entry. */
     OptionalLong termAt(long index);
 
-    /** The latest log formats that the masters of the group know, as far as this one has heard. */
+    /** Returns the newest log format that each member supports, as last reported to this master. */
     FormatUpgrade.SupportedFormats knownFormats();
 
-    /** What this master knows of the raft group at this moment. */
+    /** Returns this master's current view of the Raft group. */
     Leadership leadership();
 
     /**
-     * Registers the one listener to leadership changes; called on a thread of its own, in order, never under a lock of
-     * raft.
+     * Registers the only leadership listener. It is called in order, on a dedicated thread, and never under a Raft
+     * lock.
      */
     void listen(LeadershipListener listener);
 
-    /** Hands leadership to another master, or to any other when {@code to} is empty; completes with the new leader. */
+    /**
+     * Transfers leadership to {@code to}, or to any other master if it is empty. Completes with the new leader's id.
+     */
     CompletableFuture<String> transferLeadership(String to);
 }

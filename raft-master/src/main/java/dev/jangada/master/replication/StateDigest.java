@@ -3,13 +3,13 @@ package dev.jangada.master.replication;
 import java.util.HexFormat;
 
 /**
- * Holds a digest of the state that two masters compare.
+ * A digest for comparing the states of two masters.
  *
- * @param index the last log index applied
- * @param hash of the state then; equal on every master that has applied the same entries
+ * @param index the last applied log index
+ * @param hash the hash of the state at that index, which is equal on all masters
  */
 public record StateDigest(long index, long hash) {
-    /** The hash for people. */
+    /** Returns the hash in hexadecimal. */
     public String hex() {
         return HexFormat.of().toHexDigits(hash);
     }

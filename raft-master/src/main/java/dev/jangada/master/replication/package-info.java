@@ -1,8 +1,6 @@
 /**
- * The replicated coordinator core as the rest of the master sees it, free of the raft library's types, and how log
- * entries are applied to it, which a simulator does as well.
- *
- * <p>What does not belong here: how it is replicated, which is the ratis package's affair.
+ * The interface to the replicated coordinator core, without any Ratis types, and the code that applies log entries to
+ * it. The simulator uses the same code. Replication itself belongs in {@code master.ratis}.
  */
 @NullMarked
 package dev.jangada.master.replication;

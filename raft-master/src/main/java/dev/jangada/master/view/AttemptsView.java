@@ -13,17 +13,21 @@ import dev.jangada.protocol.v1.ListAttemptsResponse;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Lists the attempts of a job in pages, as far as the state has them: those of steps that are over go with their results. */
+/**
+ * Lists the attempts of a job in pages. The attempts of a finished step are listed only while the state keeps that
+ * step's results.
+ */
 public final class AttemptsView {
     private static final int PAGE = 5_000;
 
     private AttemptsView() {}
 
     /**
-     * The page that begins at the task {@code from}, or at the first one after it that is still there.
+     * Returns the page that starts at the task {@code from}, or at the next task that still exists.
      *
-     * @param from a {@link #position}
-     * @param sinceMillis leaves out attempts that had ended before, unless their results were lost, which has no time
+     * @param from a task position, as defined by {@link #position}
+     * @param sinceMillis attempts that ended before this time are omitted, unless their output was lost or voided (the
+     *     state does not record when that happened)
      */
     public static ListAttemptsResponse.Builder page(Job job, ClusterState state, long from, long sinceMillis) {
         ListAttemptsResponse.Builder page = ListAttemptsResponse.newBuilder().setAtMillis(state.timeMillis());
@@ -48,7 +52,10 @@ public final class AttemptsView {
         return page;
     }
 
-    /** That of the first task of a stage, in an order that tasks keep while attempts and steps come and go. */
+    /**
+     * Returns the position of a stage's first task. Positions are stable while attempts and steps are added and
+     * removed.
+     */
     private static long position(Stage stage) {
         return ((long) Step.number(stage.job()) << 40)
                 + ((long) IdCodec.encode(stage.kind()).getNumber() << 32);

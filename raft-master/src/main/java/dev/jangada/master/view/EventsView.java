@@ -19,14 +19,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Lists the journal between two times, and sums it up in a sentence. */
+/** Lists the events of the cluster's journal in a time range, with a one-sentence summary. */
 public final class EventsView {
     private static final int PAGE = 500;
     private static final long HAND_OVER_MILLIS = 10_000;
 
     private EventsView() {}
 
-    /** A page of the events that {@code request} asks for. */
+    /** Returns one page of the events that match {@code request}. */
     public static ListEventsResponse.Builder page(ClusterState state, ListEventsRequest request, long nowMillis) {
         Journal journal = state.journal();
         int limit = request.getLimit() <= 0 ? PAGE : Math.min(PAGE, request.getLimit());
@@ -83,7 +83,7 @@ public final class EventsView {
                 .build();
     }
 
-    /** A leader that hands over says so in the journal first. */
+    /** Explains an election. A leader records an operation in the journal before it transfers leadership. */
     private static String cause(Journal.Entry election, Journal journal) {
         var operation = journal.entries(EventKind.OPERATION).lowerEntry(election.sequence());
         boolean wasAsked = operation != null
@@ -104,14 +104,14 @@ public final class EventsView {
                 .toList();
         String jobs = Phrases.count(counts.getOrDefault(EventKind.JOB_SUCCEEDED, 0), "job") + " succeeded.";
         if (troubles.isEmpty()) {
-            return Problems.none("", "Nothing went wrong in this time; " + jobs);
+            return Problems.none("", "No problems in this period; " + jobs);
         }
         String list = troubles.stream()
                 .map(kind -> words(kind) + " (" + counts.get(kind) + ")")
                 .collect(Collectors.joining(", "));
         return Problem.newBuilder()
                 .setSeverity(Problems.severity(troubles.get(0)))
-                .setSentence("In this time: " + list + "; " + jobs)
+                .setSentence("In this period: " + list + "; " + jobs)
                 .build();
     }
 
@@ -122,7 +122,7 @@ public final class EventsView {
     private static List<String> gaps(ClusterState state, ListEventsRequest request, long nowMillis) {
         List<String> gaps = new ArrayList<>();
         if (state.format() < LogFormat.V7) {
-            gaps.add("No events are kept until all masters are upgraded.");
+            gaps.add("No events are recorded until all masters are upgraded.");
         }
         if (request.getFromMillis() > 0 && nowMillis - request.getFromMillis() > Limits.JOURNAL_RETENTION_MILLIS) {
             gaps.add("Events are kept for 35 days.");
@@ -131,8 +131,8 @@ public final class EventsView {
             var kept = state.journal().entries(kind);
             if (kept.size() == Limits.EVENTS_PER_KIND
                     && kept.firstEntry().getValue().timeMillis() > request.getFromMillis()) {
-                gaps.add("Only the last " + Phrases.number(kept.size()) + " events '" + words(kind)
-                        + "' are kept, and counted here.");
+                gaps.add("Only the last " + Phrases.number(kept.size()) + " '" + words(kind)
+                        + "' events are kept and counted here.");
             }
         }
         return gaps;

@@ -5,11 +5,11 @@ import dev.jangada.core.value.TermRecord;
 import dev.jangada.protocol.v1.FailoverInfo;
 import java.util.Optional;
 
-/** The last change of leaders as it is shown. */
+/** Converts the most recent leader change to its API message. */
 public final class FailoverView {
     private FailoverView() {}
 
-    /** Empty while the first leader leads. */
+    /** Returns the most recent leader change, or empty if the cluster has had only one leader term. */
     public static Optional<FailoverInfo> last(ClusterState state) {
         TermRecord before = null;
         TermRecord last = null;

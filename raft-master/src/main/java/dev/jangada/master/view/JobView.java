@@ -26,7 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Jobs as they are shown. */
+/** Converts jobs to their API messages. */
 public final class JobView {
     private static final double MAP_SHARE = 0.6;
     private static final double REDUCE_SHARE = 0.38;
@@ -38,7 +38,7 @@ public final class JobView {
 
     private JobView() {}
 
-    /** A job with all that is shown of one. */
+    /** Returns the full description of a job, including its output parts. */
     public static JobInfo whole(Job job, ClusterState state, SoftState soft) {
         JobInfo.Builder info = summary(job, state, soft).toBuilder();
         if (job.state() == JobState.SUCCEEDED) {
@@ -50,8 +50,8 @@ public final class JobView {
     }
 
     /**
-     * A page of jobs, the newest first, without their parts. It ends early when its jobs are large: somebody who doesn't read his
-     * answers must not fill the master's memory with them.
+     * Returns one page of jobs, newest first, without their parts. The page is also limited in bytes, so that a client
+     * that does not read its responses cannot fill the master's memory.
      */
     public static ListJobsResponse.Builder newest(ClusterState state, SoftState soft, ListJobsRequest request) {
         long end = request.getBefore().isEmpty() ? Long.MAX_VALUE : numberOf(request.getBefore());
@@ -88,13 +88,13 @@ public final class JobView {
                         .contains(word.toLowerCase(Locale.ROOT));
     }
 
-    /** Jobs are numbered as they are submitted; what has no number was submitted by nobody. */
+    /** Returns the sequence number in a job id, or 0 if the id has none. */
     private static long numberOf(String job) {
         String number = job.substring(job.lastIndexOf('-') + 1);
         return number.matches("[0-9]{1,18}") ? Long.parseLong(number) : 0;
     }
 
-    /** A job without its parts. */
+    /** Returns the description of a job without its output parts. */
     public static JobInfo summary(Job job, ClusterState state, SoftState soft) {
         JobWithSteps whole = JobWithSteps.of(job, state);
         JobInfo.Builder info = JobInfo.newBuilder()
@@ -122,7 +122,10 @@ public final class JobView {
         return info.build();
     }
 
-    /** To clients a job runs until it publishes, in however many steps. */
+    /**
+     * Maps a job state to the phase that clients see. A job with several steps is RUNNING until it publishes its
+     * output.
+     */
     private static JobPhase phase(JobState state) {
         return state == JobState.STEPPING ? JobPhase.RUNNING : JobPhase.valueOf(state.name());
     }
@@ -175,7 +178,10 @@ public final class JobView {
                 .build();
     }
 
-    /** Maps and reduces of a step count by what they usually cost, whatever their number; the plan counts for nothing. */
+    /**
+     * Returns the progress from 0 to 1. Each stage has a fixed weight regardless of its number of tasks; planning has
+     * none.
+     */
     private static double progress(Job job, List<StageInfo> stages) {
         if (job.state() == JobState.SUCCEEDED) {
             return 1;
@@ -195,7 +201,7 @@ public final class JobView {
         return all == 0 ? 0 : done / all;
     }
 
-    /** A task for people: {@code map 4}. */
+    /** Returns the display name of a task, such as {@code map 4}. */
     static String label(TaskKind kind, int index) {
         return kind.name().toLowerCase(Locale.ROOT) + " " + index;
     }

@@ -19,10 +19,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Joins a job with its later steps, which are jobs of their own to masters and workers, and to nobody else.
+ * A job together with its later steps. Masters and workers treat each later step as a separate job, but users see one
+ * job.
  *
- * @param job as it was submitted; a later step, if somebody asks for one by its id
- * @param step the one that runs or was the last; of a job with one step the job itself
+ * @param job the submitted job, or a later step if the caller asked for it by id
+ * @param step the running or most recent step; the job itself if it has only one step
  */
 public record JobWithSteps(ClusterState state, Job job, Job step) {
 
@@ -37,7 +38,7 @@ public record JobWithSteps(ClusterState state, Job job, Job step) {
         return step != job && step.state().isWorking();
     }
 
-    /** The attempts of all steps. */
+    /** Returns the attempt counts summed over all steps. */
     public JobCounts counts() {
         JobCounts counts = job.counts();
         if (job.steps().taken().isPresent()) {
@@ -46,12 +47,15 @@ public record JobWithSteps(ClusterState state, Job job, Job step) {
         return isInLaterStep() ? counts.plus(step.counts()) : counts;
     }
 
-    /** The sums over all steps that count. */
+    /** Returns the counters summed over all steps that were not rolled back. */
     public CounterSet counters() {
         return isInLaterStep() ? job.counters().plus(step.stepCounters()) : job.counters();
     }
 
-    /** The stages of the step, but for those that only the job has; no publishing before the last step. */
+    /**
+     * Returns the stages of the current step. The publish and abort stages belong to the job and appear only with its
+     * last step.
+     */
     public List<Stage> stages() {
         List<Stage> stages = new ArrayList<>();
         for (Stage stage : step.stages()) {
@@ -67,13 +71,13 @@ public record JobWithSteps(ClusterState state, Job job, Job step) {
         return stages;
     }
 
-    /** Where it is among its steps; empty for a job that has one, or does not know yet. */
+    /** Returns the job's position among its steps. Empty if the job has one step or is not planned yet. */
     public Optional<StepsInfo> steps() {
         if (job.steps().isLaterStep() || (label(job).isEmpty() && step == job)) {
             return Optional.empty();
         }
         StepsTaken taken = job.steps().taken().orElse(StepsTaken.NONE);
-        int number = Math.max(1, taken.counted()); // 0 if it failed when it was to begin again
+        int number = Math.max(1, taken.counted()); // 0 if the job failed while restarting
         StepsInfo.Builder info = StepsInfo.newBuilder()
                 .setNumber(number)
                 .setId(step.id().value())
@@ -101,7 +105,7 @@ public record JobWithSteps(ClusterState state, Job job, Job step) {
         return step.plan().flatMap(PlanSummary::label);
     }
 
-    /** The steps of which the tasks are still known, oldest first. */
+    /** Returns the steps whose tasks are still in the state, oldest first. */
     public List<Job> known() {
         if (step == job) {
             return List.of(job);
@@ -113,12 +117,12 @@ public record JobWithSteps(ClusterState state, Job job, Job step) {
                 .toList();
     }
 
-    /** A task of any step, if it is still known and was ever assigned. */
+    /** Returns a task of any step, if it was ever assigned and is still in the state. */
     public Optional<Task> task(TaskId id) {
         return state.job(id.job()).flatMap(of -> of.task(id));
     }
 
-    /** Whether a loop has ended with its last round instead of by its condition. */
+    /** Returns whether a loop stopped at its maximum number of rounds without converging. */
     public boolean isUnsettled() {
         return counters().values().getOrDefault("jangada.loops.unsettled", 0L) > 0;
     }

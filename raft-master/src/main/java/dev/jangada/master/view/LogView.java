@@ -26,14 +26,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Collects what the attempts of a job printed: from their workers' disks, and from the masters, which keep the ends of failed ones.
+ * Collects the logs of a job's attempts. Workers keep the log files; the masters keep the tail of the logs of failed
+ * attempts.
  */
 public final class LogView {
     private static final int LIVE_SHOWN = 200;
 
     private LogView() {}
 
-    /** The beginning of the ids of the attempts that somebody means by {@code asked}, such as {@code map/3}; empty for all. */
+    /** Expands a filter such as {@code map/3} to a prefix of attempt ids. An empty filter selects all attempts. */
     public static String prefix(JobId job, String asked) {
         return asked.isEmpty() || asked.startsWith("job-") ? asked : job + "/" + asked;
     }
@@ -49,7 +50,10 @@ public final class LogView {
                 .filter(attempt -> isMeant(attempt.id(), prefix));
     }
 
-    /** The workers that may have such logs: who ran the attempts of steps that are over is not kept. */
+    /**
+     * Returns the workers that may have matching logs. The state does not record which workers ran finished steps, so
+     * all attached workers are included for those.
+     */
     public static Set<String> holders(Job job, ClusterState state, SoftState soft, String prefix) {
         Set<String> holders = meant(job, state, prefix)
                 .map(attempt -> attempt.worker().worker().value())
@@ -63,7 +67,10 @@ public final class LogView {
         return holders;
     }
 
-    /** The logs that the masters have and those that workers have sent, by worker; of an attempt, the file is preferred. */
+    /**
+     * Merges the logs that the masters keep with the workers' {@code answers}, keyed by worker. A worker's file is
+     * preferred.
+     */
     public static GetJobLogsResponse.Builder of(
             Job job, ClusterState state, SoftState soft, String prefix, Map<String, LogAnswer> answers) {
         Map<AttemptRef, AttemptLog> logs = new LinkedHashMap<>();
@@ -80,20 +87,20 @@ public final class LogView {
                 LogEnd end = answer.getLogs(i);
                 AttemptLog known = logs.computeIfAbsent(end.getAttempt(), attempt -> log(attempt, worker, state, soft));
                 if (end.getLength()
-                        >= known.getText().length()) { // else the masters have more, such as an executor's last words
+                        >= known.getText().length()) { // otherwise the masters have more text
                     boolean isCut = end.getTextBytes().size() < end.getLength();
                     logs.put(
                             end.getAttempt(),
                             known.toBuilder()
                                     .setText(end.getText())
                                     .setLength(end.getLength())
-                                    .setSource((isCut ? "its end, read" : "read") + " from worker " + worker)
+                                    .setSource((isCut ? "tail, read" : "read") + " from worker " + worker)
                                     .build());
                 }
             }
             if (answer.getMore() > 0) {
                 response.addGaps("Worker " + worker + " has " + Phrases.count(answer.getMore(), "older log")
-                        + " more: name a task.");
+                        + " that are not shown: name a task to see them.");
             }
         });
         return response.addAllLogs(logs.values());
@@ -112,7 +119,7 @@ public final class LogView {
                     .map(attempt -> log(attempt, state, soft))
                     .orElse(dropped);
         } catch (MalformedMessageException e) {
-            return dropped; // the worker's word for it is all there is
+            return dropped; // only the worker's own description is available
         }
     }
 
@@ -125,7 +132,7 @@ public final class LogView {
                 .setAttempt(IdCodec.encode(failed.attempt()))
                 .setState(ended)
                 .setWorker(IdCodec.encode(failed.worker()))
-                .setSource("kept by the masters with the end of the attempt")
+                .setSource("stored by the masters when the attempt ended")
                 .setText(failed.failure().logTail())
                 .setMessage(failed.failure().message())
                 .setFile(file(state, failed.worker(), IdCodec.encode(failed.attempt())))
@@ -140,15 +147,15 @@ public final class LogView {
                 .setWorker(IdCodec.encode(attempt.worker()))
                 .setSource(
                         heard.isEmpty()
-                                ? "no output of it was found; workers keep logs for 7 days"
-                                : "heard from worker " + attempt.worker() + " while it runs")
+                                ? "no log was found; workers keep logs for 7 days"
+                                : "reported by worker " + attempt.worker() + " while the attempt runs")
                 .setText(heard)
                 .setMessage(attempt.endReason())
                 .setFile(file(state, attempt.worker(), IdCodec.encode(attempt.id())))
                 .build();
     }
 
-    /** As workers name the logs of attempts. */
+    /** Returns the location of an attempt's log file. This must match the worker's naming scheme. */
     private static String file(ClusterState state, WorkerRef ref, AttemptRef attempt) {
         return state.worker(ref.worker())
                 .map(Worker::profile)

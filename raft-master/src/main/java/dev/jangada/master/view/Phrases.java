@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Pieces of sentences. */
+/** Formats names, counts, lists and durations for the text that operators read. */
 public final class Phrases {
     private static final int NAMED = 20;
     private static final Pattern NUMBER = Pattern.compile("[0-9][0-9-]*");
@@ -24,7 +24,10 @@ public final class Phrases {
         return String.format(Locale.ROOT, "%.2f s", millis / 1000.0);
     }
 
-    /** How long nobody led; a leader that never heard of another, since it has just started, does not know. */
+    /**
+     * Formats the time without a leader. Zero means unknown: the new leader had just started and never heard from its
+     * predecessor.
+     */
     public static String outage(long millis) {
         return millis == 0 ? "an unknown time (the master had just started)" : seconds(millis);
     }
@@ -37,7 +40,7 @@ public final class Phrases {
         return list(maps.stream().map(map -> "map " + map).toList(), count);
     }
 
-    /** The first of {@code names}, and how many of {@code count} are not named. */
+    /** Lists the first few {@code names}, followed by how many of the {@code count} items are omitted. */
     public static String list(List<String> names, int count) {
         String named = names.stream().limit(NAMED).collect(Collectors.joining(", "));
         int more = count - Math.min(NAMED, names.size());
@@ -62,7 +65,7 @@ public final class Phrases {
         return NUMBER.matcher(message).replaceAll("#");
     }
 
-    /** A time in the unit that suits it. */
+    /** Formats a duration in a suitable unit. */
     public static String duration(long millis) {
         long seconds = Math.max(0, millis) / 1000;
         if (seconds < 60) {
@@ -81,7 +84,7 @@ public final class Phrases {
         return (long) (100.0 * part / Math.max(1, all)) + " %";
     }
 
-    /** A job with name and submitter. */
+    /** Formats a job's id with its name and submitter. */
     public static String job(Job job) {
         return job + " (" + job.spec().title() + ")";
     }

@@ -5,7 +5,10 @@ import dev.jangada.protocol.v1.Problem;
 import dev.jangada.protocol.v1.Resources;
 import dev.jangada.protocol.v1.Severity;
 
-/** Makes problems, and says how grave each kind is: the one place for console, command line, events and metrics. */
+/**
+ * Creates {@link Problem} messages and defines the severity of each kind. The console, the command line, events and
+ * metrics all use these severities.
+ */
 public final class Problems {
     /** The command for problems whose cause the masters cannot see. */
     public static final String DOCTOR = "jangada doctor";
@@ -17,7 +20,7 @@ public final class Problems {
         return subject.substring(subject.indexOf('/') + 1);
     }
 
-    /** What it means for the cluster while this is so. */
+    /** Returns the severity of a problem or event of this kind. */
     public static Severity severity(EventKind kind) {
         return switch (kind) {
             case NO_WORKERS -> Severity.DOWN;

@@ -15,14 +15,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Sums up slot time by submitter, label or job, with what live attempts have used so far. */
+/** Sums slot time by submitter, label or job, including the time that live attempts have used so far. */
 public final class UsageView {
     private static final int SHARES = 200;
     private static final int WITH_HOURS = 10;
 
     private UsageView() {}
 
-    /** The shares that {@code request} asks for. */
+    /** Returns the usage in the requested time range, largest share first. */
     public static UsageResponse.Builder of(ClusterState state, GetUsageRequest request, long nowMillis) {
         Function<SlotUsage.Account, String[]> names = names(request.getBy());
         List<SlotUsage.Row> rows = state.usage().rows();
@@ -58,9 +58,9 @@ public final class UsageView {
                         share -> usage.addShares(usage.getSharesCount() < WITH_HOURS ? share : share.clearHours()));
         return usage.setSummary(
                 shares.isEmpty()
-                        ? "No slot was used in this time."
+                        ? "No slots were used in this period."
                         : "Of " + Phrases.duration(usage.getSlotMillis()) + " of slot time, "
-                                + usage.getShares(0).getName() + " used most: "
+                                + usage.getShares(0).getName() + " used the most: "
                                 + Phrases.percent(usage.getShares(0).getSlotMillis(), usage.getSlotMillis()) + ".");
     }
 
@@ -71,7 +71,7 @@ public final class UsageView {
             case "label" -> account -> account.labels().split(",");
             default ->
                 throw Errors.exception(
-                        ErrorCode.INVALID, "slot time is not kept by '" + by + "': ask by submitter, label or job");
+                        ErrorCode.INVALID, "cannot group slot time by '" + by + "': use submitter, label or job");
         };
     }
 }

@@ -14,14 +14,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Workers as they are shown. */
+/** Converts workers to their API messages. */
 public final class WorkerView {
     private static final int RUNNING_NAMED = 16;
     private static final long RECENT_MILLIS = 15 * 60_000L;
 
     private WorkerView() {}
 
-    /** Every worker, by id; {@code nowMillis} is the leader's monotonic clock, {@code wallMillis} the time of day. */
+    /**
+     * Returns all workers, ordered by id. {@code nowMillis} is the leader's monotonic time; {@code wallMillis} is
+     * wall-clock time.
+     */
     public static List<WorkerInfo> all(ClusterState state, SoftState soft, long nowMillis, long wallMillis) {
         Map<String, Integer> losses = recentLosses(state, wallMillis);
         List<WorkerInfo> workers = new ArrayList<>();
@@ -53,14 +56,14 @@ public final class WorkerView {
         return info.setSinceMillis(worker.sinceMillis()).setResumable(isResumable(worker, soft));
     }
 
-    /** Whether it drains or was drained, and its process is there to take tasks again. */
+    /** Returns whether the worker is draining or drained and its process can still accept tasks. */
     public static boolean isResumable(Worker worker, SoftState soft) {
         return (worker.state() == WorkerState.DRAINING || worker.isDrained())
                 && soft.isAttached(worker.id())
                 && !soft.metrics(worker.id()).map(WorkerMetrics::getEnding).orElse(false);
     }
 
-    /** How often workers were fenced in the last 15 minutes, by subject. */
+    /** Returns how often each worker was fenced in the last 15 minutes, keyed by event subject. */
     static Map<String, Integer> recentLosses(ClusterState state, long nowMillis) {
         Map<String, Integer> losses = new HashMap<>();
         state.journal().entries(EventKind.WORKER_LOST).descendingMap().values().stream()

@@ -1,7 +1,9 @@
 /**
- * What people and programs are shown: messages made from the replicated state and from what the leader knows beside it.
- * Pure functions without a clock; called under the lock that guards the state, so they are quick and let none of it
- * escape.
+ * Builds the API messages that describe jobs, workers, events and usage, from the replicated state and the leader's
+ * soft state.
+ *
+ * <p>The code here and in the subpackages is pure and reads no clock. It runs under the state lock, so it must be fast
+ * and must not leak references to the state.
  */
 @NullMarked
 package dev.jangada.master.view;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every log entry that a version of this program has written is read as it was meant. */
+/** Tests that log entries of every format still decode to the same commands. */
 class GoldenCommandsTest {
     private static final String KIND = "log";
 

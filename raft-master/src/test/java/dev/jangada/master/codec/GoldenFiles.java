@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Binary files as versions of this program have written them, each beside a text that says what it means. The binary ones
- * are never changed once they are committed. The texts change when a field is added: {@code -Dgolden.update=true}
- * rewrites them, and the difference must be the new field at its default, nothing else.
+ * Access to binary golden files, each stored next to a text form of its content. A committed binary file never changes.
+ * The text changes when a field is added: {@code -Dgolden.update=true} rewrites it, and the only difference must be the
+ * new field at its default value.
  */
 public final class GoldenFiles {
     private static final Path ROOT = Path.of("src", "test", "resources", "golden");
@@ -54,12 +54,12 @@ public final class GoldenFiles {
         }
     }
 
-    /** Where a version of a kind is, or will be. */
+    /** Returns the directory for one version of a kind of file. */
     public static Path version(String kind, String name) {
         return ROOT.resolve(kind).resolve(name);
     }
 
-    /** Writes a binary file if it is not there, which is asked for by {@code -Dgolden.update=true}. */
+    /** Writes a missing binary file if {@code -Dgolden.update=true} is set. */
     public static void createIfAsked(Path file, byte[] content) throws IOException {
         if (isUpdating() && !Files.exists(file)) {
             Files.createDirectories(file.getParent());
@@ -67,7 +67,7 @@ public final class GoldenFiles {
         }
     }
 
-    /** Compares what a binary file means now with its text. */
+    /** Compares the decoded content of a binary file with its text form. */
     public static void check(Path text, String meaning) throws IOException {
         String lines = meaning.replace(", ", ",\n") + "\n";
         if (isUpdating()) {

@@ -11,12 +11,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every state that a version of this program has written into a snapshot is read as it was meant. */
+/** Tests that snapshots of every format still decode to the same state. */
 class GoldenStateTest {
     private static final String KIND = "state";
     private static final String NEWEST = "v6";
 
-    /** A state in which every component differs from its default; no cluster would ever be in it. */
+    /** An artificial state in which every component differs from its default. */
     @BeforeAll
     static void create() throws Exception {
         ClusterImage image = (ClusterImage) new RecordFiller().fill(ClusterImage.class);

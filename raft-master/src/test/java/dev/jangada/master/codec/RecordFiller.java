@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Makes records in which every component differs from its default and from every other, so that a codec that leaves one
- * out is found. Constants of enums and kinds of sealed interfaces take turns.
+ * Creates records whose components all have distinct non-default values, which exposes a codec that omits one. It
+ * cycles through enum constants and the subtypes of sealed interfaces.
  */
 final class RecordFiller {
     private int count;

@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** At least one command of every kind, with every field away from its default. */
+/** At least one command of every kind, with a non-default value in every field. */
 public final class SampleCommands {
     static final JobId JOB = new JobId("job-7");
     static final WorkerId WORKER = new WorkerId("w1");
@@ -56,7 +56,7 @@ public final class SampleCommands {
                 new JobSpec.Options(3, true, 5, 50, false, 60_000, 3_600_000, 7, 90_000));
     }
 
-    /** What a worker says of itself. */
+    /** Returns a sample worker profile. */
     public static WorkerProfile profile() {
         return new WorkerProfile("127.0.0.1:9000", "machine", "/tmp/w1", 4, "0.1.0");
     }

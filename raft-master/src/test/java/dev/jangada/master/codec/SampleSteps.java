@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Makes commands that take jobs through steps, as workers will send them. */
+/** Builds the command sequences that take jobs through several steps. */
 public final class SampleSteps {
     private static final WorkerRef W1 = new WorkerRef(SampleCommands.WORKER, 1);
     private static final WorkerRef W2 = new WorkerRef(new WorkerId("w2"), 1);

@@ -19,7 +19,7 @@ import dev.jangada.master.grpc.peer.PeerHandshakeCodec;
 import dev.jangada.master.replication.AppliedCore;
 import dev.jangada.master.replication.PeerHandshake;
 import dev.jangada.master.replication.PeerHandshake.KnownPeer;
-import dev.jangada.protocol.v1.IntroductionMessage;
+import dev.jangada.protocol.v1.HandshakeMessage;
 import dev.jangada.protocol.v1.SavedState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests that a master reads any bytes safely from its log, from snapshots and from other masters: each is refused in
- * the way that its reader expects, or means the same when it is written again.
+ * Tests that arbitrary bytes from the log, a snapshot or another master are either rejected with the expected exception
+ * or survive a round trip.
  */
 class StoredBytesFuzzTest {
     private static final String TIME = "2m";
@@ -100,7 +100,7 @@ class StoredBytesFuzzTest {
                 Files.readAllBytes(GOLDEN.resolve("state/v1/state.bin")));
     }
 
-    /** A checksum keeps damage away; what gets past it must not take the master's memory. */
+    /** The checksum catches corruption, but even bytes that pass it must not exhaust the master's memory. */
     @MethodSource("states")
     @FuzzTest(maxDuration = TIME)
     void snapshot(byte[] bytes) {
@@ -137,7 +137,7 @@ class StoredBytesFuzzTest {
     void introduction(byte[] bytes) throws Exception {
         PeerHandshake introduction;
         try {
-            introduction = PeerHandshakeCodec.decode(IntroductionMessage.parseFrom(bytes));
+            introduction = PeerHandshakeCodec.decode(HandshakeMessage.parseFrom(bytes));
         } catch (InvalidProtocolBufferException | MalformedMessageException e) {
             return;
         }

@@ -62,7 +62,7 @@ class AccessTest {
                         new Authorization(Security.NONE, nobody -> false),
                         new RefusalCounter(),
                         List.of(unlisted)))
-                .hasMessageContaining("New/Call has no row");
+                .hasMessageContaining("New/Call has no rule");
     }
 
     @Test
@@ -73,12 +73,12 @@ class AccessTest {
             quotas.begin("ana");
             quotas.end("ana");
         }
-        assertThatThrownBy(() -> quotas.begin("ana")).hasMessageContaining("make fewer");
+        assertThatThrownBy(() -> quotas.begin("ana")).hasMessageContaining("reduce the number of calls");
         nanos.addAndGet(1_000_000_000);
         for (int i = 0; i < CallQuotas.MAX_OPEN_CALLS; i++) {
             quotas.begin("ana");
         }
-        assertThatThrownBy(() -> quotas.begin("ana")).hasMessageContaining("make fewer");
+        assertThatThrownBy(() -> quotas.begin("ana")).hasMessageContaining("reduce the number of calls");
         quotas.begin("bo");
     }
 }

@@ -188,7 +188,7 @@ class LeaderSessionTest {
         FakeWorker worker = workerWithTwoMaps();
         core.hold();
         Assignment done = worker.next();
-        // So long a run asks for no queue beyond the slots: only the place that this commit frees can be given away.
+        // Long tasks are not queued, so only the slot that this commit frees can be reassigned.
         Report.Builder report = FakeWorker.success(done, 6, 1, 0).toBuilder();
         report.getOutcomesBuilder(0).setRunMillis(10_000);
         leader.reportReceived(worker, report.build());
@@ -357,7 +357,7 @@ class LeaderSessionTest {
         advance(millis, step, () -> {});
     }
 
-    /** Lets time pass in steps that each reach the loop, as it does outside of tests. */
+    /** Advances the clock in steps that the loop sees one at a time, as in production. */
     private void advance(long millis, long step, Runnable atEach) {
         for (long passed = 0; passed < millis; passed += step) {
             clock.addAndGet(step);

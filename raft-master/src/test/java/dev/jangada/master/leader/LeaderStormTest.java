@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** After a change of leaders everybody comes at once; what reaches the log is bounded all the same. */
+/** Tests that log traffic stays bounded when all workers reconnect at once after a leader change. */
 class LeaderStormTest {
     private static final int WORKERS = 3_000;
     private static final int JOBS = 900;

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Tests a leader whose worker was away for long and registers anew; without threads, and with a clock of its own. */
+/** Tests a worker that registers again after a long absence. Runs without threads, on a virtual clock. */
 class ReturningWorkerTest {
     private static final long TICK_MILLIS = LeaderSettings.DEFAULT.tick().toMillis();
     private static final WorkerId ID = new WorkerId("w1");

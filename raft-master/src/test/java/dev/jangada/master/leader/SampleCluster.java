@@ -32,7 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What a leader knows of two workers with a slot each, for tests of views; every command must be accepted. */
+/** A leader's state with two single-slot workers, for tests of views. Every command must be accepted. */
 public final class SampleCluster {
     public static final WorkerRef W1 = new WorkerRef(new WorkerId("w1"), 1);
     public static final WorkerRef W2 = new WorkerRef(new WorkerId("w2"), 1);
@@ -89,7 +89,7 @@ public final class SampleCluster {
         soft.measured(worker, WorkerMetrics.newBuilder().setResources(resources).build());
     }
 
-    /** A job of reduces alone, which is planned, and may fail once. */
+    /** Submits and plans a reduce-only job with a failure budget of one. */
     public Job job(String submitter, Map<String, String> labels, int reduces) {
         JobId id = state().nextJobId();
         TaskId plan = new TaskId(id, TaskKind.PLAN, 0);

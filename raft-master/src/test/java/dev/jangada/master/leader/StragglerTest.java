@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Tests a leader with attempts that are slow or hang; without threads, and with a clock of its own. */
+/** Tests speculation and timeouts for slow and hanging attempts. Runs without threads, on a virtual clock. */
 class StragglerTest {
     private static final int TICK_MILLIS = 200;
     private static final long BACK_OFF_MILLIS = 60_000;
@@ -74,7 +74,7 @@ class StragglerTest {
         take(new LeaderEvent.ReportReceived(worker, FakeWorker.success(assignment, 1, 1, worker.version())));
     }
 
-    /** Time goes on; both workers report with every tick, and say of {@code alive} that it is so far. */
+    /** Advances time. Both workers report on every tick, including the progress {@code alive} if it is present. */
     private void pass(long millis, Optional<AttemptProgress> alive) {
         for (long passed = 0; passed < millis; passed += TICK_MILLIS) {
             now += TICK_MILLIS;

@@ -233,7 +233,7 @@ class WorkerHealthTest {
         isCut = (from, to) -> true;
         pass(10);
         String message = "Worker w1 cannot reach w2 at w2.example:7200 (timed out); w2 cannot reach w1 at"
-                + " w1.example:7200 (timed out). Worker w2 gets no tasks until this ends.";
+                + " w1.example:7200 (timed out). Worker w2 gets no tasks until the link recovers.";
         assertThat(problems()).containsExactly("DEGRADED worker/w2: " + message);
         Job job = submit(4);
         assertThat(findings(job)).contains(message);

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever workers say: the leader goes on. An exception in its loop would end the master. */
+/** Tests that no worker message makes the leader loop throw, which would end the master. */
 class WorkerMessagesFuzzTest {
     private static final String TIME = "2m";
 

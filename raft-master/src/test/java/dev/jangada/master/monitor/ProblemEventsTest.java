@@ -51,7 +51,7 @@ class ProblemEventsTest {
         conditions = new ProblemEvents();
 
         assertThat(look(5, DOWN)).isEmpty();
-        assertThat(look(5)).containsExactly("Master m2 is not missing any more.");
+        assertThat(look(5)).containsExactly("Master m2 is no longer missing.");
         assertThat(look(5, DOWN)).hasSize(1);
     }
 

@@ -91,7 +91,7 @@ class CoordinatorStateMachineTest {
                 .asString()
                 .startsWith(FatalErrorHandler.INVARIANT_BROKEN + " master m1 could not apply log entry 2 of term 2");
         assertThat(machine.getLastAppliedTermIndex().getIndex()).isEqualTo(1);
-        assertThatThrownBy(machine::takeSnapshot).hasMessageContaining("must not be written down");
+        assertThatThrownBy(machine::takeSnapshot).hasMessageContaining("must not be written to a snapshot");
     }
 
     @Test
@@ -109,7 +109,7 @@ class CoordinatorStateMachineTest {
                         + " (Input/output error): check the disk, and start the master again");
     }
 
-    /** The raft library wraps what the disk said. */
+    /** Ratis wraps I/O errors. */
     @ParameterizedTest
     @CsvSource({
         "No space left on device, free some space there",
@@ -150,7 +150,7 @@ class CoordinatorStateMachineTest {
     void writesFromOtherClientsAreRefused() throws Exception {
         assertThat(machine.startTransaction(write(local)).getException()).isNull();
         assertThat(machine.startTransaction(write(ClientId.randomId())).getException())
-                .hasMessageContaining("only the leading master");
+                .hasMessageContaining("only the leader itself");
     }
 
     private static RaftClientRequest write(ClientId client) {

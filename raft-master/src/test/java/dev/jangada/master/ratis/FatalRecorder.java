@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** Writes down what would have ended the process. */
+/** Records fatal errors instead of ending the process. */
 public final class FatalRecorder implements FatalErrorHandler {
     private final List<String> ends = new CopyOnWriteArrayList<>();
 

@@ -4,7 +4,7 @@ import dev.jangada.master.replication.LeadershipListener;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Writes down what a leadership listener hears, with the time. */
+/** Records leadership notifications with their times. */
 public final class LeadershipLog implements LeadershipListener {
     private final List<Entry> entries = new CopyOnWriteArrayList<>();
 

@@ -43,7 +43,7 @@ class LeadershipTransferTest {
         executor.shutdownNow();
     }
 
-    /** The raft library's own side of the interfaces, as far as it is used. */
+    /** Stubs the parts of a Ratis interface that the test uses. */
     private static <T> T library(Class<T> type, Map<String, Function<Object[], Object>> methods) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (proxy, method, given) -> {
@@ -96,7 +96,7 @@ class LeadershipTransferTest {
                         .build();
     }
 
-    /** A leader that is elected again answers under the lock of its replica, which every request needs. */
+    /** A re-elected leader replies under the replica's lock, which every request needs. */
     @Test
     void nextCandidateIsTriedOnTheOwnExecutor() throws Exception {
         CompletableFuture<String> leader = transfer().transfer("");

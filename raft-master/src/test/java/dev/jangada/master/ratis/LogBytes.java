@@ -10,7 +10,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
-/** Makes log entries as a leader, or somebody who should not, would write them. */
+/** Builds valid and invalid log entries. */
 final class LogBytes {
     static final String CLUSTER = "test";
 

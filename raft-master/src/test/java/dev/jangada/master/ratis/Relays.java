@@ -11,22 +11,22 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Passes connections on to masters. A master listens at 127.0.0.1 and is known to the others at 127.0.0.2, where its relay
- * is, with the same port.
+ * TCP proxies in front of masters. A master listens at 127.0.0.1, and the others reach it through its proxy at
+ * 127.0.0.2 on the same port.
  */
 public final class Relays implements AutoCloseable {
     static final String HOST = "127.0.0.2";
 
     private final Map<String, Relay> relays = new ConcurrentHashMap<>();
 
-    /** Begins to pass on to a master's port. */
+    /** Starts proxying a master's port. */
     void open(String master, int port) throws IOException {
         Relay relay = new Relay(new ServerSocket(port, 50, InetAddress.getByName(HOST)));
         relays.put(master, relay);
         run(relay::accept);
     }
 
-    /** Leaves all present connections to a master open, and passes nothing on over them, ever; new ones work. */
+    /** Keeps the current connections to a master open but drops all their data. New connections work. */
     public void strand(String master) {
         relay(master).strand();
     }

@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** Real replicas in this process, on ports of this machine, each with a directory below one base. */
+/** A group of real replicas in this process, on local ports, each with its own subdirectory. */
 public final class TestGroup implements AutoCloseable {
     public static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final String LOOPBACK = "127.0.0.1";
@@ -188,7 +188,7 @@ public final class TestGroup implements AutoCloseable {
         });
     }
 
-    /** Stops a master without a word to the others. */
+    /** Stops a master without transferring leadership. */
     public void crash(String id) {
         RatisNode node = nodes.remove(id);
         if (node != null) {

@@ -53,7 +53,7 @@ class EventsViewTest {
         assertThat(found(all().setFromMillis(2_000))).containsExactly(5L);
         assertThat(found(all().setKind("upgrade"))).containsExactly(2L);
         assertThat(page(all().setKind("upgrade")).getSummary().getSentence())
-                .isEqualTo("In this time: worker lost (1); 0 jobs succeeded.");
+                .isEqualTo("In this period: worker lost (1); 0 jobs succeeded.");
         assertThat(page(all().setToMillis(1_999)).getSummary().getSeverity()).isEqualTo(Severity.WELL);
     }
 
@@ -74,7 +74,7 @@ class EventsViewTest {
             cluster.apply(new Command.RecordEvent(new ClusterEvent(EventKind.CALL_REFUSED, "", "", false)));
         }
 
-        assertThat(page(all()).getGaps(0)).contains("1,000 events 'call refused'");
+        assertThat(page(all()).getGaps(0)).contains("1,000 'call refused' events");
         assertThat(found(all().setLimit(9_999))).hasSize(500);
     }
 }

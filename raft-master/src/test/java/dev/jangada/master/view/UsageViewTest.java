@@ -41,6 +41,6 @@ class UsageViewTest {
 
     @Test
     void unknownGroupingIsRefused() {
-        assertThatThrownBy(() -> shares("colour", 0, 0)).hasMessageContaining("ask by submitter, label or job");
+        assertThatThrownBy(() -> shares("colour", 0, 0)).hasMessageContaining("use submitter, label or job");
     }
 }

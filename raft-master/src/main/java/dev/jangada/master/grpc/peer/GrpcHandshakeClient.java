@@ -4,7 +4,7 @@ import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.replication.HandshakeClient;
 import dev.jangada.master.replication.PeerHandshake;
 import dev.jangada.protocol.Transport;
-import dev.jangada.protocol.v1.IntroductionMessage;
+import dev.jangada.protocol.v1.HandshakeMessage;
 import dev.jangada.protocol.v1.PeerGrpc;
 import dev.jangada.security.Security;
 import io.grpc.ManagedChannel;
@@ -22,10 +22,13 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Greets other masters at their API ports, before this one takes part and while it does. Thread-safe. */
+/**
+ * Exchanges handshakes with other masters over their API ports, both before this master joins the group and while it
+ * runs. Thread-safe.
+ */
 public final class GrpcHandshakeClient implements HandshakeClient, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcHandshakeClient.class);
-    /** A port that nobody listens on is noticed at once; a master that is there may be busy, and must be heard. */
+    /** A closed port fails immediately, so this can be generous: the response of a busy master must not be missed. */
     private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
 
     private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
@@ -37,12 +40,12 @@ public final class GrpcHandshakeClient implements HandshakeClient, AutoCloseable
 
     @Override
     public List<PeerHandshake> handshake(PeerHandshake self, Collection<String> addresses) {
-        IntroductionMessage message = PeerHandshakeCodec.encode(self);
-        List<CompletableFuture<IntroductionMessage>> calls = new ArrayList<>();
+        HandshakeMessage message = PeerHandshakeCodec.encode(self);
+        List<CompletableFuture<HandshakeMessage>> calls = new ArrayList<>();
         for (String address : addresses) {
-            PeerCalls.Single<IntroductionMessage> answer = new PeerCalls.Single<>();
+            PeerCalls.Single<HandshakeMessage> answer = new PeerCalls.Single<>();
             ManagedChannel channel = channel(address);
-            // A master that was gone for long may be back this moment.
+            // A master that was down for long may have just returned.
             channel.resetConnectBackoff();
             PeerGrpc.newStub(channel)
                     .withDeadlineAfter(HANDSHAKE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
@@ -50,13 +53,13 @@ public final class GrpcHandshakeClient implements HandshakeClient, AutoCloseable
             calls.add(answer.future);
         }
         List<PeerHandshake> answers = new ArrayList<>();
-        for (CompletableFuture<IntroductionMessage> call : calls) {
+        for (CompletableFuture<HandshakeMessage> call : calls) {
             try {
                 answers.add(PeerHandshakeCodec.decode(call.get(HANDSHAKE_TIMEOUT.toSeconds() + 1, TimeUnit.SECONDS)));
             } catch (ExecutionException | TimeoutException e) {
-                LOG.debug("a master does not answer a greeting: {}", e.toString());
+                LOG.debug("a master did not respond to the handshake: {}", e.toString());
             } catch (MalformedMessageException e) {
-                LOG.warn("a master answers a greeting with what makes no sense: {}", e.getMessage());
+                LOG.warn("a master sent a malformed handshake: {}", e.getMessage());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return answers;

@@ -32,7 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Calls to the other masters of the group, each over one connection that is made when it is needed. Thread-safe. */
+/** The gRPC client for calls to the other masters. It opens one connection per master on first use. Thread-safe. */
 public final class PeerCalls implements AutoCloseable {
     private static final Duration DESCRIBE_TIMEOUT = Duration.ofMillis(300);
     private static final Duration SURVEY_TIMEOUT = Duration.ofMillis(1_500);
@@ -59,7 +59,7 @@ public final class PeerCalls implements AutoCloseable {
         this.self = self;
     }
 
-    /** The other masters. */
+    /** Returns the other members of the group. */
     public List<MasterAddress> others() {
         Leadership here = core.leadership();
         return here.masters().stream()
@@ -67,12 +67,17 @@ public final class PeerCalls implements AutoCloseable {
                 .toList();
     }
 
-    /** Every master as it sees itself; those that do not answer at once as UNREACHABLE. */
+    /**
+     * Returns each master's description of itself. A master that does not respond quickly is reported as UNREACHABLE.
+     */
     public CompletableFuture<List<MasterInfo>> describeAll() {
         return describeAll(DescribeRequest.newBuilder().setHeader(header()).build(), master -> DESCRIBE_TIMEOUT);
     }
 
-    /** The same without hashes, and up to a second old: however many people look, each master is asked once a second. It hardly waits for masters that were silent in the last survey. */
+    /**
+     * Like {@link #describeAll()}, but without state digests, and cached for up to a second so that many viewers add no
+     * load. Masters that did not respond to the last survey get a short timeout.
+     */
     public synchronized CompletableFuture<List<MasterInfo>> cachedSurvey() {
         Leadership here = core.leadership();
         String group = here.term() + " " + here.leader() + here.masters();
@@ -86,12 +91,15 @@ public final class PeerCalls implements AutoCloseable {
         return cachedSurvey;
     }
 
-    /** The same without hashes, and with the patience that calling a master down takes. */
+    /**
+     * Like {@link #describeAll()}, but without state digests, and with a timeout long enough to judge a master
+     * unreachable.
+     */
     public CompletableFuture<List<MasterInfo>> survey(boolean takesRefusals) {
         return describeAll(brief().setTakesRefusals(takesRefusals).build(), master -> SURVEY_TIMEOUT);
     }
 
-    /** Tries the Raft port of each other master. Callers share a check that is under way. Never fails. */
+    /** Checks the Raft port of each other master. Concurrent callers share one check. The future never fails. */
     public synchronized CompletableFuture<List<PeerLink>> checkRaftPorts() {
         if (raftPorts.isDone()) {
             List<CompletableFuture<PeerLink>> checks = others().stream()
@@ -120,7 +128,7 @@ public final class PeerCalls implements AutoCloseable {
                 .build();
     }
 
-    /** Whether {@code apiAddress} is that of the leader that this master hears, and calls to it are not timing out. */
+    /** Returns whether {@code apiAddress} belongs to the current leader and calls to it are not timing out. */
     public boolean isResponsiveLeader(String apiAddress) {
         return core.leadership()
                 .leader()
@@ -137,7 +145,7 @@ public final class PeerCalls implements AutoCloseable {
                 answers.put(master.id(), probe(master, request, timeout.apply(master)));
             }
         }
-        // Not on the thread that reads from the network: this master's own description reads its disk and its state.
+        // Continue off the network thread, because describing this master reads its disk and its state.
         return CompletableFuture.allOf(answers.values().toArray(CompletableFuture[]::new))
                 .thenApplyAsync(done -> here.masters().stream()
                         .map(master -> Optional.ofNullable(answers.get(master.id()))
@@ -146,7 +154,7 @@ public final class PeerCalls implements AutoCloseable {
                         .toList());
     }
 
-    /** Asks a member and records the result. Never fails. */
+    /** Asks a member to describe itself, and records whether it was reachable. The future never fails. */
     private CompletableFuture<MasterInfo> probe(MasterAddress master, DescribeRequest request, Duration timeout) {
         long started = System.nanoTime();
         return describe(master, request, timeout).handle((answer, failure) -> {
@@ -156,7 +164,7 @@ public final class PeerCalls implements AutoCloseable {
             if (failure != null && Status.fromThrowable(failure).getCode() == Status.Code.UNAVAILABLE) {
                 channel(master).enterIdle(); // The next call connects again instead of repeating this failure.
             }
-            // Missing a short timeout is no evidence against a master.
+            // Missing a short timeout does not show that a master is unreachable.
             if (result != Reachability.NO_ANSWER || timeout.equals(SURVEY_TIMEOUT)) {
                 links.record(master.id(), result, started, System.nanoTime());
             }
@@ -164,15 +172,14 @@ public final class PeerCalls implements AutoCloseable {
         });
     }
 
-    /** A master as it sees itself, a member or not. */
+    /** Returns a master's description of itself. The master need not be a member. */
     public CompletableFuture<MasterInfo> describe(MasterAddress master, Duration within) {
         return describe(master, DescribeRequest.newBuilder().setHeader(header()).build(), within);
     }
 
     private CompletableFuture<MasterInfo> describe(MasterAddress master, DescribeRequest request, Duration within) {
         Single<MasterInfo> answer = new Single<>();
-        channel(master).resetConnectBackoff(); // else one that was down for long seems so for two minutes more
-        // Others may wait for this answer: it must not be cancelled with the call that happens to ask.
+        channel(master).resetConnectBackoff(); // Without the reset, a master that was down for long would seem down for two more minutes. The root context is used because other callers may share this response.
         Context.ROOT.run(() -> PeerGrpc.newStub(channel(master))
                 .withDeadlineAfter(within.toMillis(), TimeUnit.MILLISECONDS)
                 .describe(request, answer));
@@ -180,8 +187,8 @@ public final class PeerCalls implements AutoCloseable {
     }
 
     /**
-     * Whether the master that was asked has answered. Where addresses change (containers), another may be at the address
-     * that its name had a moment ago; then the next call looks the name up again.
+     * Returns whether the response came from the intended master. With containers, another master may have taken over
+     * its IP address. In that case the next call resolves the name again.
      */
     private boolean isFrom(MasterAddress asked, MasterInfo answer) {
         if (answer.getId().equals(asked.id())) {
@@ -201,7 +208,7 @@ public final class PeerCalls implements AutoCloseable {
                 .build();
     }
 
-    /** Which of {@code digests} a master does not hold. */
+    /** Returns the {@code digests} that {@code master} does not store. */
     public CompletableFuture<List<String>> lacked(MasterAddress master, List<String> digests) {
         Single<FindMissingArtifactsResponse> answer = new Single<>();
         PeerGrpc.newStub(channel(master))
@@ -215,17 +222,20 @@ public final class PeerCalls implements AutoCloseable {
         return answer.future.thenApply(FindMissingArtifactsResponse::getDigestsList);
     }
 
-    /** A stub of another master, to send it an artifact. */
+    /** Returns a stub for sending an artifact to another master. */
     public PeerGrpc.PeerStub storing(MasterAddress master) {
         return PeerGrpc.newStub(channel(master)).withInterceptors(new StallTimeout(TRANSFER_STALL));
     }
 
-    /** A stub of another master, to get an artifact from it. */
+    /** Returns a stub for fetching an artifact from another master. */
     public WorkerGrpc.WorkerBlockingStub fetching(MasterAddress master) {
         return WorkerGrpc.newBlockingStub(channel(master)).withInterceptors(new StallTimeout(TRANSFER_STALL));
     }
 
-    /** Returns a connection of its own to the master at {@code address}, for a worker's session. The caller closes it. */
+    /**
+     * Opens a dedicated connection to the master at {@code address}, for relaying a worker's session. The caller closes
+     * it.
+     */
     public ManagedChannel newChannel(String address) {
         return Transport.open(
                 NettyChannelBuilder.forTarget("dns:///" + address)
@@ -250,7 +260,7 @@ public final class PeerCalls implements AutoCloseable {
         channels.values().forEach(ManagedChannel::shutdownNow);
     }
 
-    /** Takes the one answer of a call. */
+    /** Adapts the response of a unary call to a future. */
     public static final class Single<T> implements StreamObserver<T> {
         public final CompletableFuture<T> future = new CompletableFuture<>();
         private @Nullable T value;
@@ -269,7 +279,7 @@ public final class PeerCalls implements AutoCloseable {
         public void onCompleted() {
             T answer = value;
             if (answer == null) {
-                future.completeExceptionally(new IllegalStateException("the call ended without an answer"));
+                future.completeExceptionally(new IllegalStateException("the call ended without a response"));
             } else {
                 future.complete(answer);
             }

@@ -4,14 +4,14 @@ import dev.jangada.core.LogFormat;
 import dev.jangada.master.codec.MalformedMessageException;
 import dev.jangada.master.replication.PeerHandshake;
 import dev.jangada.master.replication.PeerHandshake.KnownPeer;
-import dev.jangada.protocol.v1.IntroductionMessage;
+import dev.jangada.protocol.v1.HandshakeMessage;
 import dev.jangada.protocol.v1.KnownMaster;
 import dev.jangada.protocol.v1.RequestHeader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Encodes the introductions of masters to each other. */
+/** Converts a {@link PeerHandshake} to and from protobuf. */
 public final class PeerHandshakeCodec {
     private static final Pattern WORD = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
     private static final Pattern ADDRESS = Pattern.compile("[!-~]{1,260}");
@@ -19,9 +19,9 @@ public final class PeerHandshakeCodec {
 
     private PeerHandshakeCodec() {}
 
-    /** As it is sent. */
-    public static IntroductionMessage encode(PeerHandshake introduction) {
-        IntroductionMessage.Builder message = IntroductionMessage.newBuilder()
+    /** Encodes a handshake. */
+    public static HandshakeMessage encode(PeerHandshake introduction) {
+        HandshakeMessage.Builder message = HandshakeMessage.newBuilder()
                 .setHeader(RequestHeader.newBuilder().setClusterId(introduction.cluster()))
                 .setMaster(introduction.master())
                 .setApiAddress(introduction.api())
@@ -45,8 +45,8 @@ public final class PeerHandshakeCodec {
         return message.build();
     }
 
-    /** As it was said. What it says ends up in a file of lines, so every word is checked. */
-    public static PeerHandshake decode(IntroductionMessage message) throws MalformedMessageException {
+    /** Decodes a handshake. Every field is validated, because the values are later written to a line-based file. */
+    public static PeerHandshake decode(HandshakeMessage message) throws MalformedMessageException {
         if (message.getKnownCount() > KNOWN_MAX) {
             throw new MalformedMessageException("a master knows " + message.getKnownCount() + " others");
         }

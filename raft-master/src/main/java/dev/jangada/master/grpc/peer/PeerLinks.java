@@ -8,14 +8,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** Remembers the result of this master's latest call to each other master. Times are monotonic. Guarded by itself. */
+/**
+ * Records the result of this master's latest call to each other master. Times are monotonic. Guarded by this object's
+ * lock.
+ */
 final class PeerLinks {
     private final Map<String, Link> links = new TreeMap<>();
 
     /** {@code sinceNanos} is the end of the first call in the current series of successes or of failures. */
     private record Link(Reachability result, long startedNanos, long sinceNanos) {}
 
-    /** Records the result of a call, unless that of a later call is known already. */
+    /** Records the result of a call, unless the result of a later call is already known. */
     synchronized void record(String master, Reachability result, long startedNanos, long endedNanos) {
         Link last = links.get(master);
         if (last == null || startedNanos - last.startedNanos >= 0) {
@@ -25,7 +28,7 @@ final class PeerLinks {
         }
     }
 
-    /** Whether the latest call to {@code master} timed out, so that the next one would probably wait in vain. */
+    /** Returns whether the latest call to {@code master} timed out, in which case the next one probably will too. */
     synchronized boolean isSilent(String master) {
         Link link = links.get(master);
         return link != null && link.result == Reachability.NO_ANSWER;

@@ -69,9 +69,9 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** Serves the requests of clients and operators. Thread-safe. */
+/** The gRPC service for clients and operators. Thread-safe. */
 public final class ClientService extends ClientGrpc.ClientImplBase {
-    /** So long after an election, a worker that is not attached may just be on its way. */
+    /** For this long after an election, a detached worker may still be searching for the new leader. */
     private static final long LEADER_DISCOVERY_MILLIS = 10_000;
 
     private static final int TOKEN_LENGTH = 200;
@@ -104,7 +104,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             LeaderSession leader = guard.leader(request.getHeader());
             String token = request.getToken();
             if (token.isEmpty() || token.length() > TOKEN_LENGTH) {
-                throw new MalformedMessageException("a submit carries a token of 1 to " + TOKEN_LENGTH + " characters");
+                throw new MalformedMessageException("a submission needs an idempotency token of 1 to " + TOKEN_LENGTH + " characters");
             }
             Optional<Identity> caller = Authorization.caller();
             Optional<String> person = caller.map(Identity::name);
@@ -115,14 +115,14 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                     .setOperator(
                             caller.filter(user -> user.role() == Role.OPERATE).isPresent())
                     .build());
-            // Each person has tokens of their own: a guessed one must not answer with another's job.
+            // Tokens are scoped to the user, so that a guessed token cannot return another user's job.
             String own = person.map(name -> name + "/" + UUID.nameUUIDFromBytes(token.getBytes(StandardCharsets.UTF_8)))
                     .orElse(token);
             return artifacts.missing(spec.artifacts()).thenCompose(missing -> {
                 if (!missing.isEmpty()) {
                     throw Errors.exception(
                             ErrorCode.MISSING_ARTIFACT,
-                            "a majority of the masters does not hold these artifacts: " + String.join(", ", missing)
+                            "these artifacts are not stored on a majority of the masters: " + String.join(", ", missing)
                                     + "; upload them first");
                 }
                 return leader.submit(new Command.SubmitJob(own, spec)).thenApply(this::submitted);
@@ -132,7 +132,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
 
     private SubmitJobResponse submitted(CommandResult decided) {
         if (!(Responses.accepted(decided).reply() instanceof Reply.JobAccepted accepted)) {
-            throw Errors.exception(ErrorCode.INTERNAL, "a submit was answered with " + decided.reply());
+            throw Errors.exception(ErrorCode.INTERNAL, "unexpected reply to a submission: " + decided.reply());
         }
         return SubmitJobResponse.newBuilder()
                 .setHeader(guard.header(decided.term(), decided.index()))
@@ -197,7 +197,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
 
     static StatusRuntimeException unknown(JobId id) {
         return Errors.exception(
-                ErrorCode.UNKNOWN_JOB, "there is no job " + id + ": it was never submitted, or is forgotten by now");
+                ErrorCode.UNKNOWN_JOB, "there is no job " + id + ": it was never submitted, or its record has expired");
     }
 
     @Override
@@ -225,7 +225,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             JobId id = IdCodec.job(request.getJob());
             Optional<Identity> caller = Authorization.caller();
             if (request.getForce()) {
-                Authorization.requireOperator(caller, "end a job by force");
+                Authorization.requireOperator(caller, "cancel a job with --force");
             }
             String reason = queries.look(leader, at -> {
                 Authorization.requireOwner(caller, at.job(id));
@@ -265,12 +265,12 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             if (hasEnded && mayStillCome) {
                 throw Errors.exception(
                         ErrorCode.OVERLOADED,
-                        "worker " + id + " has not found the new leader yet: try again in some seconds");
+                        "worker " + id + " has not found the new leader yet: try again in a few seconds");
             }
             if (hasEnded) {
                 throw Errors.exception(
                         ErrorCode.WRONG_STATE,
-                        "the process of worker " + id + " ends or is not attached: start it again");
+                        "the process of worker " + id + " is stopping or not attached: start it again");
             }
             return leader.submit(new Command.ResumeWorker(id))
                     .thenApply(Responses::accepted)
@@ -293,14 +293,14 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             }
             String self = guard.core().leadership().self();
             String asked = "Master " + self + " was asked"
-                    + Authorization.caller().map(who -> " by " + who.name()).orElse("") + " to hand leadership to "
-                    + (to.isEmpty() ? "another one" : to) + ".";
+                    + Authorization.caller().map(who -> " by " + who.name()).orElse("") + " to transfer leadership to "
+                    + (to.isEmpty() ? "another master" : to) + ".";
             return session.record(new ClusterEvent(EventKind.OPERATION, "master/" + self, asked, false))
                     .thenComposeAsync(recorded -> guard.core().transferLeadership(to))
                     .handle((leader, failure) -> {
                         if (failure != null) {
                             throw Errors.exception(
-                                    ErrorCode.WRONG_STATE, "leadership was not handed over: " + failure.getMessage());
+                                    ErrorCode.WRONG_STATE, "leadership was not transferred: " + failure.getMessage());
                         }
                         return TransferLeadershipResponse.newBuilder()
                                 .setLeaderId(leader)
@@ -317,7 +317,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                 case ADD -> changes.add(MasterCodec.decode(request.getAdd()));
                 case REMOVE -> changes.remove(request.getRemove());
                 case CHANGE_NOT_SET ->
-                    throw new MalformedMessageException("a change of the masters adds one or removes one");
+                    throw new MalformedMessageException("a membership change must add or remove one master");
             };
             return change.thenApply(progress -> ChangeMastersResponse.newBuilder()
                     .setHeader(guard.header(
@@ -354,11 +354,11 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             Identity caller = Authorization.caller()
                     .orElseThrow(() -> Errors.exception(
                             ErrorCode.WRONG_STATE,
-                            "this cluster looks at no certificates: start it with --security DIR"));
+                            "this cluster does not use certificates: start it with --security DIR"));
             String subject = request.getSubject();
             if (!subject.matches("(user|worker|pool)/" + Identity.NAME)) {
                 throw new MalformedMessageException(
-                        "a user, worker or pool is revoked by its name; against a master's key only a new CA helps");
+                        "only a user, worker or pool can be revoked; if a " + "master's key is compromised, rotate the CA");
             }
             ClusterEvent event =
                     new ClusterEvent(EventKind.OPERATION, "", caller.name() + " has revoked " + subject + ".", false);

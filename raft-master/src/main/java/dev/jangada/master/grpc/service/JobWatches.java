@@ -30,9 +30,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clients that watch jobs. Each is sent its job when the job reaches another state, and otherwise a few times a second
- * while it changes; a client that does not read is sent the latest when it reads again. One thread owns the watches; the
- * public methods are thread-safe.
+ * Streams job updates to watching clients. A state change is sent immediately, and other changes a few times per
+ * second. A client that falls behind receives only the latest update.
+ *
+ * <p>One internal thread owns the watches. The public methods are thread-safe.
  */
 public final class JobWatches implements JobObserver, AutoCloseable {
     private static final int WATCHES_MAX = 1_000;
@@ -56,7 +57,7 @@ public final class JobWatches implements JobObserver, AutoCloseable {
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
 
-    /** One client that watches one job; owned by the thread of the watches. */
+    /** One client's watch on one job. Owned by the internal thread. */
     static final class Watch {
         private final LeaderSession leader;
         private final JobId job;
@@ -74,13 +75,13 @@ public final class JobWatches implements JobObserver, AutoCloseable {
         }
     }
 
-    /** Opens a watch; it sends nothing until it {@link #begin begins}. */
+    /** Opens a watch. Nothing is sent until {@link #begin} is called. */
     Watch open(LeaderSession leader, JobId job, ServerCallStreamObserver<JobResponse> call) {
         if (count.incrementAndGet() > WATCHES_MAX) {
             count.decrementAndGet();
             throw Errors.exception(
                     ErrorCode.OVERLOADED,
-                    "the leader serves " + WATCHES_MAX + " watches already: ask for the job instead");
+                    "the leader is already serving " + WATCHES_MAX + " job watches: poll the job instead");
         }
         Watch watch = new Watch(leader, job, call);
         call.setOnCancelHandler(() -> run(() -> remove(watch)));
@@ -88,7 +89,7 @@ public final class JobWatches implements JobObserver, AutoCloseable {
         return watch;
     }
 
-    /** Sends the job now, and from now on when it changes. */
+    /** Sends the job's current state, and then its changes. */
     void begin(Watch watch) {
         run(() -> {
             if (!watch.isOver) {
@@ -98,7 +99,7 @@ public final class JobWatches implements JobObserver, AutoCloseable {
         });
     }
 
-    /** Ends a watch with {@code why}. */
+    /** Closes a watch with the error {@code why}. */
     void end(Watch watch, StatusRuntimeException why) {
         run(() -> {
             if (!watch.isOver) {
@@ -115,14 +116,14 @@ public final class JobWatches implements JobObserver, AutoCloseable {
         }
         for (JobId job : jobs) {
             JobId first = Step.first(job);
-            boolean isNow = isUrgent && first.equals(job); // steps may begin many times a second
+            boolean isNow = isUrgent && first.equals(job); // steps can start many times per second
             if (watches.containsKey(first)) {
                 run(() -> watches.getOrDefault(first, Set.of()).forEach(watch -> schedule(watch, isNow)));
             }
         }
     }
 
-    /** Every watch ends: its client goes on at the next leader. */
+    /** Closes all watches. Their clients resume at the next leader. */
     @Override
     public void termOver(ErrorDetail why) {
         run(() -> {
@@ -144,7 +145,7 @@ public final class JobWatches implements JobObserver, AutoCloseable {
         try {
             thread.execute(work);
         } catch (RejectedExecutionException e) {
-            // this master stops, and its connections end with it
+            // This master is stopping, which closes its connections anyway.
         }
     }
 
@@ -168,7 +169,7 @@ public final class JobWatches implements JobObserver, AutoCloseable {
     private void schedule(Watch watch, boolean isUrgent) {
         long wait = isUrgent ? 0 : watch.nextMillis - LeaderContext.monotonicMillis();
         if (wait <= 0) {
-            thread.execute(() -> send(watch)); // not here: sending may end the watch, and its set is being walked
+            thread.execute(() -> send(watch)); // deferred: sending may modify the set being iterated
         } else if (!watch.isScheduled) {
             watch.isScheduled = true;
             var unused = thread.schedule(

@@ -22,9 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes of the group of masters, as operators ask this leader for them: one at a time, and none that would leave the
- * group without a majority that answers. Asking again for a change that is under way tells how far it is; asking for one
- * that is done says so. Guarded by itself.
+ * Carries out operators' requests to add or remove masters. It runs one change at a time, and refuses a change that
+ * would leave the group without a responsive majority.
+ *
+ * <p>Requests are idempotent: repeating one reports its progress or its completion. Guarded by this object's lock.
  */
 public final class MembershipChanges {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipChanges.class);
@@ -37,7 +38,11 @@ public final class MembershipChanges {
     private final Runnable whenChanged;
     private @Nullable Running running;
 
-    /** @param whenChanged called after each change of the group, on a thread of the raft library; must not block */
+    /**
+     * Creates the handler for membership changes.
+     *
+     * @param whenChanged called on a Ratis thread after each successful change; must not block
+     */
     public MembershipChanges(ReplicatedCore core, MasterGroup group, PeerCalls peers, Runnable whenChanged) {
         this.core = core;
         this.group = group;
@@ -46,16 +51,16 @@ public final class MembershipChanges {
     }
 
     /**
-     * Holds the progress of a change.
+     * The progress of a membership change.
      *
-     * @param done whether it is over
-     * @param state a clause for people
+     * @param done whether the change is complete
+     * @param state a description for the operator
      */
     record Progress(boolean done, String state) {}
 
     private record Running(String name, CompletableFuture<Void> change) {}
 
-    /** Begins to add a master, or says how far that is. Called on the leader. */
+    /** Starts adding a master, or reports the progress of adding it. Must be called on the leader. */
     CompletableFuture<Progress> add(MasterAddress added) {
         Leadership here = core.leadership();
         Optional<MasterAddress> present = find(here, added.id());
@@ -68,14 +73,14 @@ public final class MembershipChanges {
             if (present.isPresent()) {
                 return present.get().equals(added)
                         ? done("master " + added.id() + " is a member")
-                        : refused("there is a master " + added.id() + " already, at "
-                                + present.get().raftAddress() + ": give the new one an id of its own");
+                        : refused("master " + added.id() + " already exists, at "
+                                + present.get().raftAddress() + ": give the new master a different id");
             }
         }
         Set<String> taken = new HashSet<>();
         here.masters().forEach(master -> taken.addAll(List.of(master.raftAddress(), master.apiAddress())));
         if (taken.contains(added.raftAddress()) || taken.contains(added.apiAddress())) {
-            return refused("another master has an address of " + added.id() + ": give the new one ports of its own");
+            return refused("another master already uses an address of " + added.id() + ": give the new master different ports");
         }
         return peers.describe(added, PROBE_TIMEOUT)
                 .handle((self, failure) -> failure == null
@@ -91,21 +96,21 @@ public final class MembershipChanges {
     }
 
     /**
-     * Whether a master can be added. One that knows less than this leader is refused, though the log may still have a format
-     * that it knows: then no agreement on a later one can overtake it while it joins.
+     * Checks that a master can be added. It must support this leader's newest log format, even if the log does not use
+     * that format yet, so that a format upgrade cannot overtake it while it joins.
      */
     private static boolean greets(MasterAddress added, MasterInfo self, int format) {
         if (!self.getId().equals(added.id())) {
             throw Errors.exception(
                     ErrorCode.INVALID,
-                    "at " + added.apiAddress() + " answers master " + self.getId() + ", not " + added.id()
+                    "the master at " + added.apiAddress() + " is " + self.getId() + ", not " + added.id()
                             + ": check the addresses");
         }
         if (Math.max(LogFormat.FIRST, self.getKnownFormat()) < format) {
             throw Errors.exception(
                     ErrorCode.WRONG_STATE,
                     "master " + added.id() + " is too old a version (it does not know log format " + format
-                            + "): start the version there that this cluster's leader has");
+                            + "): run the same version as the cluster's leader");
         }
         return true;
     }
@@ -133,7 +138,7 @@ public final class MembershipChanges {
         });
     }
 
-    /** Begins to remove a master, or says how far that is. Called on the leader. */
+    /** Starts removing a master, or reports the progress of removing it. Must be called on the leader. */
     CompletableFuture<Progress> remove(String id) {
         Leadership here = core.leadership();
         String name = "remove " + id;
@@ -141,22 +146,22 @@ public final class MembershipChanges {
             Running current = running;
             if (current != null && current.name().equals(name)) {
                 return current.change().isDone()
-                        ? settled(current, "master " + id + " is no member any more")
+                        ? settled(current, "master " + id + " is no longer a member")
                         : CompletableFuture.completedFuture(
-                                new Progress(false, "the others agree to go on without master " + id));
+                                new Progress(false, "the other masters are removing master " + id));
             }
         }
         if (find(here, id).isEmpty()) {
-            return done("master " + id + " is no member");
+            return done("master " + id + " is not a member");
         }
         return answeringWithout(id).thenCompose(answering -> {
             int left = here.masters().size() - 1;
             if (left == 0) {
-                return refused("master " + id + " is the only one: add another one first");
+                return refused("master " + id + " is the only master: add another one first");
             }
             if (answering.size() * 2 <= left) {
-                return refused("of the " + left + " masters that would be left only " + answering.size()
-                        + " answer, which is no majority: start or replace the others first");
+                return refused("of the " + left + " masters that would remain, only " + answering.size()
+                        + " respond, which is not a majority: start or replace the others first");
             }
             return leave(here, id, name);
         });
@@ -168,16 +173,16 @@ public final class MembershipChanges {
                     .handle((leader, failure) -> new Progress(
                             false,
                             failure == null
-                                    ? "master " + id + " has handed leadership over to " + leader
-                                    : "master " + id + " leads, and no other takes over yet"));
+                                    ? "master " + id + " has transferred leadership to " + leader
+                                    : "master " + id + " is the leader, and no other master has taken over yet"));
         }
         return begin(name, () -> group.removeMaster(id))
-                .thenApply(begun -> new Progress(false, "the others agree to go on without master " + id));
+                .thenApply(begun -> new Progress(false, "the other masters are removing master " + id));
     }
 
     /**
-     * The masters that answer, without one of them. A follower that died a moment ago counts as heard still, so each is
-     * asked again.
+     * Returns the responsive masters other than {@code id}. Each one is asked directly, because Raft still counts a
+     * follower that has just died as responsive.
      */
     private CompletableFuture<List<String>> answeringWithout(String id) {
         Leadership here = core.leadership();
@@ -206,17 +211,17 @@ public final class MembershipChanges {
         if (current != null && !current.change().isDone()) {
             return current.name().equals(name)
                     ? CompletableFuture.completedFuture(null)
-                    : refused("another change is under way (" + current.name() + "): wait until it is over");
+                    : refused("another membership change is in progress (" + current.name() + "): wait until it finishes");
         }
-        LOG.info("the group of masters is to change: {}", name);
+        LOG.info("starting membership change: {}", name);
         CompletableFuture<Void> begun = change.begin();
         running = new Running(name, begun);
         var unused = begun.whenComplete((done, failure) -> {
             if (failure == null) {
-                LOG.info("the group of masters has changed: {}; masters={}", name, ids(core.leadership()));
+                LOG.info("membership change finished: {}; masters={}", name, ids(core.leadership()));
                 whenChanged.run();
             } else {
-                LOG.warn("the group of masters has not changed: {} reason={}", name, failure.toString());
+                LOG.warn("membership change failed: {} reason={}", name, failure.toString());
             }
         });
         return CompletableFuture.completedFuture(null);
@@ -227,7 +232,7 @@ public final class MembershipChanges {
         return over.change().thenApply(done -> new Progress(true, state)).exceptionally(failure -> {
             throw Errors.exception(
                     ErrorCode.WRONG_STATE,
-                    "could not " + over.name() + ": " + reason(failure) + "; it can be repeated");
+                    "could not " + over.name() + ": " + reason(failure) + "; it is safe to try again");
         });
     }
 

@@ -9,7 +9,7 @@ import dev.jangada.protocol.v1.ArtifactChunk;
 import dev.jangada.protocol.v1.DescribeRequest;
 import dev.jangada.protocol.v1.FindMissingArtifactsRequest;
 import dev.jangada.protocol.v1.FindMissingArtifactsResponse;
-import dev.jangada.protocol.v1.IntroductionMessage;
+import dev.jangada.protocol.v1.HandshakeMessage;
 import dev.jangada.protocol.v1.MasterInfo;
 import dev.jangada.protocol.v1.PeerGrpc;
 import dev.jangada.protocol.v1.UploadArtifactResponse;
@@ -19,14 +19,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** Serves the requests of other masters. Thread-safe. */
+/** The gRPC service for other masters. Thread-safe. */
 public final class PeerService extends PeerGrpc.PeerImplBase {
     private final RequestGuard guard;
     private final Function<DescribeRequest, MasterInfo> self;
     private final ArtifactTransfers artifacts;
     private final UnaryOperator<PeerHandshake> handshakeHandler;
 
-    /** @param handshakeHandler answers another master's introduction with this one's */
+    /** Creates the service. The last argument checks another master's handshake and returns this master's handshake. */
     public PeerService(
             RequestGuard guard,
             Function<DescribeRequest, MasterInfo> self,
@@ -39,7 +39,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     }
 
     @Override
-    public void introduce(IntroductionMessage request, StreamObserver<IntroductionMessage> call) {
+    public void introduce(HandshakeMessage request, StreamObserver<HandshakeMessage> call) {
         Responses.answer(guard, call, () -> {
             guard.checkCluster(request.getHeader().getClusterId());
             PeerHandshake answer = handshakeHandler.apply(PeerHandshakeCodec.decode(request));

@@ -10,12 +10,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Workers that look for the leader when this master has nothing new to tell them. They wait here for their answer, a
- * moment at most: thousands that ask again and again would take the processor from the election that they wait for.
- * Thread-safe; one thread looks after those that wait, and answers them.
+ * Briefly holds the Hellos of workers while no leader is known. Otherwise thousands of retrying workers would compete
+ * for CPU with the election that they are waiting for.
+ *
+ * <p>Thread-safe. One internal thread polls for a leader and answers the waiting workers.
  */
 final class PendingRegistrations implements AutoCloseable {
-    /** A worker turns elsewhere when it has waited for a second. */
+    /** Shorter than the one second after which a worker tries another master. */
     static final Duration TIMEOUT = Duration.ofMillis(800);
 
     private static final long POLL_MILLIS = 10;
@@ -40,10 +41,11 @@ final class PendingRegistrations implements AutoCloseable {
     private record Waiting(long seenTerm, long sinceNanos, Runnable answer) {}
 
     /**
-     * Answers a worker once there is something to tell it, or it has waited long enough; at once if too many wait.
+     * Answers a worker when a leader is known or the wait times out. If too many workers are waiting, answers
+     * immediately.
      *
-     * @param seenTerm the last term whose leader it knew
-     * @param answer must not block; called here, or later by the thread of those that wait
+     * @param seenTerm the last term in which the worker knew a leader
+     * @param answer runs on the calling thread or the internal thread; must not block
      */
     void answer(long seenTerm, Runnable answer) {
         Waiting hello = new Waiting(seenTerm, System.nanoTime(), answer);
@@ -87,8 +89,8 @@ final class PendingRegistrations implements AutoCloseable {
     }
 
     /**
-     * Whether this master knows of a leader that is new to a worker, or of which it has heard since the worker came: one
-     * that died is still named until the election.
+     * Returns whether this master knows a leader that is new to the worker, or that it has heard from since the worker
+     * arrived. The distinction matters because Raft keeps naming a dead leader until the next election.
      */
     static boolean namesLeader(Leadership here, long seenTerm, long waitedMillis) {
         boolean isAnother =
@@ -97,7 +99,7 @@ final class PendingRegistrations implements AutoCloseable {
         return isAnother && (seenTerm < here.term() || isHeard);
     }
 
-    /** Answers all that wait; from now on nobody does. */
+    /** Answers all waiting workers. Later workers are answered immediately. */
     @Override
     public void close() {
         List<Waiting> left;

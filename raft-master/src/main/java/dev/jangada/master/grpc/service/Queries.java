@@ -62,8 +62,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Answers the calls that only read: linearizably on the leader, or from what is known here, with its date, if the caller wants no
- * more. Thread-safe.
+ * Serves the read-only calls of the client service. Reads on the leader are linearizable. If the caller allows it, any
+ * master responds from its local state and marks the response as stale. Thread-safe.
  */
 final class Queries {
     private final RequestGuard guard;
@@ -76,7 +76,7 @@ final class Queries {
         this.logs = logs;
     }
 
-    /** Gives a read access to the state, with the header of its answer; not to be kept. */
+    /** The state and response header for one read. It must not be retained after the read. */
     record Reading(ClusterState state, SoftState soft, ResponseHeader header) {
         long nowMillis() {
             return Math.max(state.timeMillis(), System.currentTimeMillis());
@@ -117,7 +117,7 @@ final class Queries {
                 "state",
                 Stream.concat(Stream.of("LIVE"), EnumSet.range(JobPhase.SUBMITTED, JobPhase.FAILED).stream()));
         if (!request.getBefore().matches("|job-[0-9]{1,18}")) {
-            throw new MalformedMessageException("a page of jobs ends before a job, such as job-17");
+            throw new MalformedMessageException("'before' must be a job id, such as job-17");
         }
         return read(
                 request.getHeader(),
@@ -139,14 +139,14 @@ final class Queries {
         try {
             return name.isEmpty() ? ZoneOffset.UTC : ZoneId.of(name);
         } catch (DateTimeException e) {
-            return ZoneOffset.UTC; // the caller knows zones that this Java does not
+            return ZoneOffset.UTC; // this JVM does not know the caller's time zone
         }
     }
 
     CompletableFuture<ListAttemptsResponse> attempts(ListAttemptsRequest request) throws MalformedMessageException {
         JobId id = IdCodec.job(request.getJob());
         if (!request.getPage().matches("[0-9]{0,18}")) {
-            throw new MalformedMessageException("there is no such page: give 'next' of the answer before");
+            throw new MalformedMessageException("there is no such page: use the 'next' value of the previous response");
         }
         long from = Long.parseLong("0" + request.getPage());
         return read(
@@ -161,7 +161,7 @@ final class Queries {
     CompletableFuture<GetJobLogsResponse> logs(GetJobLogsRequest request) throws MalformedMessageException {
         JobId id = IdCodec.job(request.getJob());
         if (!request.getAttempt().matches("[a-z0-9/-]{0,100}")) {
-            throw new MalformedMessageException("an attempt is named like map/3/0, and all of a task like map/3");
+            throw new MalformedMessageException("name an attempt like map/3/0, or all attempts of a task like map/3");
         }
         String prefix = LogView.prefix(id, request.getAttempt());
         Optional<Identity> caller = Authorization.caller();
@@ -190,7 +190,7 @@ final class Queries {
                 .toList();
         if (!silent.isEmpty()) {
             found.addGaps("The logs on " + Limits.truncate(String.join(", ", silent), Limits.REASON_LENGTH)
-                    + " could not be read now: of attempts there, only what the masters keep is shown.");
+                    + " could not be read: for attempts on those workers, only the" + " tails that the masters keep are shown.");
         }
         return found.setHeader(search.header).build();
     }
@@ -219,7 +219,7 @@ final class Queries {
 
     CompletableFuture<StatusResponse> status(GetStatusRequest request) {
         if (!request.getHeader().getAnyMaster()) {
-            guard.leader(request.getHeader()); // before the others are asked
+            guard.leader(request.getHeader()); // fail before querying the other masters
         }
         List<String> reached = List.of(request.getReachedMasters().split(",", -1));
         return peers.cachedSurvey()
@@ -252,7 +252,7 @@ final class Queries {
                         .build());
     }
 
-    /** A filter that can't match must not look as if nothing had happened. */
+    /** Refuses an unknown filter value, because an empty result would be misleading. */
     private static void checkOneOf(String given, String what, Stream<?> known) throws MalformedMessageException {
         List<String> names = known.map(Object::toString).toList();
         if (!given.isEmpty() && names.stream().noneMatch(given::equalsIgnoreCase)) {
@@ -263,7 +263,7 @@ final class Queries {
 
     private static void checkTimes(long from, long to) throws MalformedMessageException {
         if (from < 0 || (to != 0 && to < from)) {
-            throw new MalformedMessageException("the time ends before it begins: swap the two");
+            throw new MalformedMessageException("the time range ends before it starts: swap the two times");
         }
     }
 
@@ -284,7 +284,7 @@ final class Queries {
         });
     }
 
-    /** Reads what the leader has applied, such as after a command of the same call. */
+    /** Reads the leader's applied state without a read barrier, for example after a command of the same call. */
     <T> T look(LeaderSession leader, Function<Reading, T> reader) {
         ResponseHeader header = guard.header();
         return guard.core().read(state -> reader.apply(new Reading(state, leader.soft(), header)));

@@ -21,13 +21,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the session of a worker that reaches this follower but not the leader.
+ * Relays the session of a worker that can reach this follower but not the leader.
  *
- * <p>The relay decides nothing and buffers at most two messages in each direction. The leader authorizes the stream as
- * the worker's own. Pings pass through, so the worker detects a silent relay as it detects a silent leader. Thread-safe.
+ * <p>The relay makes no decisions and buffers at most two messages in each direction. The leader authorizes the stream
+ * as the worker's own. Pings pass through, so the worker detects a silent relay just as it detects a silent leader.
+ * Thread-safe.
  */
 final class SessionRelay implements ClientResponseObserver<WorkerMessage, LeaderMessage> {
-    /** Each relay has a connection of its own, and a master accepts 1,024 connections from one address. */
+    /** Each relay has its own connection, and a master accepts 1,024 connections from one address. */
     static final int MAX_RELAYS = 1_000;
 
     private final String self;
@@ -58,7 +59,7 @@ final class SessionRelay implements ClientResponseObserver<WorkerMessage, Leader
         this.worker = worker;
     }
 
-    /** Opens the stream to the leader in the name of {@code caller}, which is empty in a cluster without certificates. */
+    /** Opens the stream to the leader on behalf of {@code caller}, which is empty in a cluster without certificates. */
     void open(Optional<Identity> caller) {
         Metadata headers = new Metadata();
         caller.ifPresent(known -> headers.put(Authorization.ON_BEHALF, known.issuedMillis() + " " + known.uri()));
@@ -127,7 +128,7 @@ final class SessionRelay implements ClientResponseObserver<WorkerMessage, Leader
         worker.relayEnded(Errors.detail(ErrorCode.NOT_READY, "the leader ended the session"));
     }
 
-    /** Breaks the connection to the leader, which then sees what it would see if the worker had hung up. */
+    /** Closes the connection to the leader, which sees this as a disconnect of the worker. */
     void close() {
         channel.shutdownNow();
     }

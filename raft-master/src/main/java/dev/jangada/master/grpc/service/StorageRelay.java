@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** Passes a client's question about storage on to the active workers. The master itself touches no storage. Thread-safe. */
+/** Forwards a client's storage query to the active workers. The master itself never accesses storage. Thread-safe. */
 final class StorageRelay {
-    /** The answers of 100 workers about so many paths take a megabyte. */
+    /** The responses of 100 workers for this many paths take about one megabyte. */
     private static final int MAX_PATHS = 200;
 
     private static final int MAX_QUERY_BYTES = 1 << 20;
@@ -55,10 +55,10 @@ final class StorageRelay {
         if (query.getInputs().getPathsCount() + query.getDirectories().getPathsCount() > MAX_PATHS
                 || query.getSerializedSize() > MAX_QUERY_BYTES) {
             throw new MalformedMessageException(
-                    "a question about storage has at most " + MAX_PATHS + " paths and " + MAX_QUERY_BYTES + " bytes");
+                    "a storage query may have at most " + MAX_PATHS + " paths and " + MAX_QUERY_BYTES + " bytes");
         }
         if (!query.hasInputs() && !query.hasDirectories() && request.getWorkersCount() != 1) {
-            throw new MalformedMessageException("a question that reads or lists storage names exactly one worker");
+            throw new MalformedMessageException("a query that reads or lists storage must name exactly one worker");
         }
     }
 }

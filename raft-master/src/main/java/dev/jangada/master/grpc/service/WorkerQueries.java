@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
- * Asks workers for logs and about storage, over their sessions: so masters need not reach workers.
+ * Sends log and storage queries to workers over their sessions, so that masters never have to connect to workers.
  * Thread-safe.
  */
 public final class WorkerQueries {
@@ -43,7 +43,7 @@ public final class WorkerQueries {
         sessions.values().removeIf(session::equals);
     }
 
-    /** Takes a report that holds the answer to a query, and nothing else. */
+    /** Handles a report that contains only the response to a query. */
     void answered(WorkerChannel session, Report report) {
         long id = report.hasLogAnswer()
                 ? report.getLogAnswer().getId()
@@ -54,7 +54,10 @@ public final class WorkerQueries {
         }
     }
 
-    /** The answers that come in time, by worker; together they have about a megabyte at most. Never fails. */
+    /**
+     * Returns the log responses that arrive in time, by worker. They total about one megabyte at most. The future never
+     * fails.
+     */
     CompletableFuture<Map<String, LogAnswer>> ask(Set<String> workers, LogQuery.Builder query) {
         query.setId(ids.incrementAndGet())
                 .setMostBytes(ANSWER_BYTES / Math.max(1, Math.min(workers.size(), WORKERS_ASKED)));
@@ -65,7 +68,7 @@ public final class WorkerQueries {
                 Report::getLogAnswer);
     }
 
-    /** Returns the answers about storage that come in time, by worker. Never fails. */
+    /** Returns the storage responses that arrive in time, by worker. The future never fails. */
     CompletableFuture<Map<String, StorageAnswer>> ask(Set<String> workers, StorageQuery query) {
         long id = ids.incrementAndGet();
         LeaderMessage message = LeaderMessage.newBuilder()
@@ -90,11 +93,14 @@ public final class WorkerQueries {
                 session.send(query);
             }
         }
-        // Not on the thread that reads from the network.
+        // Continue off the network thread.
         return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new)).thenApplyAsync(done -> answers);
     }
 
-    /** For the leader's loop: what somebody has read of a running attempt is kept if its worker is lost the moment after. */
+    /**
+     * Converts a log response to a report for the leader loop. Log text that a user has seen is then kept even if its
+     * worker is lost right afterwards.
+     */
     static Report asTails(LogAnswer answer) {
         Report.Builder report = Report.newBuilder();
         answer.getLogsList()

@@ -30,7 +30,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The workers' side of the API port. Thread-safe. */
+/** The gRPC service for workers: sessions and artifact downloads. Thread-safe. */
 public final class WorkerService extends WorkerGrpc.WorkerImplBase implements AutoCloseable {
     private final RequestGuard guard;
     private final ArtifactTransfers artifacts;
@@ -47,14 +47,14 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
         this.waiting = new PendingRegistrations(guard, PendingRegistrations.TIMEOUT);
     }
 
-    /** Answers the workers that wait for a leader, and keeps nobody waiting any more. */
+    /** Answers the workers that are waiting for a leader, and closes all relays. */
     @Override
     public void close() {
         waiting.close();
         relays.forEach(SessionRelay::close);
     }
 
-    /** The way to the logs of attached workers. */
+    /** Returns the object for querying attached workers. */
     public WorkerQueries logs() {
         return logs;
     }
@@ -71,7 +71,10 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
         return stream;
     }
 
-    /** Tells the workers of this leader who the masters are: the next leader may be one that they have not heard of. */
+    /**
+     * Sends the current list of masters to all attached workers, so that they can find a future leader that has just
+     * joined.
+     */
     public void tellMasters() {
         List<MasterAddress> masters = guard.core().leadership().masters().stream()
                 .map(master -> MasterAddress.newBuilder()
@@ -94,8 +97,8 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
     }
 
     /**
-     * One stream. What comes in is passed on to the leader's loop; what goes out comes from it. The lock is for the end
-     * of the stream, which either side may bring about.
+     * One worker's stream. Incoming messages go to the leader loop, and outgoing messages come from it. The lock guards
+     * the closing of the stream, which either side may start.
      */
     private final class WorkerStream implements StreamObserver<WorkerMessage>, WorkerChannel, SessionRelay.Worker {
         private final ServerCallStreamObserver<LeaderMessage> call;
@@ -128,7 +131,7 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
                 case HELLO -> greet(message.getHello(), session);
                 case REPORT -> {
                     if (session == null) {
-                        refuse(Errors.detail(ErrorCode.INVALID, "a worker says Hello before it reports"));
+                        refuse(Errors.detail(ErrorCode.INVALID, "a worker must send Hello before it reports"));
                     } else if (message.getReport().hasStorageAnswer()) {
                         logs.answered(this, message.getReport());
                         receiveNext(); // The leader's loop never sees this message, so it would not ask for the next.
@@ -148,7 +151,7 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
             if (caller.isPresent() && !caller.get().isWorker(hello.getWorker())) {
                 refuse(Errors.detail(
                         ErrorCode.FORBIDDEN,
-                        "the certificate of " + caller.get() + " is not that of worker " + hello.getWorker()));
+                        "the certificate of " + caller.get() + " does not belong to worker " + hello.getWorker()));
                 return;
             }
             if (session != null) {
@@ -164,7 +167,10 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
             }
         }
 
-        /** The stream may have ended while the worker waited: the lock keeps its end from overtaking the Hello. */
+        /**
+         * Answers a Hello after waiting for a leader. The lock ensures that the leader never sees the stream close
+         * before the Hello.
+         */
         private synchronized void answer(Hello hello, long sinceNanos) {
             if (isOver) {
                 return;
@@ -175,10 +181,10 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
             } else if (Long.compareUnsigned(hello.getLastTerm(), current.get().term()) > 0) {
                 refuse(Errors.detail(
                         ErrorCode.NOT_READY,
-                        "the worker has seen term " + hello.getLastTerm() + ", and this master knows of term "
-                                + current.get().term() + " only: try again in a moment"));
+                        "the worker has seen term " + hello.getLastTerm() + ", but this master is only at term "
+                                + current.get().term() + ": try again in a moment"));
             } else if (sameGeneration(hello, current.get()) && loss(hello).isPresent()) {
-                // What it has seen in an earlier generation was given up when this one began.
+                // Entries from an earlier generation are not checked, because a recovery gives them up deliberately.
                 refuse(loss(hello).get());
             } else {
                 leader = current.get();
@@ -288,7 +294,7 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
         @Override
         public synchronized void send(LeaderMessage message) {
             if (!isOver) {
-                // Whatever the message acknowledges was applied before it was made.
+                // Anything that this message acknowledges was applied before it was built.
                 if (message.hasWelcome()) {
                     logs.attached(name, this);
                 }

@@ -1,4 +1,7 @@
-/** TODO describe this package. */
+/**
+ * The gRPC services for clients, workers and other masters. They validate requests and pass them to the leader loop or
+ * to the views. They make no scheduling decisions.
+ */
 @NullMarked
 package dev.jangada.master.grpc.service;
 

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.CompletableFuture;
 
-/** One artifact on its way to another master, as fast as that one takes it. */
+/** Streams one artifact to another master, with flow control. */
 final class ArtifactCopy implements ClientResponseObserver<ArtifactChunk, UploadArtifactResponse> {
     private final RequestHeader header;
     private final String digest;
@@ -29,7 +29,7 @@ final class ArtifactCopy implements ClientResponseObserver<ArtifactChunk, Upload
         this.bytes = bytes;
     }
 
-    /** Begins; completes when the other master has it on disk. */
+    /** Starts the copy. The future completes when the other master has stored the artifact durably. */
     static CompletableFuture<UploadArtifactResponse> begin(
             PeerGrpc.PeerStub peer, RequestHeader header, String digest, ArtifactRepository disk) {
         try {
@@ -73,7 +73,7 @@ final class ArtifactCopy implements ClientResponseObserver<ArtifactChunk, Upload
         try {
             bytes.close();
         } catch (IOException e) {
-            // it was only read
+            // The file was only read, so nothing is lost.
         }
     }
 
@@ -89,6 +89,6 @@ final class ArtifactCopy implements ClientResponseObserver<ArtifactChunk, Upload
 
     @Override
     public void onCompleted() {
-        done.completeExceptionally(new IOException("the other master ended the call without an answer"));
+        done.completeExceptionally(new IOException("the other master ended the call without a response"));
     }
 }

@@ -10,9 +10,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
-/** One artifact on its way out, as fast as the caller takes it. Thread-safe. */
+/** Streams one artifact to a caller, with flow control. Thread-safe. */
 public final class ArtifactDownload {
-    /** Bytes in a chunk. */
+    /** The size of a chunk, in bytes. */
     public static final int CHUNK_BYTES = 256 * 1024;
 
     private final RequestGuard guard;
@@ -23,7 +23,7 @@ public final class ArtifactDownload {
     private boolean isBegun;
     private boolean isOver;
 
-    /** Must be made before the service method returns. */
+    /** Creates the download. gRPC requires this to happen before the service method returns. */
     ArtifactDownload(RequestGuard guard, String digest, ServerCallStreamObserver<ArtifactChunk> call) {
         this.guard = guard;
         this.digest = digest;
@@ -32,7 +32,7 @@ public final class ArtifactDownload {
         call.setOnCancelHandler(this::close);
     }
 
-    /** Sends the artifact, which is on {@code disk}. */
+    /** Starts sending the artifact, which must be stored on {@code disk}. */
     synchronized void begin(ArtifactRepository disk) throws IOException {
         length = disk.length(digest);
         bytes = disk.open(digest);
@@ -73,7 +73,7 @@ public final class ArtifactDownload {
             try {
                 bytes.close();
             } catch (IOException e) {
-                // it was only read
+                // The file was only read, so nothing is lost.
             }
         }
     }

@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Moves artifacts between clients, masters and workers. Thread-safe. */
+/** Transfers artifacts between clients, masters and workers. Thread-safe. */
 public final class ArtifactTransfers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ArtifactTransfers.class);
     private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{64}");
@@ -51,12 +51,15 @@ public final class ArtifactTransfers implements AutoCloseable {
         this.peers = peers;
     }
 
-    /** Which of {@code digests} are not on this master's disk. */
+    /** Returns the {@code digests} that this master does not store. */
     public List<String> lacked(List<String> digests) {
         return digests.stream().filter(digest -> !disk.holds(checked(digest))).toList();
     }
 
-    /** Which of {@code digests} a majority of the masters does not hold; a master that does not answer holds none. */
+    /**
+     * Returns the {@code digests} that are not stored on a majority of the masters. A master that does not respond
+     * counts as storing none.
+     */
     public CompletableFuture<List<String>> missing(List<String> digests) {
         if (digests.isEmpty()) {
             return CompletableFuture.completedFuture(List.of());
@@ -84,16 +87,16 @@ public final class ArtifactTransfers implements AutoCloseable {
     static String checked(String digest) {
         if (!DIGEST.matcher(digest).matches()) {
             throw Errors.exception(
-                    ErrorCode.INVALID, "'" + digest + "' is not the SHA-256 of an artifact in lower-case hex");
+                    ErrorCode.INVALID, "'" + digest + "' is not an artifact digest (a SHA-256 in lower-case hex)");
         }
         return digest;
     }
 
     /**
-     * Takes in an artifact.
+     * Receives an artifact.
      *
-     * @param check throws if the caller may not send it here
-     * @param then what to do once it is on disk; brings the number of copies
+     * @param check throws if the caller may not upload to this master
+     * @param then runs once the artifact is stored, and returns the number of copies
      */
     public StreamObserver<ArtifactChunk> upload(
             ServerCallStreamObserver<UploadArtifactResponse> call,
@@ -102,7 +105,7 @@ public final class ArtifactTransfers implements AutoCloseable {
         return new ArtifactUpload(guard, disk, uploads, call, check, then);
     }
 
-    /** Copies an artifact of this master to the others; completes with the number of copies once a majority has it. */
+    /** Copies a local artifact to the other masters. Completes with the number of copies once a majority stores it. */
     public CompletableFuture<Integer> replicate(String digest) {
         List<MasterAddress> others = peers.others();
         int needed = majority(others.size() + 1);
@@ -128,14 +131,14 @@ public final class ArtifactTransfers implements AutoCloseable {
                             enough.completeExceptionally(Errors.exception(
                                     ErrorCode.NOT_READY,
                                     "only " + copies.get() + " of " + (others.size() + 1)
-                                            + " masters could store the artifact: try again when more of them run"));
+                                            + " masters could store the artifact: try again when more masters are running"));
                         }
                     });
         }
         return enough;
     }
 
-    /** Sends an artifact to a worker or master, fetching it from another master first if it is not here. */
+    /** Sends an artifact to a worker or master. If this master lacks it, it is first fetched from another master. */
     public void send(String digest, ServerCallStreamObserver<ArtifactChunk> call) {
         ArtifactDownload download = new ArtifactDownload(guard, digest, call);
         try {
@@ -172,7 +175,7 @@ public final class ArtifactTransfers implements AutoCloseable {
         if (!disk.holds(digest)) {
             throw Errors.exception(
                     ErrorCode.MISSING_ARTIFACT,
-                    "no master that answers holds artifact " + digest + ": upload it again");
+                    "no reachable master has artifact " + digest + ": upload it again");
         }
     }
 

@@ -17,7 +17,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One artifact on its way in. Called by one thread at a time, and the next chunk comes when this one is written. */
+/**
+ * Receives one artifact from a stream. gRPC calls it from one thread at a time, and delivers the next chunk only after
+ * the previous one is written.
+ */
 final class ArtifactUpload implements StreamObserver<ArtifactChunk> {
     private static final int UPLOADS_MAX = 32;
 
@@ -56,7 +59,7 @@ final class ArtifactUpload implements StreamObserver<ArtifactChunk> {
             if (!isOpen) {
                 open(chunk);
             }
-            if (incoming != null) { // else it is here already, and the bytes are not needed
+            if (incoming != null) { // otherwise the artifact is already stored
                 ArtifactTransfers.write(chunk.getBytes(), incoming);
             }
         } catch (IOException | RuntimeException e) {
@@ -71,14 +74,14 @@ final class ArtifactUpload implements StreamObserver<ArtifactChunk> {
         if (length <= 0 || length > ArtifactRepository.LENGTH_MAX) {
             throw Errors.exception(
                     ErrorCode.LIMIT,
-                    "an artifact has 1 to " + ArtifactRepository.LENGTH_MAX + " bytes, this one " + length
-                            + ": leave libraries that the cluster has out of the jar");
+                    "an artifact must have 1 to " + ArtifactRepository.LENGTH_MAX + " bytes, but this one has " + length
+                            + ": omit libraries that the cluster provides from the jar");
         }
         if (uploads.incrementAndGet() > UPLOADS_MAX) {
             uploads.decrementAndGet();
             throw Errors.exception(
                     ErrorCode.OVERLOADED,
-                    "this master takes in " + UPLOADS_MAX + " artifacts already: try again later");
+                    "this master is already receiving " + UPLOADS_MAX + " artifacts: try again later");
         }
         isOpen = true;
         if (!disk.holds(digest)) {
@@ -98,7 +101,7 @@ final class ArtifactUpload implements StreamObserver<ArtifactChunk> {
         }
         try {
             if (!isOpen) {
-                throw Errors.exception(ErrorCode.INVALID, "an upload begins with a chunk that names its digest");
+                throw Errors.exception(ErrorCode.INVALID, "an upload must start with a chunk that contains the digest");
             }
             if (incoming != null) {
                 incoming.complete();

@@ -1,4 +1,7 @@
-/** TODO describe this package. */
+/**
+ * Streams artifacts between clients, masters and workers, and replicates each upload to a majority of the masters.
+ * Storage belongs in {@code master.artifact}.
+ */
 @NullMarked
 package dev.jangada.master.grpc.transfer;
 

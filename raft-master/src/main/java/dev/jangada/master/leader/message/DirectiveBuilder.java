@@ -10,9 +10,9 @@ import dev.jangada.protocol.v1.MapOutputs;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Puts what a worker is to be told into messages of bounded size, in the order in which it is added. */
+/** Collects directives for one worker and packs them, in order, into messages of bounded size. */
 public final class DirectiveBuilder {
-    /** About the size at which a message is full; an item of its own may be larger. */
+    /** The approximate maximum size of a message. A single larger item gets its own message. */
     static final int MESSAGE_BYTES = 1 << 20;
 
     private static final int SMALL_ITEM_BYTES = 64;
@@ -66,7 +66,7 @@ public final class DirectiveBuilder {
         current.setFenced(true);
     }
 
-    /** The messages; none if nothing was added. */
+    /** Returns the messages, or an empty list if nothing was added. */
     public List<LeaderMessage> finish() {
         if (bytes > 0) {
             messages.add(LeaderMessage.newBuilder()

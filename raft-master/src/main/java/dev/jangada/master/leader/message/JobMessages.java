@@ -20,7 +20,7 @@ import dev.jangada.protocol.v1.WinningPart;
 import java.util.List;
 import java.util.Optional;
 
-/** Builds the messages that describe a job to a worker. Pure. */
+/** Builds the job descriptions and task assignments that the leader sends to workers. All methods are pure. */
 public final class JobMessages {
     private JobMessages() {}
 
@@ -45,7 +45,7 @@ public final class JobMessages {
             case PUBLISH -> addWinners(job, state.lastStep(job), assignment);
             case PLAN -> assignment.setClusterSlots(slots(state));
             case ABORT -> {
-                // the job's description says it all
+                // An abort task needs only the job description.
             }
         }
         RetryRestrictions restrictions = attempt.task().restrictions();
@@ -67,7 +67,7 @@ public final class JobMessages {
         return index < splits.size() ? splits.get(index) : Blob.EMPTY;
     }
 
-    /** Where there are later steps, the last one has made all parts. */
+    /** Adds the committed output parts. In a job with several steps, the last step wrote all of them. */
     private static void addWinners(Job job, Optional<Job> lastStep, Assignment.Builder assignment) {
         String step = lastStep.map(last -> last.id().value()).orElse("");
         for (Stage stage : lastStep.orElse(job).stages()) {

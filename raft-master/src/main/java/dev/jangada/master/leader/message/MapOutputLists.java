@@ -23,12 +23,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Lists of map outputs as messages. Each is made once for all workers that are told in one round: when the reduces of a
- * large job begin, a thousand workers need the same long list at once. Used under the lock of the state, and dropped with
- * it.
+ * Builds and caches the messages that list map outputs. When the reduce stage of a large job starts, a thousand workers
+ * may need the same long list, so each list is built once per round. An instance is used during one read of the state,
+ * under its lock.
  */
 public final class MapOutputLists {
-    /** About 200 KB, so that one message does for most jobs. */
+    /** About 200 KB per message, which is enough for most jobs. */
     private static final int MAX_OUTPUTS_PER_MESSAGE = 100_000;
 
     private final ClusterState state;
@@ -42,9 +42,9 @@ public final class MapOutputLists {
     }
 
     /**
-     * Tells what changed in a job's map outputs after {@code version}.
+     * Adds the changes to a job's map outputs since {@code version} to {@code out}.
      *
-     * @param located workers whose location the reader knows; those told here are added
+     * @param located the workers whose addresses the recipient knows; addresses sent by this call are added
      */
     public void tell(Job job, long version, Set<WorkerToken> located, DirectiveBuilder out) {
         for (MapOutputs list : lists.computeIfAbsent(new Since(job.id(), version), since -> make(job, version))) {

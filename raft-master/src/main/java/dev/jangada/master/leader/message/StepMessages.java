@@ -21,7 +21,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Builds what a worker is told of a later step: where it begins, and where the results lie that it may read. Pure. */
+/**
+ * Builds the description of a later step for a worker: where the step starts in the program, and where the results that
+ * it may read are stored. All methods are pure.
+ */
 final class StepMessages {
     private StepMessages() {}
 
@@ -48,7 +51,7 @@ final class StepMessages {
 
     private static void addCheckpoint(Step step, Checkpoints checkpoints, StepDescription.Builder description) {
         checkpoints.resultsOf(step.stored()).forEach(result -> description.addStored(CheckpointCodec.encode(result)));
-        if (step.reads().isEmpty()) { // the job has just gone back
+        if (step.reads().isEmpty()) { // the job has just rolled back
             checkpoints
                     .latest()
                     .ifPresent(
@@ -57,8 +60,8 @@ final class StepMessages {
         if (step.writesCheckpoint()) {
             checkpoints.missing(step.reads()).forEach(result -> description.addCopies(result.value()));
         } else if (step.number() == checkpoints.lastStep() + 1) {
-            // No other result of an earlier step is ever part of a checkpoint again, however late the planner deletes
-            // it.
+            // No other result of an earlier step can be part of a future checkpoint, so a late deletion by the planner
+            // is safe.
             List<JobId> kept = new ArrayList<>(checkpoints.missing(step.reads()));
             checkpoints.latest().ifPresent(latest -> kept.addAll(latest.ids()));
             description.setPruning(Pruning.newBuilder()

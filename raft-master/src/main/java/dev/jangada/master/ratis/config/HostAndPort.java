@@ -1,8 +1,12 @@
 package dev.jangada.master.ratis.config;
 
-/** The two halves of {@code host:port}; an IPv6 address stands in brackets. */
+/** A parsed {@code host:port} address. An IPv6 host is written in brackets. */
 public record HostAndPort(String host, int port) {
-    /** @throws IllegalArgumentException with a sentence for people */
+    /**
+     * Parses an address.
+     *
+     * @throws IllegalArgumentException if it is malformed; the message is meant for the user
+     */
     public static HostAndPort parse(String address) {
         int colon = address.lastIndexOf(':');
         if (colon > 0) {
@@ -14,6 +18,6 @@ public record HostAndPort(String host, int port) {
                         bracketed ? host.substring(1, host.length() - 1) : host, Integer.parseInt(digits));
             }
         }
-        throw new IllegalArgumentException("'" + address + "' is not an address: one looks like 127.0.0.1:7101");
+        throw new IllegalArgumentException("'" + address + "' is not an address: use HOST:PORT, such as 127.0.0.1:7101");
     }
 }

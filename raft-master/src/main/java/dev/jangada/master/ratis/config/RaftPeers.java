@@ -11,9 +11,11 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts masters to raft peers. The raft library replicates four addresses for each peer and uses the first alone for
- * what we switch on, so the client address carries our API address, and the data stream address our HTTP address.
- * All peers have equal priority: a leader that is alive is never replaced for being the wrong one.
+ * Converts between master addresses and Ratis peers.
+ *
+ * <p>Ratis replicates four addresses per peer, but uses only the Raft address in this configuration. The client address
+ * therefore carries the API address, and the data stream address carries the HTTP address. All peers have the same
+ * priority, so a healthy leader is never displaced.
  */
 public final class RaftPeers {
     private RaftPeers() {}
@@ -37,7 +39,10 @@ public final class RaftPeers {
                 orEmpty(peer.getDataStreamAddress()));
     }
 
-    /** A generation of a cluster is a group of its own: members of different ones never talk to each other. */
+    /**
+     * Returns the Raft group id. Each generation has its own, so masters of different generations never replicate to
+     * each other.
+     */
     public static RaftGroupId groupId(String clusterId, long generation) {
         String name = "jangada:" + clusterId + (generation == 0 ? "" : ":" + generation);
         return RaftGroupId.valueOf(UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)));

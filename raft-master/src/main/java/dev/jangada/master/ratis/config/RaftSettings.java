@@ -12,9 +12,12 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/** Turns the tuning into the raft library's properties. Everything that matters is set here, defaults or not. */
+/**
+ * Converts a {@link RaftTuning} to Ratis properties. Every property that matters is set explicitly, even to its
+ * default.
+ */
 public final class RaftSettings {
-    /** The largest encoded batch; the appender sends no larger entry. */
+    /** The maximum size of an encoded batch. It must fit into the log appender's buffer. */
     public static final int ENTRY_BYTES_MAX = 3 << 20;
 
     private static final int APPENDER_BYTES = 4 << 20;
@@ -33,15 +36,15 @@ public final class RaftSettings {
         RaftServerConfigKeys.setRemovedGroupsDir(properties, new File(storage.toFile(), "removed"));
         RaftServerConfigKeys.setStorageFreeSpaceMin(properties, size(tuning.freeSpaceMinBytes()));
         RaftServerConfigKeys.setCloseThreshold(properties, millis(tuning.closeAfterPause()));
-        // A new master that does not answer for so long is not added; the default of some seconds is too short for one
-        // that has just started on a busy machine.
+        // A new master that is silent for this long is not added. The default is too short for a master that has just
+        // started on a busy machine.
         RaftServerConfigKeys.setStagingTimeout(properties, TimeDuration.valueOf(15, TimeUnit.SECONDS));
         setTimeouts(properties, tuning);
         setLog(properties, tuning);
         setSnapshots(properties, tuning);
         RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
         RaftServerConfigKeys.Read.setLeaderLeaseEnabled(properties, false);
-        // Only this process proposes, and it never asks the raft library to retry: request ids are in our own state.
+        // Only this process proposes, and it never retries through Ratis. Requests are deduplicated in the core.
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, TimeDuration.valueOf(10, TimeUnit.SECONDS));
         setTransport(properties, configuration);
         return properties;
@@ -68,8 +71,8 @@ public final class RaftSettings {
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, "1ms,10, 200ms,2000000000");
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
         RaftServerConfigKeys.Log.setCorruptionPolicy(properties, RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
-        // Otherwise a follower chains its appends by an update that may be applied twice: then the second fails,
-        // and with it, for good, whatever is chained after it. Decision 26.
+        // With composition enabled, a follower chains appends through an update that may run twice. The second run
+        // fails, and so does every later append. See decision 26.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, false);
         RaftServerConfigKeys.Log.setAsyncFlushEnabled(properties, false);
@@ -94,7 +97,8 @@ public final class RaftSettings {
         GrpcConfigKeys.Server.setPort(properties, raft.port());
         GrpcConfigKeys.setMessageSizeMax(properties, size(MESSAGE_BYTES_MAX));
         GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, OUTSTANDING_APPENDS);
-        // With a connection for heartbeats and one for entries, one may work and the other lead nowhere: decision 27.
+        // With separate connections for heartbeats and entries, one could work while the other is dead. See decision
+        // 27.
         GrpcConfigKeys.Server.setHeartbeatChannel(properties, false);
         GrpcConfigKeys.Server.setBossGroupSize(properties, 1);
         GrpcConfigKeys.Server.setWorkerGroupSize(properties, 2);

@@ -3,23 +3,23 @@ package dev.jangada.master.ratis.config;
 import java.time.Duration;
 
 /**
- * Timeouts and sizes of raft. The values of {@link #cluster} and {@link #single} were measured; see
- * docs/internals/formats/log.md for the sizes that bound each other.
+ * The timeouts and sizes of Raft. The values in {@link #cluster} and {@link #single} come from measurements. See
+ * docs/internals/formats/log.md for the size limits that depend on each other.
  *
- * @param electionTimeoutMin a follower that hears nothing for so long, or up to the maximum, wants to lead
- * @param electionTimeoutMax the maximum
- * @param firstElectionMin the same for the first election after a start
- * @param firstElectionMax the same for the first election after a start
- * @param stepDownAfter a leader that hears of no majority for so long steps down
- * @param closeAfterPause a process that stood still for longer closes its replica
- * @param segmentBytes size of a log segment
- * @param preallocatedBytes by how much a segment's file grows
- * @param snapshotEntries after so many entries a snapshot is taken
- * @param snapshotsKept so many snapshots are kept
- * @param entriesKept so many entries before the latest snapshot stay in the log, for followers that lag
- * @param snapshotAtStop whether a clean stop takes a snapshot
- * @param reconnects when masters that hear nothing of each other connect anew
- * @param freeSpaceMinBytes with less free space the replica does not start, and the watch warns
+ * @param electionTimeoutMin the lower bound of the randomized election timeout
+ * @param electionTimeoutMax the upper bound of the election timeout
+ * @param firstElectionMin the lower bound for the first election after a start
+ * @param firstElectionMax the upper bound for the first election after a start
+ * @param stepDownAfter how long a leader may go without hearing from a majority
+ * @param closeAfterPause the longest process pause after which the replica keeps running
+ * @param segmentBytes the size of a log segment
+ * @param preallocatedBytes the increment by which a segment file grows
+ * @param snapshotEntries the number of log entries between snapshots
+ * @param snapshotsKept the number of snapshots to keep
+ * @param entriesKept the number of entries to keep before the latest snapshot, for lagging followers
+ * @param snapshotAtStop whether a clean shutdown takes a snapshot
+ * @param reconnects when to reconnect to silent masters
+ * @param freeSpaceMinBytes the free disk space below which the replica does not start and the watchdog warns
  */
 public record RaftTuning(
         Duration electionTimeoutMin,
@@ -39,7 +39,7 @@ public record RaftTuning(
     private static final long KIB = 1024;
     private static final long MIB = 1024 * KIB;
 
-    /** For a group of 3 or 5 masters, and for one that may grow. */
+    /** Returns the tuning for a group that has, or may grow to, 3 or 5 masters. */
     public static RaftTuning cluster() {
         return new RaftTuning(
                 Duration.ofMillis(500),
@@ -58,7 +58,7 @@ public record RaftTuning(
                 256 * MIB);
     }
 
-    /** For an embedded master, which stays alone: at once ready, and unmoved when a laptop sleeps. */
+    /** Returns the tuning for a single embedded master. It elects itself immediately and survives a laptop's sleep. */
     public static RaftTuning single() {
         return new RaftTuning(
                 Duration.ofMillis(300),
@@ -77,12 +77,12 @@ public record RaftTuning(
                 64 * MIB);
     }
 
-    /** The same with other snapshots. */
+    /** Returns a copy with another snapshot interval. */
     public RaftTuning withSnapshots(SnapshotInterval interval) {
         return withSnapshots(interval.entries(), interval.kept(), interval.segmentBytes(segmentBytes));
     }
 
-    /** The same with snapshots after every {@code entries} entries, in small segments, and {@code kept} entries kept. */
+    /** Returns a copy that takes a snapshot every {@code entries} entries and keeps {@code kept} entries before it. */
     public RaftTuning withSnapshots(long entries, long kept, long bytesPerSegment) {
         return new RaftTuning(
                 electionTimeoutMin,
@@ -101,7 +101,7 @@ public record RaftTuning(
                 freeSpaceMinBytes);
     }
 
-    /** The same with other times after which masters connect anew. */
+    /** Returns a copy with other reconnect timeouts. */
     RaftTuning withReconnects(ReconnectPolicy.Times times) {
         return new RaftTuning(
                 electionTimeoutMin,

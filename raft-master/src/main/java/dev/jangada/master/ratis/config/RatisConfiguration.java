@@ -18,18 +18,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the configuration of this master's replica.
+ * The configuration of this master's Raft replica.
  *
- * @param clusterId the cluster; null takes the one that the directory names, which is an error for an empty directory
- * @param self this master, with the addresses that others reach it by
- * @param founders every master of a new group, this one included; used by {@link StartMode#BOOTSTRAP} only, else may be
- *     empty
- * @param directory where this master keeps its data; created if it does not exist
- * @param mode what may be done with an empty directory
- * @param bindHost the address that the raft port listens on; null: the host of {@code self.raftAddress()}
+ * @param clusterId the cluster's id, or null to read it from the directory, which must then be initialized
+ * @param self this master, with the addresses at which others reach it
+ * @param founders the initial members of a new group, including this master; required only for
+ *     {@link StartMode#BOOTSTRAP}
+ * @param directory the data directory, which is created if necessary
+ * @param mode the action to take if the directory is empty
+ * @param bindHost the address that the Raft port listens on, or null for the host of {@code self.raftAddress()}
  * @param tuning timeouts and sizes
- * @param fatal what ends the master when it must not go on
- * @param knownFormat the latest log format that it admits to know
+ * @param fatal ends the master after an unrecoverable error
+ * @param knownFormat the newest log format that this master declares support for
  */
 public record RatisConfiguration(
         @Nullable String clusterId,
@@ -45,7 +45,7 @@ public record RatisConfiguration(
         RefusalCounter refusals) {
     private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
 
-    /** Of a master that knows all log formats of this version. */
+    /** Creates a configuration without security that supports all log formats of this version. */
     public RatisConfiguration(
             @Nullable String clusterId,
             MasterAddress self,
@@ -69,7 +69,11 @@ public record RatisConfiguration(
                 new RefusalCounter());
     }
 
-    /** @throws IllegalArgumentException when it contradicts itself; the message is a sentence for people */
+    /**
+     * Validates the configuration.
+     *
+     * @throws IllegalArgumentException if it is inconsistent; the message is meant for the user
+     */
     public RatisConfiguration {
         founders = List.copyOf(founders);
         if (clusterId != null) {
@@ -84,19 +88,21 @@ public record RatisConfiguration(
             HostAndPort.parse(founder.raftAddress());
             if (!ids.add(founder.id()) || !addresses.add(founder.raftAddress())) {
                 throw new IllegalArgumentException(
-                        "the masters of a group need ids and raft addresses of their own; given twice: " + founder);
+                        "each master of a group needs its own id and raft address; given twice: " + founder);
             }
         }
         if (mode == StartMode.BOOTSTRAP && !founders.contains(self)) {
             throw new IllegalArgumentException(
-                    "master " + self.id() + " must be in the list of masters of the new group, with equal addresses");
+                    "master " + self.id() + " must be in the list of masters of the new group, with the same addresses");
         }
     }
 
     /**
-     * The id of a cluster that is founded by these masters under a name. All founders derive the same one without asking
-     * each other, and masters that were given different lists never form a group. A name can't be founded twice by the
-     * same masters at the same addresses and be told apart: {@code jangada cluster start} puts a random part into it.
+     * Derives a cluster id from a name and the initial members. All founders compute the same id independently, and
+     * masters with different member lists never form a group.
+     *
+     * <p>Two clusters with the same name, members and addresses get the same id. {@code jangada cluster start}
+     * therefore adds a random part to the name.
      */
     public static String clusterId(String name, List<MasterAddress> founders) {
         check("cluster name", name);
@@ -109,7 +115,7 @@ public record RatisConfiguration(
                     MessageDigest.getInstance("SHA-256").digest((name + members).getBytes(StandardCharsets.UTF_8));
             return name + "-" + HexFormat.of().formatHex(digest, 0, 4);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("every JVM supports SHA-256", e);
         }
     }
 

@@ -11,9 +11,10 @@ import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftPeerId;
 
 /**
- * To which masters this one should connect anew, as nothing comes through: a connection may lead to an address that is
- * another master's by now, or to a machine that is gone without a word, and the raft library would keep it. Pure: time
- * comes in. Not thread-safe. Decision 27.
+ * Decides when to reconnect to silent masters. Ratis keeps a connection even if its address now belongs to another
+ * master or its host has vanished. See decision 27.
+ *
+ * <p>The caller supplies the time. Not thread-safe.
  */
 public final class ReconnectPolicy {
     private final Times times;
@@ -21,15 +22,18 @@ public final class ReconnectPolicy {
     private long leaderKnownNanos;
 
     /**
-     * When to connect anew.
+     * The timeouts for reconnecting.
      *
-     * @param silence how long a leader bears that a follower does not answer
-     * @param leaderless how long a master knows of no leader before it connects anew to all, and how long a leader may
-     *     fail to get ready
-     * @param pause from one attempt to the next
+     * @param silence how long a leader tolerates a silent follower
+     * @param leaderless how long a master may be without a leader before it reconnects to all peers, and how long a
+     *     leader may take to become ready
+     * @param pause the minimum interval between reconnects to one peer
      */
     public record Times(Duration silence, Duration leaderless, Duration pause) {
-        /** Leaderless for longer than elections take when masters start on a busy machine, so as not to disturb them. */
+        /**
+         * The defaults. The leaderless timeout exceeds an election on a busy machine, so that reconnects do not disrupt
+         * one.
+         */
         static final Times USUAL = new Times(Duration.ofSeconds(3), Duration.ofSeconds(10), Duration.ofSeconds(5));
     }
 
@@ -39,11 +43,11 @@ public final class ReconnectPolicy {
     }
 
     /**
-     * Those to connect to now: of a leader the followers that have not answered for the time of silence; of others all,
-     * when they know of no leader for too long. None more often than after the pause.
+     * Returns the peers to reconnect to now. A leader reconnects to silent followers. Any other master reconnects to
+     * all peers if it has been without a leader for too long.
      *
-     * @param role what the raft library says of this master
-     * @param isLeaderKnown whether this master leads or knows who does
+     * @param role this master's Ratis role
+     * @param isLeaderKnown whether this master is the leader or knows the leader
      * @param others the other masters
      */
     public List<RaftPeerId> due(

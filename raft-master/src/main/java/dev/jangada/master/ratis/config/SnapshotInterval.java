@@ -1,20 +1,20 @@
 package dev.jangada.master.ratis.config;
 
 /**
- * Holds the interval of snapshots, if it is not the default. A log segment, the unit that is deleted, then holds about
- * as many entries as lie between two snapshots.
+ * A custom snapshot interval. Log segments, which are the unit of deletion, are sized to hold about one interval of
+ * entries.
  *
- * @param entries after so many log entries a snapshot is taken
- * @param kept so many entries before the latest snapshot stay in the log, for followers that lag
+ * @param entries the number of log entries between snapshots
+ * @param kept the number of entries to keep before the latest snapshot, for lagging followers
  */
 public record SnapshotInterval(long entries, long kept) {
-    /** Fewer would keep the disk busy with snapshots. */
+    /** A shorter interval would keep the disk busy with snapshots. */
     public static final int MIN_ENTRIES = 10;
 
     private static final long BYTES_PER_ENTRY = 256;
     private static final long MIN_SEGMENT_BYTES = 8 << 10;
 
-    /** The size of a segment, at most the usual one. */
+    /** Returns the segment size for this interval, which is at most {@code usual}. */
     long segmentBytes(long usual) {
         return Math.max(MIN_SEGMENT_BYTES, Math.min(usual, entries * BYTES_PER_ENTRY));
     }

@@ -1,4 +1,4 @@
-/** TODO describe this package. */
+/** The configuration of the Raft replica, and its translation to Ratis properties and peers. */
 @NullMarked
 package dev.jangada.master.ratis.config;
 

@@ -26,16 +26,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A master's directory, locked against other processes, after a check that its log may be used or created. The
- * raft library would silently create a log wherever it finds none, and so let a master that has lost its disk vote with
- * an empty memory; the identity file prevents that. Used by the starting
- * thread, then by the watch, and closed by the stopping one.
+ * A master's data directory, locked against other processes and checked before its log is used or created. It contains
+ * the file {@code lock}, the {@link MasterIdentity} in {@code identity}, the {@link KnownPeers} in
+ * {@code acquaintances}, and the Ratis log and snapshots under {@code raft/}.
  *
- * <pre>
- * DIR/lock       held while a master runs
- * DIR/identity   {@link MasterIdentity}
- * DIR/raft/...   what the raft library keeps, snapshots included
- * </pre>
+ * <p>Ratis silently creates a log wherever it finds none. A master that has lost its disk could then vote without its
+ * history; the identity file prevents this.
+ *
+ * <p>Used first by the starting thread and then by the background checks, and closed by the stopping thread.
  */
 public final class DataDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
@@ -54,8 +52,8 @@ public final class DataDirectory {
     }
 
     /**
-     * Locks and checks the directory, asks the other masters whether they know a later state of it, and counts the start;
-     * writes the identity of a new master.
+     * Locks and checks the directory, asks the other masters whether they have seen a newer state of it, and increments
+     * the boot count. For a new master, writes its identity first.
      */
     public static DataDirectory open(RatisConfiguration configuration, HandshakeClient introducer)
             throws MasterStartException {
@@ -73,19 +71,19 @@ public final class DataDirectory {
                 throw new MasterStartException(
                         Reason.STORAGE_MISSING,
                         "the log of master " + identity.masterId() + " is missing from " + directory
-                                + ", and a master must not forget what it has voted for: remove it from the cluster,"
-                                + " and add a new master with another id and an empty directory");
+                                + ", and a master must not lose its votes: remove it from the cluster, and " + "add a new master with another id and an empty directory");
             }
             DataDirectory opened =
                     new DataDirectory(directory, lockFile, identity.atNextBoot(), KnownPeers.in(directory));
-            // A start that is refused must not count: so many of them would make an old copy look new.
+            // A refused start must not increment the boot count, or repeated attempts would make an old copy look
+            // current.
             opened.handshakeWithPeers(configuration, introducer);
             opened.identity.write(directory);
             return opened;
         } catch (IOException e) {
             release(lockFile);
             throw new MasterStartException(
-                    Reason.DIRECTORY_UNUSABLE, "the directory " + directory + " can't be used: " + e, e);
+                    Reason.DIRECTORY_UNUSABLE, "the directory " + directory + " cannot be used: " + e, e);
         } catch (MasterStartException e) {
             release(lockFile);
             throw e;
@@ -97,18 +95,18 @@ public final class DataDirectory {
             throw new MasterStartException(
                     Reason.REMOVED,
                     "master " + identity.masterId() + " was removed from cluster " + identity.clusterId()
-                            + ", and can't come back: add a new master with another id and an empty directory; "
+                            + " and cannot rejoin: add a new master with another id and an empty directory; "
                             + directory + " can be deleted");
         }
     }
 
-    /** Locks the directory of a master that does not run, without starting it. */
+    /** Locks the directory of a stopped master without starting it. */
     static DataDirectory ofStopped(Path given) throws MasterStartException {
         Path directory = given.toAbsolutePath();
         FileChannel lockFile = null;
         try {
             if (!Files.exists(directory.resolve(MasterIdentity.FILE))) {
-                throw new MasterStartException(Reason.NOT_INITIALIZED, directory + " holds no master");
+                throw new MasterStartException(Reason.NOT_INITIALIZED, directory + " is not a master's data directory");
             }
             lockFile = FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             lock(directory, lockFile);
@@ -118,7 +116,7 @@ public final class DataDirectory {
         } catch (IOException e) {
             release(lockFile);
             throw new MasterStartException(
-                    Reason.DIRECTORY_UNUSABLE, "the directory " + directory + " can't be used: " + e, e);
+                    Reason.DIRECTORY_UNUSABLE, "the directory " + directory + " cannot be used: " + e, e);
         } catch (MasterStartException e) {
             release(lockFile);
             throw e;
@@ -146,17 +144,20 @@ public final class DataDirectory {
         }
     }
 
-    /** Better than to end at the first entry that this version does not understand. */
+    /**
+     * Refuses to start if the cluster uses a newer log format. Otherwise this master would fail at the first such
+     * entry.
+     */
     private static void refuseTooOld(PeerHandshake self, PeerHandshake other) throws MasterStartException {
         if (other.formats().agreed() > self.formats().known()) {
             throw new MasterStartException(
                     Reason.NEWER_FORMAT,
-                    "cluster " + self.cluster() + " has gone over to log format "
-                            + other.formats().agreed() + ", and master " + self.master() + " knows formats up to "
-                            + self.formats().known() + " only: "
+                    "cluster " + self.cluster() + " uses log format "
+                            + other.formats().agreed() + ", and master " + self.master() + " supports only formats up to "
+                            + self.formats().known() + ": "
                             + Snapshots.remedy(
                                     other.formats().agreed(),
-                                    "start the version that master " + other.master() + " has"));
+                                    "run the same version as master " + other.master()));
         }
     }
 
@@ -169,17 +170,20 @@ public final class DataDirectory {
         return others;
     }
 
-    /** The last entry of the log; if it can't be read, the raft library will say so better than a comparison could. */
+    /**
+     * Returns the index of the last log entry. If the log is unreadable, returns the maximum, so that Ratis reports the
+     * real error.
+     */
     private long lastIndex() {
         try {
             return new OfflineLog(groupDirectory(identity.generation())).last().getIndex();
         } catch (IOException | RuntimeException e) {
-            LOG.debug("the log can't be read before the start", e);
+            LOG.debug("could not read the log before starting", e);
             return Long.MAX_VALUE;
         }
     }
 
-    /** How this master introduces itself. */
+    /** Returns this master's handshake. */
     public PeerHandshake handshake(String apiAddress, long index, boolean runs, PeerHandshake.Formats formats) {
         MasterIdentity self = identity;
         return new PeerHandshake(
@@ -210,7 +214,7 @@ public final class DataDirectory {
         if (lock == null) {
             throw new MasterStartException(
                     Reason.DIRECTORY_IN_USE,
-                    "another master runs in " + directory + ": stop it, or give this one a directory of its own");
+                    "another master is running in " + directory + ": stop it, or give this master its own directory");
         }
     }
 
@@ -228,7 +232,7 @@ public final class DataDirectory {
             throw new MasterStartException(
                     Reason.WRONG_MASTER,
                     directory + " belongs to master " + identity.masterId() + ", not to "
-                            + configuration.self().id() + ": each master needs a directory of its own");
+                            + configuration.self().id() + ": each master needs its own directory");
         }
         return identity;
     }
@@ -238,19 +242,18 @@ public final class DataDirectory {
         if (!isEmpty(directory.resolve("raft"))) {
             throw new MasterStartException(
                     Reason.IDENTITY_MISSING,
-                    directory + " holds a raft log, but no identity that says whose: restore the file "
+                    directory + " contains a Raft log but no identity: restore the file "
                             + MasterIdentity.FILE + ", or give this master an empty directory");
         }
         if (configuration.mode() == StartMode.RESTART) {
             throw new MasterStartException(
                     Reason.NOT_INITIALIZED,
-                    directory + " holds no master yet: found a new cluster with --bootstrap, or add this master to a"
-                            + " running one with --join; if a master was here before, its disk is not mounted");
+                    directory + " is not initialized: create a new cluster with --bootstrap, or join a running one with" + " --join; if a master ran here before, check that its disk is mounted");
         }
         String cluster = configuration.clusterId();
         if (cluster == null) {
             throw new MasterStartException(
-                    Reason.INVALID_CONFIGURATION, "a new master must be told the name of its cluster");
+                    Reason.INVALID_CONFIGURATION, "a new master needs the name of its cluster");
         }
         List<MasterAddress> founders =
                 configuration.mode() == StartMode.BOOTSTRAP ? configuration.founders() : List.of();
@@ -268,7 +271,10 @@ public final class DataDirectory {
         return identity;
     }
 
-    /** Asks the others, who must not know this master, for the generation of the cluster. */
+    /**
+     * Returns the cluster's generation as reported by the other masters. Fails if any of them already knows this
+     * master's id.
+     */
     private static long generation(String cluster, RatisConfiguration configuration, HandshakeClient introducer)
             throws MasterStartException {
         boolean founds = configuration.mode() == StartMode.BOOTSTRAP;
@@ -298,14 +304,14 @@ public final class DataDirectory {
         if (!founds && answers.isEmpty()) {
             throw new MasterStartException(
                     Reason.NOBODY_ANSWERS,
-                    "master " + configuration.self().id() + " is to join cluster " + cluster
-                            + ", and none of its masters answers at " + String.join(", ", others)
-                            + ": name one that runs");
+                    "master " + configuration.self().id() + " cannot join cluster " + cluster
+                            + ", because none of its masters answers at " + String.join(", ", others)
+                            + ": name a running master");
         }
         return generation;
     }
 
-    /** Whether the raft library has created its storage: it writes this file last. */
+    /** Returns whether Ratis has created its storage. It writes this file last. */
     private static boolean hasLog(Path directory, MasterIdentity identity) {
         return Files.exists(groupDirectory(directory, identity, identity.generation())
                 .resolve("current")
@@ -320,7 +326,7 @@ public final class DataDirectory {
                         .toString());
     }
 
-    /** Where the raft library keeps the log and the snapshots of a generation. */
+    /** Returns the directory in which Ratis keeps the log and snapshots of a generation. */
     Path groupDirectory(long generation) {
         return groupDirectory(directory, identity, generation);
     }
@@ -335,12 +341,12 @@ public final class DataDirectory {
         return identity;
     }
 
-    /** Where the raft library keeps its files. */
+    /** Returns the root directory of the Ratis storage. */
     public Path raftDirectory() {
         return directory.resolve("raft");
     }
 
-    /** Notes that the log was created: from now on a missing log means that it was lost. */
+    /** Records that the log was created. From then on, a missing log means that it was lost. */
     public void markFormed() throws IOException {
         if (!identity.formed()) {
             identity = identity.whenFormed();
@@ -348,23 +354,23 @@ public final class DataDirectory {
         }
     }
 
-    /** Notes that a new generation of the cluster begins with this master alone. */
+    /** Records that a new generation of the cluster starts with only this master. */
     void beginGeneration(long generation) throws IOException {
         identity = identity.inGeneration(generation);
         identity.write(directory);
     }
 
-    /** Notes that this master was removed from its cluster, and must not start again. */
+    /** Records that this master was removed from its cluster and must not start again. */
     public void markRemoved() {
         try {
             identity = identity.whenRemoved();
             identity.write(directory);
         } catch (IOException e) {
-            LOG.warn("could not note in {} that this master was removed: {}", directory, e.toString());
+            LOG.warn("could not record in {} that this master was removed: {}", directory, e.toString());
         }
     }
 
-    /** Lets others use the directory. */
+    /** Releases the lock on the directory. */
     public void closeQuietly() {
         release(lockFile);
     }
@@ -374,7 +380,7 @@ public final class DataDirectory {
             try {
                 lockFile.close();
             } catch (IOException e) {
-                // The exception that made us release it says what matters; the lock ends with the process.
+                // The original failure matters more, and the lock is released when the process ends.
                 return;
             }
         }

@@ -11,17 +11,17 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
 
-/** Files that are there, whole, after a power cut: temporary file, sync, rename, sync of the directory. */
+/** Writes files atomically and durably: write a temporary file, sync it, rename it, and sync the directory. */
 final class DurableFiles {
     private DurableFiles() {}
 
-    /** Writes {@code content} to {@code file} at once or not at all; {@code temporary} is in the same directory. */
+    /** Atomically replaces {@code file} with {@code content}. {@code temporary} must be in the same directory. */
     static void replace(Path file, Path temporary, ByteBuffer content) throws IOException {
         write(temporary, content);
         rename(temporary, file);
     }
 
-    /** Creates a directory, and what is missing above it, that no other user of the machine can look into. */
+    /** Creates a directory and its missing parents, accessible only to the current user. */
     static void createOwn(Path directory) throws IOException {
         if (FileSystems.getDefault().supportedFileAttributeViews().contains("posix")) {
             Files.createDirectories(
@@ -31,7 +31,7 @@ final class DurableFiles {
         }
     }
 
-    /** Writes and syncs a file that is given its name by {@link #rename}. */
+    /** Writes and syncs a temporary file, to be moved into place by {@link #rename}. */
     static void write(Path temporary, ByteBuffer content) throws IOException {
         try (FileChannel channel = FileChannel.open(
                 temporary, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
@@ -42,13 +42,13 @@ final class DurableFiles {
         }
     }
 
-    /** Gives a written file its name, in place of what has it. */
+    /** Atomically renames a file, replacing the target, and syncs the directory. */
     static void rename(Path temporary, Path file) throws IOException {
         Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         syncParent(file);
     }
 
-    /** Syncs the directory that a file or directory is in. */
+    /** Syncs the directory that contains {@code path}. */
     static void syncParent(Path path) throws IOException {
         sync(Objects.requireNonNull(path.toAbsolutePath().getParent(), "the root has no parent"));
     }

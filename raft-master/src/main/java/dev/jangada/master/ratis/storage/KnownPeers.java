@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The masters that this one has met, in the file {@code acquaintances}: a line of id, API address, disk, number of starts,
- * log index and last start for each. Guarded by itself.
+ * The persistent record of the other masters, in the file {@code acquaintances}. Each line has a master's id, API
+ * address, disk id, boot count, log index and start id. Guarded by this object's lock.
  */
 public final class KnownPeers {
     static final String FILE = "acquaintances";
 
-    /** Masters come and go; a cluster never sees so many. */
+    /** A safety limit that no real cluster reaches. */
     private static final int MAX_PEERS = 1_000;
 
     private static final long NANOS_BETWEEN_WRITES = 10_000_000_000L;
@@ -31,7 +31,7 @@ public final class KnownPeers {
         this.directory = directory;
     }
 
-    /** Reads the file of a directory; nobody is known if there is none. */
+    /** Reads the file in {@code directory}. If there is none, no peers are known. */
     static KnownPeers in(Path directory) throws IOException {
         KnownPeers knownPeers = new KnownPeers(directory);
         Path file = directory.resolve(FILE);
@@ -57,7 +57,7 @@ public final class KnownPeers {
                             Long.parseLong(fields[4])));
         } catch (IndexOutOfBoundsException | NumberFormatException e) {
             throw new IOException(
-                    file + " is damaged (it has the line '" + line + "'): delete it, other masters remember as well",
+                    file + " is damaged (it has the line '" + line + "'): delete it; the other masters keep the same information",
                     e);
         }
     }
@@ -67,8 +67,8 @@ public final class KnownPeers {
     }
 
     /**
-     * Remembers a master. What it was before stays known as long as it contradicts what it says now: another disk, fewer
-     * starts, or as many but not the same.
+     * Records a master's handshake. If the handshake contradicts the existing record (another disk, a lower boot count,
+     * or the same count with another start id), the existing record is kept.
      */
     public synchronized void note(PeerHandshake met, long nowNanos) throws IOException {
         KnownPeer before = known.get(met.master());

@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Looks at the names of the raft library's log files: {@code log_FIRST-LAST} and {@code log_inprogress_FIRST}. */
+/** Parses the names of Ratis log segments: {@code log_FIRST-LAST} and {@code log_inprogress_FIRST}. */
 public final class LogSegments {
     private static final Pattern NAME = Pattern.compile("log_(?:inprogress_)?(\\d+)(?:-\\d+)?");
 
     private LogSegments() {}
 
-    /** The index of the first entry in the log; -1 if there is no log file. */
+    /** Returns the index of the first log entry, or -1 if there is no segment. */
     public static long firstIndex(Path current) throws IOException {
         long first = -1;
         if (Files.isDirectory(current)) {

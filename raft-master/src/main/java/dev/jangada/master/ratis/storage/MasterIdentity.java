@@ -17,18 +17,18 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Identifies the owner of a data directory: the file {@code identity} beside the raft directory. Lines of {@code key:
- * value}, for people to read.
+ * The content of the file {@code identity}, which names the owner of a data directory. The file consists of readable
+ * {@code key: value} lines.
  *
- * @param clusterId the cluster
- * @param masterId the master
- * @param formed false while the log is being created for the first time; no other master has heard of this one then
- * @param removed whether it is no member of its cluster any more
- * @param disk drawn at random when the directory was made
- * @param boot how often a master was started on it
- * @param generation of the cluster; one more after each recovery from the loss of a majority
- * @param created when
- * @param founders the masters of the group when it was founded; empty for one that joined
+ * @param clusterId the cluster's id
+ * @param masterId the master's id
+ * @param formed false until the log has been created for the first time
+ * @param removed whether the master was removed from its cluster
+ * @param disk a random id chosen when the directory was created
+ * @param boot how many times a master has started in this directory
+ * @param generation the cluster's generation, which each quorum recovery increments
+ * @param created when the directory was created
+ * @param founders the initial members of the group; empty for a master that joined later
  */
 public record MasterIdentity(
         String clusterId,
@@ -56,17 +56,17 @@ public record MasterIdentity(
         return new MasterIdentity(clusterId, masterId, formed, true, disk, boot, generation, created, founders);
     }
 
-    /** At the next start. */
+    /** Returns this identity with the boot count incremented. */
     MasterIdentity atNextBoot() {
         return new MasterIdentity(clusterId, masterId, formed, removed, disk, boot + 1, generation, created, founders);
     }
 
-    /** In the generation that begins with this master alone, which founded nothing then. */
+    /** Returns this identity for a recovered generation, which has no founders. */
     MasterIdentity inGeneration(long next) {
         return new MasterIdentity(clusterId, masterId, true, removed, disk, boot, next, created, List.of());
     }
 
-    /** A new identity of a disk. */
+    /** Returns a new random disk id. */
     static String newDisk() {
         return UUID.randomUUID().toString();
     }
@@ -125,8 +125,8 @@ public record MasterIdentity(
         if (!value(file, values, "format").equals(Integer.toString(FORMAT))) {
             throw new MasterStartException(
                     Reason.NEWER_FORMAT,
-                    file + " has format " + values.get("format") + ", and this version knows " + FORMAT
-                            + " only: start a newer version on this directory");
+                    file + " has format " + values.get("format") + ", but this version supports only format " + FORMAT
+                            + ": start a newer version on this directory");
         }
         try {
             return new MasterIdentity(
@@ -140,7 +140,7 @@ public record MasterIdentity(
                     Instant.parse(value(file, values, "created")),
                     founders);
         } catch (NumberFormatException e) {
-            throw damaged(file, "it has a number that is none");
+            throw damaged(file, "it has a malformed number");
         } catch (DateTimeParseException e) {
             throw damaged(file, "its date is '" + values.get("created") + "'");
         }

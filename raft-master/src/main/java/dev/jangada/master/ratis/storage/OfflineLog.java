@@ -19,7 +19,7 @@ import org.apache.ratis.util.SizeInBytes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The log and the snapshots of a master that does not run, as the raft library has left them in a group's directory. */
+/** Reads the Ratis log and snapshots of a master that is not running. */
 public final class OfflineLog {
     private static final Logger LOG = LoggerFactory.getLogger(OfflineLog.class);
 
@@ -29,12 +29,16 @@ public final class OfflineLog {
 
     private final Path group;
 
-    /** @param group the directory that has {@code current} and {@code sm} */
+    /**
+     * Creates a reader.
+     *
+     * @param group the group's directory, which contains {@code current} and {@code sm}
+     */
     public OfflineLog(Path group) {
         this.group = group;
     }
 
-    /** The place of the last entry, in the log or in a snapshot; reads the last segments only. */
+    /** Returns the position of the last entry in the log or a snapshot. Reads only the last segments. */
     TermIndex last() throws IOException {
         List<LogSegmentPath> segments = segments();
         TermIndex[] last = {lastSnapshot()};
@@ -47,7 +51,7 @@ public final class OfflineLog {
         return last[0];
     }
 
-    /** Reads all entries; fails at the first that is damaged. */
+    /** Reads all entries, and fails at the first corrupt one. */
     void read(Consumer<LogEntryProto> reader) throws IOException {
         for (LogSegmentPath segment : segments()) {
             read(segment, reader);
@@ -55,9 +59,8 @@ public final class OfflineLog {
     }
 
     /**
-     * Deletes the segment that was written last if all of it, and so all of the log, lies before a snapshot. A master that dies
-     * while it puts its leader's snapshot in the place of its log leaves one; the raft library deletes only those that were closed,
-     * and would then take no entry that follows the snapshot.
+     * Deletes the open segment if it ends before the snapshot. A crash while installing the leader's snapshot can leave
+     * such a segment. Ratis deletes only closed segments, and would then reject every entry after the snapshot.
      */
     public void leaveBehind(long snapshotIndex) throws IOException {
         for (LogSegmentPath segment : segments()) {
@@ -72,7 +75,7 @@ public final class OfflineLog {
         long[] last = {before};
         read(open, entry -> last[0] = entry.getIndex());
         if (last[0] < snapshotIndex) {
-            LOG.info("deletes the log up to entry {}: the snapshot at {} holds it", last[0], snapshotIndex);
+            LOG.info("deleting the log up to entry {}, which the snapshot at {} covers", last[0], snapshotIndex);
             Files.delete(open.getPath());
             DurableFiles.syncParent(open.getPath());
         }

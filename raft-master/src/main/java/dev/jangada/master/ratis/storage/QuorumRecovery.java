@@ -18,13 +18,13 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a master whose cluster has lost its majority for good the only member of a new generation of it, while no master
- * runs. Everything in its log counts from then on, committed or not; what only others held is lost. Interrupted anywhere,
- * it can be repeated; until it is complete the master does not start.
+ * Recovers a cluster that has permanently lost its majority, by making one stopped master the only member of a new
+ * generation. All entries in its log become committed; entries that only other masters had are lost. An interrupted
+ * recovery can be repeated, and the master does not start until it is complete.
  *
- * <p>The raft library keeps a group in a directory named after the group's id, which is another one in each generation;
- * so the old group's members and the new one never talk to each other. The configuration file that the raft library reads
- * before the log names the survivor alone, for an index after the last entry of the log.
+ * <p>Each generation has its own Raft group id, so the old members never replicate to the new group. Recovery renames
+ * the group's directory and writes a Ratis configuration file that lists only the survivor, at an index after the last
+ * log entry.
  */
 public final class QuorumRecovery implements AutoCloseable {
     private final DataDirectory directory;
@@ -47,9 +47,9 @@ public final class QuorumRecovery implements AutoCloseable {
     }
 
     /**
-     * Locks a master's directory and reads all of its log; changes nothing.
+     * Locks a master's directory and reads its whole log, without changing anything.
      *
-     * @throws MasterStartException when the master runs, or its directory does not allow it; a sentence with the remedy
+     * @throws MasterStartException if the master is running or its directory cannot be recovered
      */
     public static QuorumRecovery prepare(Path directory) throws MasterStartException {
         DataDirectory data = DataDirectory.ofStopped(directory);
@@ -76,8 +76,8 @@ public final class QuorumRecovery implements AutoCloseable {
             data.closeQuietly();
             throw new MasterStartException(
                     Reason.STORAGE_DAMAGED,
-                    "the log in " + directory + " can't be read (" + e.getMessage()
-                            + "): recover on another master that is left",
+                    "the log in " + directory + " cannot be read (" + e.getMessage()
+                            + "): recover on another surviving master",
                     e);
         } catch (MasterStartException e) {
             data.closeQuietly();
@@ -116,40 +116,40 @@ public final class QuorumRecovery implements AutoCloseable {
         return new QuorumRecovery(data, from, to, last, self, others);
     }
 
-    /** The cluster. */
+    /** Returns the cluster's id. */
     public String cluster() {
         return directory.identity().clusterId();
     }
 
-    /** The master that is left. */
+    /** Returns the id of the surviving master. */
     public String master() {
         return directory.identity().masterId();
     }
 
-    /** The members that are given up. */
+    /** Returns the ids of the members that the recovery removes. */
     public List<String> others() {
         return others;
     }
 
-    /** Index of the last entry in this master's log: later ones are lost, if there were any. */
+    /** Returns the index of the last entry in this master's log. Any later entries are lost. */
     public long lastIndex() {
         return last.getIndex();
     }
 
-    /** Term of that entry. */
+    /** Returns the term of the last log entry. */
     public long lastTerm() {
         return last.getTerm();
     }
 
-    /** The generation that begins. */
+    /** Returns the new generation. */
     public long generation() {
         return generation;
     }
 
-    /** Does it; the master can be started afterwards. */
+    /** Performs the recovery. The master can be started afterwards. */
     public void run() throws IOException {
         if (Files.exists(from)) {
-            // From here on the master can't start, neither alone in the old group nor in the new one.
+            // From here until the end of this method, the master cannot start in either group.
             Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
             DurableFiles.syncParent(to);
         }

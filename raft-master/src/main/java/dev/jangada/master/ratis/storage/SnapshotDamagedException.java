@@ -2,7 +2,9 @@ package dev.jangada.master.ratis.storage;
 
 import java.io.IOException;
 
-/** A snapshot is damaged, or not of this cluster or version. The message is a sentence with the remedy. */
+/**
+ * Thrown when a snapshot is corrupt, belongs to another cluster or needs a newer version. The message says what to do.
+ */
 public final class SnapshotDamagedException extends IOException {
     private static final long serialVersionUID = 1L;
 

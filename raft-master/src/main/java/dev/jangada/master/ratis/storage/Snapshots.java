@@ -38,16 +38,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The snapshot files of a replica. A file is there whole or not at all; one that is damaged is never passed over, since
- * the log before it may be gone. Used on the apply thread, and on the starting thread before that; the raft library asks
- * for the latest one on others, too. The state is frozen on the apply thread and written on a thread of its own, one at a
- * time, so that applying goes on meanwhile.
+ * Reads and writes the snapshot files of a replica. Files are written atomically. A corrupt snapshot is never skipped,
+ * because the log before it may have been purged.
+ *
+ * <p>Used by the starting thread and then by the apply thread; Ratis also queries the latest snapshot from other
+ * threads. The state is copied on the apply thread and written on a background thread, one snapshot at a time, so that
+ * applying continues.
  */
 public final class Snapshots {
-    /** The latest format understood. */
+    /** The newest snapshot format that this version supports. */
     static final int FORMAT = 2;
 
-    /** What masters understand that know the first log format only; they would not see that the log has a later one. */
+    /** The advice for a snapshot that this version cannot read. */
     private static final String NEWER_VERSION = "start a newer version on this directory";
 
     private static final int FIRST_FORMAT = 1;
@@ -58,21 +60,23 @@ public final class Snapshots {
     private final int knownLogFormat;
     private final SimpleStateMachineStorage storage = new KnownSnapshot(this::isWriting);
     private @Nullable RaftStorage raftStorage;
-    /** What is being written, or was and nobody has been told yet: the index. Guarded by this. */
+    /**
+     * The write that is running or whose result has not been reported yet. It yields the log index. Guarded by this.
+     */
     private @Nullable CompletableFuture<Long> written;
-    /** While a snapshot of the leader's takes the place of the directory; guarded by this. */
+    /** True while Ratis installs the leader's snapshot. Guarded by this. */
     private boolean isPaused;
 
-    /** Of a master that knows log formats up to {@code knownLogFormat}. */
+    /** Creates the snapshot store of a master that supports log formats up to {@code knownLogFormat}. */
     public Snapshots(String clusterId, int knownLogFormat) {
         this.clusterId = clusterId;
         this.knownLogFormat = knownLogFormat;
     }
 
     /**
-     * The raft library's threads ask for the latest snapshot while there is none yet, and end with a
-     * NullPointerException in its own class if one is taken between their look at the directory and this. It also deletes
-     * digests without a snapshot, as that of one that is just being written; so it cleans up between two writes only.
+     * Works around two races in the Ratis class. It throws a NullPointerException if the first snapshot appears while
+     * another thread is looking for one. It also deletes digest files that have no snapshot yet, so cleanup must not
+     * run during a write.
      */
     public static final class KnownSnapshot extends SimpleStateMachineStorage {
         private final BooleanSupplier isWriting;
@@ -84,7 +88,7 @@ public final class Snapshots {
 
         @Override
         public void cleanupOldSnapshots(@Nullable SnapshotRetentionPolicy policy) throws IOException {
-            if (!isWriting.getAsBoolean()) { // whoever begins a write is the thread that is here
+            if (!isWriting.getAsBoolean()) { // only this thread starts writes
                 super.cleanupOldSnapshots(policy);
             }
         }
@@ -99,10 +103,10 @@ public final class Snapshots {
         }
     }
 
-    /** A state as it was read from a file. */
+    /** A state that was read from a snapshot, with its log position. */
     public record Restored(TermIndex place, ClusterState state) {}
 
-    /** Finds the files, and removes what an interrupted write has left. */
+    /** Locates the snapshots and deletes the temporary files of interrupted writes. */
     public void open(RaftStorage newStorage) throws IOException {
         raftStorage = newStorage;
         storage.init(newStorage);
@@ -128,7 +132,7 @@ public final class Snapshots {
         return storage;
     }
 
-    /** The log must go on where the latest snapshot ends; the raft library does not notice if it does not. */
+    /** Checks that the log continues where the latest snapshot ends. Ratis does not detect such a gap. */
     private void refuseGap() throws IOException {
         SingleFileSnapshotInfo latest = storage.loadLatestSnapshot();
         long next = latest == null ? 0 : latest.getIndex() + 1;
@@ -145,7 +149,7 @@ public final class Snapshots {
         }
     }
 
-    /** Reads the latest snapshot; null if there is none. */
+    /** Reads the latest snapshot. Returns null if there is none. */
     @Nullable
     public Restored loadLatest() throws IOException {
         SingleFileSnapshotInfo latest = storage.loadLatestSnapshot();
@@ -171,10 +175,10 @@ public final class Snapshots {
             if (state.format() > knownLogFormat) {
                 throw tooNew(file, "log format", state.format(), knownLogFormat, remedy(state.format(), NEWER_VERSION));
             }
-            // Another version of this program may have hashed it differently; the checksum has held in any case.
+            // Another version may compute the hash differently. The checksum was verified in any case.
             boolean sameHash = snapshot.getHashVersion() == ClusterState.HASH_VERSION;
             if (sameHash && state.hash() != snapshot.getStateHash()) {
-                throw damaged(file, "its state has another hash than the one noted");
+                throw damaged(file, "its state does not match the recorded hash");
             }
             return new Restored(info.getTermIndex(), state);
         } catch (InvalidProtocolBufferException | MalformedMessageException | RuntimeException e) {
@@ -182,7 +186,7 @@ public final class Snapshots {
         }
     }
 
-    /** Checks everything but the state itself. */
+    /** Checks the snapshot's envelope: format, checksum, cluster and log position. */
     void check(Path file, TermIndex place, SnapshotFile snapshot) throws IOException {
         if (snapshot.getFormat() > FORMAT) {
             throw tooNew(file, "format", snapshot.getFormat(), FORMAT, NEWER_VERSION);
@@ -191,7 +195,7 @@ public final class Snapshots {
             throw damaged(file, "its checksum is wrong");
         }
         if (!snapshot.getClusterId().equals(clusterId)) {
-            throw damaged(file, "it is of cluster '" + snapshot.getClusterId() + "', and this is " + clusterId);
+            throw damaged(file, "it belongs to cluster '" + snapshot.getClusterId() + "', and this is " + clusterId);
         }
         if (snapshot.getIndex() != place.getIndex() || snapshot.getTerm() != place.getTerm()) {
             throw damaged(
@@ -201,12 +205,15 @@ public final class Snapshots {
 
     private static SnapshotDamagedException tooNew(Path file, String what, int format, int known, String remedy) {
         return new SnapshotDamagedException("the snapshot " + file + " has " + what + " " + format
-                + ", and this master knows formats up to " + known + " only: " + remedy);
+                + ", but this master supports only formats up to " + known + ": " + remedy);
     }
 
-    /** What to do about a log format that a master is not to use: it may be a setting that keeps it from that. */
+    /**
+     * Returns the advice for an unsupported log format. The cause may be the {@code --log-format} option, not the
+     * version.
+     */
     static String remedy(int logFormat, String otherwise) {
-        return logFormat <= LogFormat.LATEST ? "leave out --log-format, for there is no way back" : otherwise;
+        return logFormat <= LogFormat.LATEST ? "omit --log-format, because the format cannot be downgraded" : otherwise;
     }
 
     private static SnapshotDamagedException damaged(Path file, String how) {
@@ -215,12 +222,12 @@ public final class Snapshots {
     }
 
     /**
-     * Begins to write the state down, or tells what became of the write before. Called again and again by the raft library
-     * until a snapshot is told of that is recent enough.
+     * Starts writing a snapshot, or reports the result of the previous write. Ratis calls this repeatedly until a
+     * recent enough snapshot is reported.
      *
-     * @param state freezes the state, which is at that place
-     * @return the index of a snapshot that is on disk, or {@link RaftLog#INVALID_LOG_INDEX} while there is none to tell of
-     * @throws IOException when the write before failed; the next call tries again
+     * @param state supplies a copy of the state at {@code place}
+     * @return the index of a durable snapshot, or {@link RaftLog#INVALID_LOG_INDEX} if there is none to report yet
+     * @throws IOException if the previous write failed; the next call tries again
      */
     public synchronized long take(TermIndex place, Supplier<AppliedCore.Frozen> state) throws IOException {
         if (isPaused || isWriting() || place.getIndex() < 0) {
@@ -261,7 +268,7 @@ public final class Snapshots {
         }
     }
 
-    /** Waits for a write that goes on, and lets none begin until {@link #resume}. */
+    /** Waits for a running write, and blocks new ones until {@link #resume}. */
     public void pause() {
         synchronized (this) {
             isPaused = true;
@@ -269,13 +276,13 @@ public final class Snapshots {
         awaitWritten();
     }
 
-    /** Goes on with what is in the directory now. */
+    /** Allows writes again, and discards the result of the last one. */
     public synchronized void resume() {
         isPaused = false;
         written = null;
     }
 
-    /** Waits for a write that goes on, whatever becomes of it. */
+    /** Waits until a running write has succeeded or failed. */
     public void awaitWritten() {
         CompletableFuture<Long> current;
         synchronized (this) {
@@ -299,7 +306,7 @@ public final class Snapshots {
         ByteBuffer content = content(place, frozen);
         File file = storage.getSnapshotFile(place.getTerm(), place.getIndex());
         MD5Hash digest = digest(content.duplicate());
-        // The digest goes first, so that a snapshot is never there without it.
+        // Write the digest first, so that a snapshot never exists without one.
         MD5FileUtil.saveMD5File(file, digest);
         Path path = file.toPath();
         int bytes = content.remaining();
@@ -316,7 +323,7 @@ public final class Snapshots {
         return place.getIndex();
     }
 
-    /** Apart from the renaming, and from what else {@link DurableFiles} writes, so that a test can end a master in between. */
+    /** A separate method, so that a chaos test can halt the master between writing and renaming. */
     private static void write(Path temporary, ByteBuffer content) throws IOException {
         DurableFiles.write(temporary, content);
     }
@@ -354,7 +361,7 @@ public final class Snapshots {
         return (int) crc.getValue();
     }
 
-    /** Makes a snapshot that the leader sent durable: the raft library renames it into place without syncing it. */
+    /** Syncs a snapshot that was installed from the leader. Ratis renames it into place without syncing it. */
     public void syncInstalled() throws IOException {
         Path directory = directory();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {

@@ -7,31 +7,32 @@ import dev.jangada.master.replication.PeerHandshake.KnownPeer;
 import java.util.Optional;
 
 /**
- * Decides whether a master may take part with the disk that it has, judged by what another master remembers of it. A
- * master that has lost its disk, or got an old copy of it back, has forgotten for whom it voted and what it
- * acknowledged; raft takes it for its old self and can undo what was reported as safe. What nobody remembers, nobody
- * can tell: docs/operations.md says what that leaves.
+ * Detects that a master's disk was replaced or restored from an old copy, by comparing it with another master's record.
+ *
+ * <p>Such a master has lost its votes and acknowledged entries. Raft would treat it as unchanged and could lose
+ * committed data. The check works only if another master has such a record and can be reached.
  */
 public final class StaleDiskCheck {
     private static final String REMEDY =
-            ": replace it by a new master with another id and an empty directory (jangada masters replace)";
+            ": replace it with a new master that has another id and an " + "empty directory (jangada masters replace)";
 
     private StaleDiskCheck() {}
 
-    /** Judges a master that is about to start. */
+    /** Checks a master that is about to start. */
     static void beforeStart(PeerHandshake self, PeerHandshake other) throws MasterStartException {
         refuse(generation(self, other));
         Optional<KnownPeer> memory = other.known(self.master());
         if (memory.isPresent()) {
             refuse(disk(self, memory.get(), other));
-            // Nobody has seen this start yet: whoever has seen as many knows a later copy of the disk.
+            // This boot is not known yet, so a peer that has seen the same boot count has seen a newer copy of the
+            // disk.
             if (memory.get().boot() >= self.boot() || memory.get().index() > self.index()) {
                 refuse(oldCopy(self, memory.get(), other));
             }
         }
     }
 
-    /** Judges a master that runs; empty if nothing is wrong. */
+    /** Checks a running master. Returns empty if nothing is wrong. */
     public static Optional<MasterStartException> whileRunning(PeerHandshake self, PeerHandshake other) {
         Optional<MasterStartException> generation = generation(self, other);
         Optional<KnownPeer> memory = other.known(self.master());
@@ -44,13 +45,13 @@ public final class StaleDiskCheck {
         return disk.isEmpty() && isOld ? oldCopy(self, memory.get(), other) : disk;
     }
 
-    /** Judges a master that has no disk yet. */
+    /** Checks a master whose directory is still empty. */
     static void beforeFirstStart(PeerHandshake self, boolean founds, PeerHandshake other) throws MasterStartException {
         if (other.known(self.master()).isPresent()) {
             throw new MasterStartException(
                     Reason.DISK_LOST,
                     "master " + other.master() + " knows a master " + self.master() + " of cluster " + self.cluster()
-                            + " with another disk, so this one was lost, and must not come back empty under its old id"
+                            + " with another disk, so that disk was lost, and an empty master must not reuse its id"
                             + REMEDY);
         }
         if (founds && other.generation() > 0) {
@@ -70,9 +71,8 @@ public final class StaleDiskCheck {
                 : Optional.of(new MasterStartException(
                         Reason.LEFT_BEHIND,
                         "cluster " + self.cluster() + " was recovered without master " + self.master() + " (master "
-                                + other.master() + " is of generation " + other.generation() + ", this one of "
-                                + self.generation() + "), and goes on without it"
-                                + ": add a new master with another id and an empty directory (jangada masters add)"));
+                                + other.master() + " is in generation " + other.generation() + ", this one in "
+                                + self.generation() + "): add a new master with another id and an empty directory (jangada masters add)"));
     }
 
     private static Optional<MasterStartException> disk(PeerHandshake self, KnownPeer memory, PeerHandshake other) {
@@ -81,15 +81,15 @@ public final class StaleDiskCheck {
                 : Optional.of(new MasterStartException(
                         Reason.DISK_LOST,
                         "master " + other.master() + " knows master " + self.master()
-                                + " with another disk than the one it runs on" + REMEDY));
+                                + " with another disk than its current one" + REMEDY));
     }
 
     private static Optional<MasterStartException> oldCopy(PeerHandshake self, KnownPeer memory, PeerHandshake other) {
         return Optional.of(new MasterStartException(
                 Reason.DISK_OLD,
                 "the disk of master " + self.master() + " is an old copy (master " + other.master()
-                        + " has seen it started " + memory.boot() + " times and with log entry " + memory.index()
-                        + ", this is start " + self.boot() + " with entry " + self.index()
-                        + "), so it has forgotten what it acknowledged" + REMEDY));
+                        + " has seen it start " + memory.boot() + " times and reach log entry " + memory.index()
+                        + ", but this is start " + self.boot() + " with entry " + self.index()
+                        + "), so it has lost entries that it acknowledged" + REMEDY));
     }
 }

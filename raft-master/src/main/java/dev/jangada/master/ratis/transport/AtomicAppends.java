@@ -10,15 +10,16 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a follower take entries in one step. The raft library looks under the replica's lock whether it may take them and
- * takes them without it; a vote that it gives in between, to a master that lacks these entries, would let that one lead
- * without what the answer then acknowledges. Here the lock is held for both. Not for a replica that is candidate or leads:
- * the library waits there for threads that need the lock. Decision 29.
+ * Makes a follower's AppendEntries atomic with respect to voting. See decision 29.
+ *
+ * <p>Ratis checks an append under the replica's lock, but performs it without the lock. In between, the follower could
+ * vote for a candidate that lacks the entries, and then acknowledge them. This interceptor holds the lock for both
+ * steps. It does not lock a candidate or a leader, where Ratis waits for threads that need the same lock.
  */
 final class AtomicAppends implements ServerInterceptor {
     private volatile RaftServer.@Nullable Division division;
 
-    /** From now on, appends to this replica are guarded. */
+    /** Starts guarding appends to {@code replica}. */
     void guard(RaftServer.Division replica) {
         division = replica;
     }
@@ -33,7 +34,7 @@ final class AtomicAppends implements ServerInterceptor {
                 if (replica != null
                         && message instanceof AppendEntriesRequestProto append
                         && append.getEntriesCount() > 0) {
-                    synchronized (replica) { // the library's own lock
+                    synchronized (replica) { // the lock that Ratis uses
                         if (replica.getInfo().isFollower()) {
                             super.onMessage(message);
                             return;

@@ -8,10 +8,11 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 
 /**
- * Lets a leader's request commit no entry that the request does not vouch for. A follower may take as committed what agrees
- * with the leader's log up to the end of a request: the entry that it names as the one before, and those that it brings. For
- * a request that names none before, the raft library takes one entry too many, the first of all for a heartbeat; a follower
- * that once led, and has a first entry of its own, then keeps it for good. Decision 28.
+ * Limits the commit index of an AppendEntries request to the entries that the request verifies. See decision 28.
+ *
+ * <p>A follower may commit only entries known to match the leader's log: the request's previous entry and the entries
+ * that it carries. If a request has no previous entry, Ratis commits one entry too many; for a heartbeat, that is the
+ * first entry of the log. A former leader with a conflicting first entry would then keep it permanently.
  */
 final class CommitIndexLimiter implements ServerInterceptor {
     private static final long NOTHING = -1;
@@ -21,14 +22,14 @@ final class CommitIndexLimiter implements ServerInterceptor {
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
             @Override
-            @SuppressWarnings("unchecked") // of the same class as what came
+            @SuppressWarnings("unchecked") // the copy has the same class as the original
             public void onMessage(Q message) {
                 super.onMessage(message instanceof AppendEntriesRequestProto append ? (Q) bounded(append) : message);
             }
         };
     }
 
-    /** The request with a commit index no higher than what it vouches for. */
+    /** Returns the request with its commit index limited to the last entry that it verifies. */
     static AppendEntriesRequestProto bounded(AppendEntriesRequestProto request) {
         if (request.hasPreviousLog()) {
             return request;

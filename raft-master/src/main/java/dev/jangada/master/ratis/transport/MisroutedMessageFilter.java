@@ -16,9 +16,10 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * Turns away what is meant for another master. When masters are restarted, one may get the address that another had, and
- * who knows it by that address goes on to talk to it; the raft library takes what comes, and a leader would count the word
- * of one follower as that of two, and forget the other. Decision 25.
+ * Rejects Raft messages that are addressed to another master. See decision 25.
+ *
+ * <p>After a restart, a master may get the IP address that another master had. Ratis does not check the recipient, so a
+ * leader could count one follower's acknowledgement twice and never reach the other follower.
  */
 final class MisroutedMessageFilter implements ServerInterceptor {
     private final RaftPeerId self;
@@ -80,7 +81,7 @@ final class MisroutedMessageFilter implements ServerInterceptor {
         } else if (message instanceof ReadIndexRequestProto read) {
             return read.getServerRequest();
         } else {
-            return RaftRpcRequestProto.getDefaultInstance(); // masters say nothing else
+            return RaftRpcRequestProto.getDefaultInstance(); // masters send no other messages
         }
     }
 }

@@ -30,15 +30,18 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.JdkSslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 
-/** Filters the messages of other masters before the raft library sees them. */
+/**
+ * Customizes the gRPC server on the Raft port: TLS, connection limits, and interceptors that filter messages before
+ * Ratis sees them.
+ */
 public final class RaftPort implements GrpcServices.Customizer {
     /**
-     * A connection is given up by then, once nothing runs on it: only with a new one is the name looked up again. Streams
-     * that are under way may go on for as long as they like.
+     * The maximum connection age. Host names are resolved again only for a new connection. Streams in progress may
+     * continue for any length of time.
      */
     private static final long CONNECTION_SECONDS = 5;
 
-    /** A leader has two streams to a follower, and asks for votes and elections beside them. */
+    /** A leader needs only two streams per follower, plus vote and election requests. */
     private static final int MAX_CALLS_PER_CONNECTION = 100;
 
     private static final int HANDSHAKE_SECONDS = 10;
@@ -54,11 +57,11 @@ public final class RaftPort implements GrpcServices.Customizer {
         this.self = self;
     }
 
-    /** For the raft library, so that it has this port. */
+    /** Returns the Ratis parameters that install this customizer. */
     public Parameters parameters() {
         Parameters parameters = new Parameters();
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, this);
-        // The JDK's TLS: Ratis's own is native code, which it unpacks where that may not be run.
+        // Use the JDK's TLS. Ratis would unpack a native library into a directory that may not allow execution.
         security.credentials()
                 .ifPresent(own -> GrpcConfigKeys.TLS.setConf(
                         parameters,
@@ -73,7 +76,7 @@ public final class RaftPort implements GrpcServices.Customizer {
         return parameters;
     }
 
-    /** From now on, appends to this replica are guarded; it is not known yet when the port is made. */
+    /** Starts guarding appends to the replica, which does not exist yet when the port is created. */
     public void guard(RaftServer.Division division) {
         appends.guard(division);
     }
@@ -86,12 +89,15 @@ public final class RaftPort implements GrpcServices.Customizer {
                 .intercept(appends)
                 .intercept(new CommitIndexLimiter())
                 .intercept(new MisroutedMessageFilter(self))
-                .intercept(new RaftServiceFilter(self, security, refusals)) // the last one is asked first
+                .intercept(new RaftServiceFilter(self, security, refusals)) // the last interceptor runs first
                 .maxConcurrentCallsPerConnection(MAX_CALLS_PER_CONNECTION)
                 .maxConnectionAge(CONNECTION_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Bounds the connections before any has cost a handshake. It is of the kind that Ratis chooses for its event loops. */
+    /**
+     * Creates a listener that limits connections before the TLS handshake. Its channel type matches the Ratis event
+     * loops.
+     */
     private ServerChannel listener() {
         ConnectionCounter connections = new ConnectionCounter("raft", refusals);
         ServerChannel listener = Epoll.isAvailable() ? new EpollServerSocketChannel() : new NioServerSocketChannel();
@@ -101,7 +107,7 @@ public final class RaftPort implements GrpcServices.Customizer {
                 Channel connection = (Channel) accepted;
                 if (connection.remoteAddress() instanceof InetSocketAddress from
                         && connections.opened(from.getAddress()).isEmpty()) {
-                    // It has no event loop yet, on which a listener could run; a handler waits for one.
+                    // The connection has no event loop yet, so a close listener could not run. A handler waits for one.
                     connection.pipeline().addFirst(new ChannelInboundHandlerAdapter() {
                         @Override
                         public void channelUnregistered(ChannelHandlerContext ended) {
@@ -118,7 +124,10 @@ public final class RaftPort implements GrpcServices.Customizer {
         return listener;
     }
 
-    /** As at the API port, in Ratis's own copy of Netty; {@link RaftServiceFilter} verifies the callers. */
+    /**
+     * Returns the API port's TLS settings for the shaded Netty of Ratis. {@link RaftServiceFilter} verifies the
+     * callers.
+     */
     private static SslContext serverContext(Credentials own) {
         ApplicationProtocolConfig http2 = new ApplicationProtocolConfig(
                 ApplicationProtocolConfig.Protocol.ALPN,

@@ -17,9 +17,11 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * Refuses the services for clients and operators that the raft library offers at the raft port: whoever reached it could
- * delete a master's log, change the group or append entries past the leader's loop. Masters need none of them, for they
- * ask their own replica within the process. Decision 48.
+ * Allows only other masters, and only the replication service, on the Raft port. See decision 48.
+ *
+ * <p>Ratis also offers client and admin services on this port. A caller could use them to delete a master's log, change
+ * the group, or append entries that bypass the leader loop. Masters do not need them, because they call their own
+ * replica in-process.
  */
 final class RaftServiceFilter implements ServerInterceptor {
     private final RaftPeerId self;
@@ -36,7 +38,7 @@ final class RaftServiceFilter implements ServerInterceptor {
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         Optional<String> stranger = security.credentials().flatMap(own -> refusal(own, call));
-        // An embedded master has no other masters.
+        // An embedded master has no peers, so it refuses every call.
         if (stranger.isEmpty()
                 && security.secret().isEmpty()
                 && RaftServerProtocolServiceGrpc.SERVICE_NAME.equals(
@@ -44,7 +46,7 @@ final class RaftServiceFilter implements ServerInterceptor {
             return next.startCall(call, headers);
         }
         String message = "this is the raft port of master " + self
-                + ", and only masters talk to each other here: ask its API port, such as with 'jangada masters'";
+                + ", which only other masters may use: connect to its API port " + "instead, for example with 'jangada masters'";
         refusals.refused(
                 "raft",
                 call.getMethodDescriptor().getBareMethodName() + " from "

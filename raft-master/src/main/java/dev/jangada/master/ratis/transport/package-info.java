@@ -1,4 +1,7 @@
-/** TODO describe this package. */
+/**
+ * The Raft port: TLS, connection limits, and gRPC interceptors that restrict callers and work around safety problems in
+ * Ratis.
+ */
 @NullMarked
 package dev.jangada.master.ratis.transport;
 

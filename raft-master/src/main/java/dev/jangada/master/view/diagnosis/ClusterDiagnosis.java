@@ -19,7 +19,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Derives the cluster's status: a verdict, the problems with their remedies, and what one more loss would do. */
+/**
+ * Computes the cluster's status: an overall verdict, the current problems with suggested fixes, and the effect of
+ * losing one more master or worker.
+ */
 public final class ClusterDiagnosis {
     private static final int PROBLEMS_SHOWN = 50;
     private static final int JOBS_NAMED = 5;
@@ -28,7 +31,10 @@ public final class ClusterDiagnosis {
 
     private ClusterDiagnosis() {}
 
-    /** The status at {@code nowMillis}; {@code header} says who answers, and whether a leader stands behind it. */
+    /**
+     * Returns the status at {@code nowMillis}. {@code header} names the responding master and says whether its state
+     * may be stale.
+     */
     public static StatusResponse of(
             ResponseHeader header, ClusterState state, SoftState soft, List<MasterInfo> masters, long nowMillis) {
         MasterProblems group = new MasterProblems(masters);
@@ -63,7 +69,7 @@ public final class ClusterDiagnosis {
         return status.setVerdict(isWell ? healthy(status) : problems.get(0)).build();
     }
 
-    /** How many tasks of all jobs wait for a slot. */
+    /** Returns the number of tasks, in all jobs, that are waiting for a slot. */
     public static long readyTasks(ClusterState state) {
         return state.liveJobs().stream()
                 .flatMap(job -> job.stages().stream())
@@ -79,13 +85,13 @@ public final class ClusterDiagnosis {
                 .count();
         return Problems.none(
                 "",
-                "The cluster is well: " + Phrases.count(status.getMastersCount(), "master") + ", "
+                "The cluster is healthy: " + Phrases.count(status.getMastersCount(), "master") + ", "
                         + Phrases.count(status.getWorkers(), "worker") + ", " + status.getBusySlots() + " of "
                         + Phrases.count(status.getSlots(), "slot") + " busy"
-                        + (jobs == 0 ? "." : jobs == 1 ? "; 1 job needs a look." : "; several jobs need a look."));
+                        + (jobs == 0 ? "." : jobs == 1 ? "; 1 job needs attention." : "; several jobs need attention."));
     }
 
-    /** All that is wrong, the worst first; of jobs, a few of each kind. */
+    /** Returns the current problems, most severe first. Only a few job problems of each kind are included. */
     public static List<Problem> problems(ClusterState state, SoftState soft, List<MasterInfo> masters, long nowMillis) {
         List<Problem> problems = new MasterProblems(masters).all();
         problems.addAll(WorkerProblems.all(state, soft, nowMillis));
@@ -120,7 +126,10 @@ public final class ClusterDiagnosis {
         return problems;
     }
 
-    /** Only who has set the cluster up knows how its processes are started. */
+    /**
+     * Suggests the configured restart command for a process that may have stopped. The master cannot work that command
+     * out by itself.
+     */
     private static Problem withRestart(Problem problem, String command) {
         boolean mayHaveStopped = problem.getKind().equals(EventKind.MASTER_DOWN.name())
                 ? problem.getCommand().isEmpty()

@@ -40,7 +40,7 @@ public final class ConnectivityProblems {
         return problems;
     }
 
-    /** Returns the sentences that tell a running job why it has fewer workers than the cluster. */
+    /** Returns findings that explain why a running job cannot use some of the cluster's workers. */
     public static List<String> findings(Job job, ClusterState state, SoftState soft) {
         if (job.isEnded()) {
             return List.of();
@@ -56,8 +56,8 @@ public final class ConnectivityProblems {
     }
 
     /**
-     * Returns one problem for each master that several workers miss, and one for each worker with other links down. A link
-     * between workers belongs to the end that gets no tasks.
+     * Returns one problem for each master that several workers cannot reach, and one for each worker with other broken
+     * links. A broken link between two workers is attributed to the worker that gets no tasks.
      */
     private static List<Problem> links(ClusterState state, Availability availability, List<MasterInfo> masters) {
         Map<WorkerId, List<FailedLink>> byWorker = new TreeMap<>();
@@ -97,7 +97,7 @@ public final class ConnectivityProblems {
                 "master/" + first.to().id(),
                 "Workers " + workers + (more > 0 ? " and " + more + " more" : "") + " cannot reach master "
                         + first.to().id() + " at " + first.to().address() + " (" + first.error() + ").",
-                "Check the firewall and the routes of that master's host. The cluster notices by itself when a link works again.",
+                "Check the firewall and the routes of that master's host. The " + "cluster detects automatically when the link recovers.",
                 Problems.DOCTOR);
     }
 
@@ -118,10 +118,10 @@ public final class ConnectivityProblems {
                 EventKind.LINK_DOWN,
                 "worker/" + worker,
                 "Worker " + links + (more > 0 ? "; and " + more + " more" : "") + "."
-                        + (isCutOff ? " Worker " + worker + " gets no tasks until this ends." : ""),
+                        + (isCutOff ? " Worker " + worker + " gets no tasks until the link recovers." : ""),
                 "Check the firewalls and routes between these hosts"
                         + (isOfMasters ? "" : ", and the workers' --listen-host and --advertised-host")
-                        + ". The cluster notices by itself when a link works again.",
+                        + ". The cluster detects automatically when the link recovers.",
                 "jangada workers list");
     }
 

@@ -10,19 +10,19 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** Finds what the engine itself has written into the logs of running attempts, such as that a key has very many values. */
+/** Extracts the engine's own warnings, such as those about hot keys, from the logs of running attempts. */
 public final class EngineNotices {
-    /** Begins such lines. */
+    /** The prefix of the lines that the engine writes. */
     private static final String MARK = "jangada: ";
 
-    /** Is part of the notice of a key with very many values. */
+    /** The text that identifies a hot key warning. It must match the engine's message. */
     static final String OF_KEY = "and one task gets them all";
 
     private static final int MAX_NOTICES = 10;
 
     private EngineNotices() {}
 
-    /** The last notice of each attempt. */
+    /** Returns the latest notice of each running attempt. */
     public static List<String> of(Collection<Stage> stages, SoftState soft) {
         List<String> notices = new ArrayList<>();
         for (Stage stage : stages) {
@@ -44,6 +44,6 @@ public final class EngineNotices {
                 .filter(line -> line.startsWith(MARK))
                 .reduce((earlier, last) -> last)
                 .ifPresent(line ->
-                        notices.add("Of " + Phrases.task(attempt.task()) + ": " + line.substring(MARK.length()) + "."));
+                        notices.add("Task " + Phrases.task(attempt.task()) + ": " + line.substring(MARK.length()) + "."));
     }
 }

@@ -14,7 +14,7 @@ import dev.jangada.master.view.Problems;
 import dev.jangada.protocol.v1.Problem;
 import java.util.Optional;
 
-/** Says in one sentence how a job stands, and what to do if it is not well. */
+/** Summarizes the state of a job in one sentence, with a suggested fix if the job has a problem. */
 public final class JobVerdict {
     private JobVerdict() {}
 
@@ -28,19 +28,19 @@ public final class JobVerdict {
                         Phrases.job(job) + " "
                                 + standing(job, JobWithSteps.of(job, state).counts())
                                 + (JobWithSteps.of(job, state).isUnsettled()
-                                        ? ", but a loop in it has not settled."
+                                        ? ", but one of its loops did not converge."
                                         : ".")));
     }
 
     private static String standing(Job job, JobCounts attempts) {
         int spent = attempts.failed() + attempts.lost();
-        String despite = spent == 0 ? "" : "; " + Phrases.count(spent, "attempt") + " failed or got lost on the way";
+        String despite = spent == 0 ? "" : "; " + Phrases.count(spent, "attempt") + " failed or were lost";
         if (job.failureCause().isPresent()) {
             return "was " + job.failureCause().get().describe();
         }
         return (job.isEnded()
                         ? "succeeded in " + Phrases.duration(job.endedMillis() - job.submittedMillis())
-                        : job.startedMillis() == 0 ? "has not begun yet" : "is under way")
+                        : job.startedMillis() == 0 ? "has not started yet" : "is running")
                 + despite;
     }
 
@@ -59,9 +59,9 @@ public final class JobVerdict {
                             Phrases.job(job) + " failed: " + Limits.truncate(cause.describe(), Limits.REASON_LENGTH)
                                     + ".",
                             (isAtRecord
-                                            ? "Mend the code or the record, or run it with --skip-records N to leave such records out. "
+                                            ? "Fix the code or the record, or run the job with --skip-records N to skip such records. "
                                             : "")
-                                    + (culprit.isPresent() ? "What the attempt printed:" : "The whole story:"),
+                                    + (culprit.isPresent() ? "See the attempt's log:" : "For details:"),
                             culprit.map(attempt -> "jangada logs " + job + " " + attempt)
                                     .orElse("jangada jobs explain " + job));
                 });

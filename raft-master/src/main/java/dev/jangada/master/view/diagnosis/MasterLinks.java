@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Works out which master reaches which from the calls that each has reported. The reports are a few seconds old, so two
- * of them are compared only if they cover the same time.
+ * Computes connectivity between masters from the calls that each one reports. Reports are a few seconds old, so two
+ * reports are compared only if they cover the same period.
  */
 final class MasterLinks {
     /** A link between two running masters is reported once its calls have failed for this long. */
@@ -39,7 +39,7 @@ final class MasterLinks {
                 .toList();
     }
 
-    /** Returns who has had an answer from {@code master} since the calls of others began to fail. */
+    /** Returns the callers that have had a response from {@code master} since other callers started failing. */
     List<String> witnesses(MasterInfo master) {
         long failingMillis = failuresTo(master).stream()
                 .mapToLong(link -> link.call.getHeldMillis())
@@ -56,7 +56,10 @@ final class MasterLinks {
         return witnesses;
     }
 
-    /** Whether there is evidence that {@code master} has stopped: it says so, or its host refuses every caller. */
+    /**
+     * Returns whether {@code master} has evidently stopped: it reports a closed replica, or its host refuses every
+     * connection.
+     */
     boolean hasStopped(MasterInfo master) {
         if (!master.getRole().equals("UNREACHABLE")) {
             return !master.getAlive();
@@ -67,7 +70,7 @@ final class MasterLinks {
                 && failures.stream().allMatch(link -> link.call.getReachability() == Reachability.CONNECTION_REFUSED);
     }
 
-    /** Says who fails to reach {@code master} and how, such as "m1 and m2 get no answer at m3:7102". */
+    /** Describes which masters fail to reach {@code master} and how, such as "m1 and m2 get no answer at m3:7102". */
     String failures(MasterInfo master) {
         Map<Reachability, List<String>> callers = new EnumMap<>(Reachability.class);
         failuresTo(master)

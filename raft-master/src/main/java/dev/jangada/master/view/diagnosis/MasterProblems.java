@@ -14,17 +14,26 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Diagnoses the masters from what each says of itself and of its calls to the others. No command that it proposes removes
- * a master: nothing that is known here shows that a disk is lost.
+ * Finds problems of the masters, using each master's report about itself and about its calls to the others.
+ *
+ * <p>No suggested command removes a master, because these reports cannot prove that a disk is lost.
  */
 final class MasterProblems {
-    /** Entries; a busy leader writes some hundred a second. */
+    /**
+     * The lag, in log entries, above which a master is reported. A busy leader writes a few hundred entries per second.
+     */
     private static final long BEHIND = 1_000;
 
-    /** The median, so that one stall does not count for minutes. etcd's guide asks for a tenth of this at the 99th percentile. */
+    /**
+     * The limit for the median fsync time. The median keeps one stall from being reported for minutes. For comparison,
+     * etcd recommends a tenth of this value at the 99th percentile.
+     */
     private static final double SLOW_SYNC_SECONDS = 0.1;
 
-    /** Several election timeouts: a follower that has heard no leader for this long is not just between two leaders. */
+    /**
+     * A follower that has not heard from a leader for this long (several election timeouts) is not just waiting for an
+     * election.
+     */
     private static final long LEADER_SILENT_MILLIS = 5_000;
 
     private final List<MasterInfo> masters;
@@ -47,7 +56,7 @@ final class MasterProblems {
                 && (master.getRole().equals("CANDIDATE") || master.getLeaderSilentMillis() > LEADER_SILENT_MILLIS);
     }
 
-    /** How many more masters than a majority answer and hear the leader. */
+    /** Returns how many more masters can fail before the majority is lost. Negative if it is already lost. */
     private int spare() {
         int deaf = (int) masters.stream().filter(this::missesLeader).count();
         return masters.size() - missing.size() - deaf - (masters.size() / 2 + 1);
@@ -61,12 +70,12 @@ final class MasterProblems {
         return missing.stream().allMatch(links::hasStopped);
     }
 
-    /** Whether the problem of {@link #noLeader} already covers {@code problem}. */
+    /** Returns whether the problem from {@link #noLeader} already covers {@code problem}. */
     boolean isPartOfNoLeader(Problem problem) {
         return !reachesMajority() && problem.getKind().equals(EventKind.MASTER_DOWN.name());
     }
 
-    /** Describes what {@code self} knows when it answers in place of a leader. */
+    /** Returns the problem that master {@code self} reports when it has no leader. */
     Problem noLeader(String self) {
         Problem.Builder problem = Problem.newBuilder()
                 .setSeverity(Severity.DOWN)
@@ -75,20 +84,19 @@ final class MasterProblems {
                 .setCommand(Problems.DOCTOR);
         masters.forEach(master -> problem.addOtherSubjects("master/" + master.getId()));
         if (reachesMajority()) {
-            return problem.setSentence("No leader answers, though a majority of the masters runs"
-                            + leader.map(master -> " and " + master.getId() + " says that it leads")
+            return problem.setSentence("No leader responds, although a majority of the masters is running"
+                            + leader.map(master -> " and " + master.getId() + " reports that it is the leader")
                                     .orElse("")
                             + ".")
-                    .setRemedy("An election takes seconds. If this lasts, check the ports of the masters:")
+                    .setRemedy("An election takes a few seconds. If this persists, check the ports of the masters:")
                     .build();
         }
         String unreached = self + " does not reach "
                 + Phrases.and(missing.stream().map(MasterInfo::getId).toList());
         if (haveMissingStopped()) {
-            return problem.setSentence("No master can lead: " + unreached
+            return problem.setSentence("No leader can be elected: " + unreached
                             + ". Nothing accepts connections at their addresses, so no job makes progress.")
-                    .setRemedy("Start them again, and all jobs continue. If their disks are lost, see 'Losing the"
-                            + " majority for good' in the operations manual. To check their ports:")
+                    .setRemedy("Start them again, and all jobs will continue. If their disks are lost, see " + "'jangada masters recover --help'. To check their ports:")
                     .build();
         }
         return problem.setSentence("Master " + self + " has no leader: " + unreached + " ("
@@ -102,13 +110,13 @@ final class MasterProblems {
         if (spare() < 0) {
             return haveMissingStopped() && !reachesMajority()
                     ? "The majority of the masters is lost."
-                    : "No working majority of the masters can be seen from here.";
+                    : "This master cannot see a working majority of the masters.";
         } else if (spare() == 0) {
             return "Losing " + (masters.size() == 1 ? "the only" : "one more") + " master "
                     + (haveMissingStopped() ? "stops" : "may stop") + " the cluster until it is back.";
         }
         return links.broken().isEmpty()
-                ? "Losing a master costs an election and no work; the cluster can spare " + spare() + "."
+                ? "Losing a master causes at most an election and loses no work; masters that can fail: " + spare() + "."
                 : "Losing a master may stop the cluster, because not all masters reach each other.";
     }
 
@@ -122,14 +130,14 @@ final class MasterProblems {
                 problems.add(missing(master));
             } else if (lag > BEHIND || missesLeader(master)) {
                 String how = missesLeader(master)
-                        ? " runs, but does not hear the leader, "
+                        ? " is running, but does not hear from the leader, "
                                 + leader.orElseThrow().getId() + "."
                         : " is " + Phrases.number(lag) + " log entries behind.";
                 problems.add(Problems.of(
                         EventKind.MASTER_BEHIND,
                         "master/" + master.getId(),
                         "Master " + master.getId() + how,
-                        "Look at its log, its disk and the network to " + master.getRaftAddress() + ":",
+                        "Check its log, its disk and the network path to " + master.getRaftAddress() + ":",
                         Problems.DOCTOR));
             }
             addDisk(master, problems);
@@ -147,13 +155,16 @@ final class MasterProblems {
         return problems;
     }
 
-    /** Silence does not show that a master has stopped, so only a refused connection makes it "down". */
+    /**
+     * Describes a master that does not respond. It is called "down" only if its connections are refused: a timeout does
+     * not prove that it has stopped.
+     */
     private Problem missing(MasterInfo master) {
         String name = "Master " + master.getId();
         String subject = "master/" + master.getId();
         if (links.hasStopped(master)) {
             String meaning =
-                    spare() == 0 ? ": one more loss stops the cluster" : ": the cluster can spare " + spare() + " more";
+                    spare() == 0 ? ": losing one more master stops the cluster" : ": the cluster can tolerate losing " + spare() + " more";
             return Problems.of(
                     EventKind.MASTER_DOWN,
                     subject,
@@ -162,7 +173,7 @@ final class MasterProblems {
                             + " NEW=RAFT/API/HTTP'. Otherwise start it again.",
                     "");
         }
-        String risk = spare() == 0 ? " One more loss may stop the cluster." : "";
+        String risk = spare() == 0 ? " Losing one more master may stop the cluster." : "";
         List<String> witnesses = links.witnesses(master);
         return witnesses.isEmpty()
                 ? Problems.of(
@@ -189,7 +200,7 @@ final class MasterProblems {
                     EventKind.DISK_FULL,
                     subject,
                     disk + " is full: " + Problems.room(master.getResources()) + ".",
-                    "A master ends when it can't write. Make room beside its directory, never in it.",
+                    "A master exits when it cannot write. Free space on the disk, but " + "never delete files in the master's directory.",
                     ""));
         }
         if (master.getSyncP50Seconds() > SLOW_SYNC_SECONDS) {
@@ -199,7 +210,7 @@ final class MasterProblems {
                     subject,
                     disk + " is slow: syncing the log takes "
                             + Phrases.duration((long) (master.getSyncP50Seconds() * 1000)) + ".",
-                    "Give it a disk of its own" + (leads ? "; until then let another master lead:" : "."),
+                    "Give it a dedicated disk" + (leads ? "; until then, transfer leadership to another master:" : "."),
                     leads ? "jangada masters transfer" : ""));
         }
     }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Finds certificates that end soon, and the ways in which a cluster is open. */
+/** Reports certificates that expire soon, and insecure configurations. */
 final class SecurityProblems {
     private SecurityProblems() {}
 
@@ -32,7 +32,7 @@ final class SecurityProblems {
                         EventKind.CERTIFICATE_ENDING,
                         each.getKey(),
                         each.getValue().getWarning(),
-                        "Put new files in its --security directory; it needs no restart. Where the CA is kept:",
+                        "Put new files in its --security directory; no restart is " + "needed. On the host that has the CA, run:",
                         "jangada security "
                                 + (each.getValue().getWarning().startsWith("The CA") ? "rotate add" : "renew")
                                 + " --ca DIR"))

@@ -15,8 +15,8 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
- * Prepares a list of problems for people: problems with one cause become one, and the advice as a whole is safe to
- * follow. Events and metrics use the list as it was, with one problem for each subject.
+ * Prepares a list of problems for display. Problems with a common cause are merged, and the combined advice is made
+ * safe to follow. Events and metrics use the unmerged list, which has one problem per subject.
  */
 final class SharedCauses {
     private static final String DRAIN = "jangada workers drain ";
@@ -69,7 +69,7 @@ final class SharedCauses {
         return is(cause, EventKind.NO_WORKERS) && is(effect, EventKind.JOB_WAITING);
     }
 
-    /** A lost worker with other advice than the usual one, such as to renew its certificate, has a cause of its own. */
+    /** Workers with different suggested fixes, such as a new certificate for one of them, do not share a cause. */
     private static boolean wereLostTogether(Problem first, Problem other, Map<String, Worker> workers) {
         if (!is(first, EventKind.WORKER_LOST) || !is(other, EventKind.WORKER_LOST)) {
             return false;
@@ -87,7 +87,7 @@ final class SharedCauses {
         Problem first = group.get(0);
         return first.toBuilder()
                 .setSentence(Phrases.workersWere(ids(group)) + " lost at about the same time. " + first.getSentence())
-                .setRemedy("Look for what they share, such as a host or a network. For "
+                .setRemedy("Look for a common cause, such as a host or a network. For "
                         + Problems.id(first.getSubject()) + ", and likewise for the others: " + first.getRemedy());
     }
 
@@ -108,14 +108,14 @@ final class SharedCauses {
 
     private static Problem.Builder authority(List<Problem> group) {
         return group.get(0).toBuilder()
-                .setSentence(group.get(0).getSentence() + " This concerns " + Phrases.and(ids(group)) + ".");
+                .setSentence(group.get(0).getSentence() + " This affects " + Phrases.and(ids(group)) + ".");
     }
 
     private static List<String> ids(List<Problem> group) {
         return group.stream().map(problem -> Problems.id(problem.getSubject())).toList();
     }
 
-    /** Draining one bad worker helps. Draining more than half of the workers does more harm than they do. */
+    /** Removes the advice to drain workers if following it would drain more than half of the active workers. */
     private static List<Problem> limitDrains(List<Problem> problems, ClusterState state) {
         long active = state.workers().stream()
                 .filter(worker -> worker.state() == WorkerState.ACTIVE)
@@ -132,7 +132,7 @@ final class SharedCauses {
                         .toList();
     }
 
-    /** The last clause of a remedy leads to its command, so it is replaced too. */
+    /** Replaces the drain command and the last clause of the suggested fix, which introduces that command. */
     private static Problem withoutDrain(Problem problem) {
         String remedy = problem.getRemedy();
         int end = Math.max(remedy.lastIndexOf(". "), remedy.lastIndexOf("; "));

@@ -25,31 +25,33 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** Compares the finished tasks of a stage, and names the task and the key that stand out. */
+/** Detects data skew and stragglers by comparing the finished tasks of a stage. */
 public final class Skew {
-    /** How many times the median of the others makes a task stand out. */
+    /** A task is an outlier if its value is at least this multiple of the median. */
     private static final int FACTOR = 3;
 
     private static final long MIN_RECORDS = 1_000;
     private static final long MIN_MILLIS = 1_000;
 
-    /** First tasks wait for the compiler for about as long. */
+    /**
+     * The minimum excess run time of a straggler. The first tasks of a JVM can lose about this much time to JIT
+     * warm-up.
+     */
     private static final long MIN_SLOW_MILLIS = 5_000;
 
     private static final String REMEDY =
-            "More workers do not help: one task gets all values of a key. Add a combiner, filter"
-                    + " the key out, or spread it by a second component. The whole story:";
+            "More workers will not help, because one task gets all values of a key. Add a combiner," + " filter the key out, or salt it with a second component. For details:";
 
     private Skew() {}
 
-    /** Those of the stages of a job that have two finished tasks or more. */
+    /** Returns the distribution of each map and reduce stage that has at least two finished tasks. */
     public static List<StageSpread> of(JobWithSteps job) {
         return job.known().stream()
                 .flatMap(step -> Stream.of(TaskKind.MAP, TaskKind.REDUCE).flatMap(kind -> of(step, kind).stream()))
                 .toList();
     }
 
-    /** That a hot key holds the job up, or did. */
+    /** Returns a problem if a hot key is delaying the job or has delayed it. */
     static Optional<Problem> problem(Job job, ClusterState state, SoftState soft) {
         Job step = JobWithSteps.of(job, state).step();
         List<Stage> reduces = step.stage(TaskKind.REDUCE).stream().toList();
@@ -106,10 +108,9 @@ public final class Skew {
                             + ".");
         } else if (isSlow) {
             spread.setSkewed(true)
-                    .setSentence(name(millis.top) + " took " + Phrases.duration(millis.most) + " where the median of "
+                    .setSentence(name(millis.top) + " took " + Phrases.duration(millis.most) + ", while the median of "
                             + tasks + " is " + Phrases.duration(millis.median)
-                            + ", without reading many more records. Perhaps its worker is slow, it waited for storage"
-                            + " or for other workers, or some records cost more.");
+                            + ", although it did not read many more records. Its worker may be slow, it may have " + "waited for storage or other workers, or some records may be expensive.");
         } else {
             spread.setSentence("None of " + tasks + (step.steps().isLaterStep() ? " of " + step : "")
                     + " stands out: the longest took " + Phrases.duration(millis.most) + ".");
@@ -126,7 +127,7 @@ public final class Skew {
                 + attempt.worker().worker();
     }
 
-    /** Holds the distribution of a measure; of two in the middle, the median is the lesser one. */
+    /** The distribution of one measure over attempts. For an even count, the median is the lower middle value. */
     private record Spread(Attempt top, long most, long median, long sum) {
         static Spread of(List<Attempt> attempts, ToLongFunction<Attempt> measure) {
             long[] values = attempts.stream().mapToLong(measure).sorted().toArray();

@@ -19,9 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Explains why the tasks of jobs wait, and who has the slots instead. For one reading of the state. */
+/**
+ * Explains why the tasks of a job are waiting and which jobs occupy the slots. An instance is valid for one read of the
+ * state.
+ */
 public final class WaitReasons {
-    /** A job that has had no slot for longer is worth a look. */
+    /** A job is reported as waiting after this long without a slot. */
     private static final long TIMEOUT_MILLIS = 10_000;
 
     private static final int HOLDERS_NAMED = 3;
@@ -30,7 +33,9 @@ public final class WaitReasons {
     private final SoftState soft;
     private final long nowMillis;
 
-    /** Slots by the job that has them: a worker runs its attempts in the order in which it got them. */
+    /**
+     * The number of slots that each job occupies. A worker runs its attempts in the order in which they were assigned.
+     */
     private final Map<Job, Integer> holders = new LinkedHashMap<>();
 
     public WaitReasons(ClusterState state, SoftState soft, long nowMillis) {
@@ -51,14 +56,14 @@ public final class WaitReasons {
             return List.of();
         }
         List<String> reasons = new ArrayList<>();
-        reasons.add("It has " + Phrases.count(ready, "task") + " ready to run, which wait: " + reason() + ".");
+        reasons.add("The job has " + Phrases.count(ready, "task") + " waiting to run: " + reason() + ".");
         if (!others(job).isEmpty()) {
             reasons.add(heldBy(others(job)));
         }
         return reasons;
     }
 
-    /** With those that stand in the queue of a worker, if none of the job runs. */
+    /** Returns the number of waiting tasks. If the job has no slot, this includes tasks that are queued on a worker. */
     private long ready(Job job) {
         if (job.isEnded() || soft == SoftState.none()) {
             return 0;
@@ -69,7 +74,7 @@ public final class WaitReasons {
                 .sum();
     }
 
-    /** That the job has had no slot for a while, if that is so. */
+    /** Returns a problem if the job has had no slot for longer than the threshold. */
     Optional<Problem> problem(Job job) {
         if (holders.containsKey(state.firstStep(job)) || ready(job) == 0) {
             return Optional.empty();
@@ -87,18 +92,18 @@ public final class WaitReasons {
             return Optional.of(Problems.of(
                     EventKind.JOB_WAITING,
                     "job/" + job,
-                    Phrases.job(job) + " has tasks that are ready, and none that runs: " + reason() + ".",
-                    "More workers may not help. See whether workers are excluded, and why attempts have failed:",
+                    Phrases.job(job) + " has tasks that are ready, but none is running: " + reason() + ".",
+                    "More workers may not help. Check whether workers are excluded and why attempts failed:",
                     "jangada jobs explain " + job));
         }
         return Optional.of(Problems.of(
                 EventKind.JOB_WAITING,
                 "job/" + job,
-                Phrases.job(job) + " waits for a slot: " + reason() + "."
+                Phrases.job(job) + " is waiting for a slot: " + reason() + "."
                         + (others.isEmpty() ? "" : " " + heldBy(others)),
                 others.isEmpty()
                         ? "Start a worker, or resume one:"
-                        : "It gets a slot when a task ends. Add a worker, or if it can't wait:",
+                        : "The job gets a slot when a task ends. Add a worker or, " + "if it is urgent, cancel another job:",
                 others.isEmpty()
                         ? "jangada workers list"
                         : "jangada jobs cancel " + others.get(0)
@@ -125,7 +130,7 @@ public final class WaitReasons {
                 .limit(HOLDERS_NAMED)
                 .map(other -> Phrases.job(other) + " has " + holders.get(other))
                 .toList();
-        return "Of the slots, " + Phrases.list(named, others.size()) + ".";
+        return "Slots in use: " + Phrases.list(named, others.size()) + ".";
     }
 
     private String reason() {

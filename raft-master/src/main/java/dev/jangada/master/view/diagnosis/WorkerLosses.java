@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Sorts the worker losses of the last 15 minutes. A loss is evidence against its worker only if the worker was lost
- * alone: not together with another worker, and not just after a change of leader.
+ * Classifies the worker losses of the last 15 minutes. A loss counts against a worker only if that worker was lost
+ * alone: neither together with another worker nor just after a leader change.
  */
 public final class WorkerLosses {
-    /** This many losses make a pattern. */
+    /** The number of losses at which a worker is reported. */
     static final int REPEATED = 3;
 
-    /** One fault is noticed for all workers within this time, which is two leases. */
+    /** Losses within this time, which is two leases, may have the same cause. */
     public static final long TOGETHER_MILLIS = 10_000;
 
     private static final long RECENT_MILLIS = 15 * 60_000L;
@@ -45,7 +45,7 @@ public final class WorkerLosses {
         }
     }
 
-    /** A worker that is restarted just after an election was not lost because of that election. */
+    /** Returns whether an election may have caused the loss. A worker restart just after an election does not count. */
     private static boolean followsElection(Journal.Entry loss, Journal journal) {
         var election = journal.entries(EventKind.ELECTION).lowerEntry(loss.sequence());
         return election != null
@@ -66,7 +66,7 @@ public final class WorkerLosses {
         return false;
     }
 
-    /** How often the worker {@code subject}, such as {@code worker/w1}, was lost alone. */
+    /** Returns how often the worker {@code subject}, such as {@code worker/w1}, was lost alone. */
     int alone(String subject) {
         return alone.getOrDefault(subject, 0);
     }
@@ -94,8 +94,7 @@ public final class WorkerLosses {
                 .setSentence(
                         Phrases.workersWere(subjects.stream().map(Problems::id).toList()) + " lost at least " + REPEATED
                                 + " times in 15 minutes, " + when + ".")
-                .setRemedy("That points to a shared cause, such as the network, the masters or a shared host."
-                        + " Do not drain the workers. Check the cluster:")
+                .setRemedy("This suggests a common cause, such as the network, the masters or a " + "shared host. Do not drain the workers. Check the cluster:")
                 .setCommand(Problems.DOCTOR)
                 .build());
     }

@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Diagnoses the workers. */
+/** Finds problems of the workers: lost, flapping or excluded workers, full disks, and the absence of usable workers. */
 final class WorkerProblems {
     private static final long MISSED_MILLIS = 24 * 3_600_000L;
 
@@ -39,8 +39,8 @@ final class WorkerProblems {
             problems.add(Problems.of(
                     EventKind.NO_WORKERS,
                     "worker",
-                    "No worker takes tasks, because the disk of every active worker is full. Jobs wait.",
-                    "Make room on a disk, or cancel a job to delete its files:",
+                    "No worker can run tasks, because the disk of every " + "active worker is full. Jobs are waiting.",
+                    "Free disk space, or cancel a job to delete its files:",
                     "jangada jobs list"));
         }
         WorkerLosses losses = new WorkerLosses(state, nowMillis);
@@ -69,7 +69,7 @@ final class WorkerProblems {
                                 (soft.availability().getsTasks(worker)
                                                 ? "Tasks that write there may fail."
                                                 : "It gets no tasks while the disk is full.")
-                                        + " Make room on the disk of "
+                                        + " Free space on the disk of "
                                         + worker.profile().directory() + ". To keep it out of service:",
                                 drain)));
                 exclusion
@@ -80,7 +80,7 @@ final class WorkerProblems {
                                 EventKind.WORKER_EXCLUDED,
                                 subject,
                                 "Worker " + worker.id() + " is " + why,
-                                "It gets tasks again by itself. If its machine is broken:",
+                                "The exclusion expires automatically. If the machine is broken, drain the worker:",
                                 drain)));
             }
         }
@@ -88,8 +88,8 @@ final class WorkerProblems {
     }
 
     /**
-     * Returns the workers that a live job excludes for failures of their environment, such as storage that they cannot reach,
-     * each with the end of a sentence. Failures of user code are no problem of the cluster.
+     * Returns the workers that a live job excludes because of environment failures, such as unreachable storage, each
+     * with the reason. Failures of user code are not cluster problems.
      */
     private static Map<WorkerId, String> excludedFromJobs(ClusterState state, Exclusion exclusion) {
         Map<WorkerId, String> excluded = new HashMap<>();
@@ -107,15 +107,15 @@ final class WorkerProblems {
         return excluded;
     }
 
-    /** Only an active worker can be drained. */
+    /** Describes a flapping worker. Draining is suggested only for an active worker, since no other can be drained. */
     private static Problem flapping(Worker worker, int losses) {
         boolean isActive = worker.state() == WorkerState.ACTIVE;
         return Problems.of(
                 EventKind.WORKER_FLAPPING,
                 "worker/" + worker.id(),
-                "Worker " + worker.id() + " flaps: it was lost " + losses
+                "Worker " + worker.id() + " is flapping: it was lost " + losses
                         + " times in 15 minutes while no other worker was.",
-                "Look at its log, and at the memory and network of its host."
+                "Check its log, and the memory and network of its host."
                         + (isActive ? " Until the cause is fixed, you can keep tasks away from it:" : ""),
                 isActive ? "jangada workers drain " + worker.id() : "");
     }
@@ -127,13 +127,16 @@ final class WorkerProblems {
         return Problems.of(
                 EventKind.NO_WORKERS,
                 "worker",
-                "No worker takes tasks, so jobs wait.",
+                "No worker can run tasks, so jobs are waiting.",
                 drained.isPresent() ? "Start one, or resume one that was drained:" : "Start one:",
                 drained.map(worker -> "jangada workers resume " + worker.id())
                         .orElse("jangada worker --id ID --directory DIR"));
     }
 
-    /** Once it is retired the cluster counts as smaller, not as degraded; it is still named for a day. */
+    /**
+     * Describes a lost worker. After the worker is retired it no longer degrades the cluster, but it is listed for a
+     * day.
+     */
     private static Optional<Problem> lost(Worker worker, long nowMillis) {
         if (worker.isTrusted() || worker.reason().isEmpty() || nowMillis - worker.sinceMillis() > MISSED_MILLIS) {
             return Optional.empty();
@@ -143,8 +146,7 @@ final class WorkerProblems {
                 "worker/" + worker.id(),
                 "Worker " + worker.id() + " is lost, with its "
                         + Phrases.count(worker.profile().slots(), "slot") + ": " + worker.reason() + ".",
-                "If it is only cut off, it joins by itself once it reaches the leader. If it has stopped, start it"
-                        + " again, with its other options as before:",
+                "If it is only cut off, it rejoins automatically once it reaches the leader. If it " + "has stopped, start it again, with its other options as before:",
                 "jangada worker --id " + worker.id() + " --directory "
                         + worker.profile().directory());
         return Optional.of(
@@ -153,7 +155,10 @@ final class WorkerProblems {
                         : lost.toBuilder().setSeverity(Severity.NOTICE).build());
     }
 
-    /** To start a worker again does not help if it was lost right after a revocation. */
+    /**
+     * Changes the advice for a worker that was lost right after its certificate was revoked, because a restart would
+     * not help.
+     */
     private static Problem orRevoked(Problem lost, Worker worker, ClusterState state) {
         long revoked = state.revokedBefore(lost.getSubject());
         return revoked == 0 || worker.sinceMillis() - revoked > TimeUnit.MINUTES.toMillis(1)
@@ -161,12 +166,12 @@ final class WorkerProblems {
                 : lost.toBuilder()
                         .setSentence(lost.getSentence() + " Its certificate is revoked.")
                         .setRemedy(
-                                "Its tasks go to the next free slots. If it is to come back, bring it a new certificate:")
+                                "Its tasks run on the next free slots. To bring the worker back, issue a new certificate:")
                         .setCommand("jangada security issue worker " + worker.id() + " --ca DIR")
                         .build();
     }
 
-    /** What the loss of the worker with most at stake would cost. */
+    /** Describes the cost of losing the worker that holds the most work. */
     static Optional<String> margin(List<Worker> active) {
         return active.stream()
                 .max(Comparator.comparingInt(
@@ -176,8 +181,8 @@ final class WorkerProblems {
                     return active.size() == 1
                             ? "Losing the only worker, " + worker.id() + ", makes all jobs wait."
                             : again == 0
-                                    ? "Losing a worker costs its slots and no work."
-                                    : "Losing worker " + worker.id() + " costs most: at least "
+                                    ? "Losing a worker would lose its slots but no work."
+                                    : "Losing worker " + worker.id() + " would cost the most: at least "
                                             + Phrases.count(again, "task") + " would run again.";
                 });
     }

@@ -8,24 +8,27 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Tells of the checkpoints of a job, in sentences. */
+/** Describes the checkpoints of a job for {@code jobs explain}. */
 final class CheckpointFindings {
 
     private CheckpointFindings() {}
 
-    /** Where a checkpoint stands in its job. */
+    /** Returns the position of a checkpoint in its job, such as "in round 3, after step 7". */
     static String place(int steps, int round) {
         return (round == 0 ? "" : "in round " + round + ", ") + "after step " + steps;
     }
 
-    /** The checkpoint to which a job went back; empty if it went back to its beginning. */
+    /** Describes the checkpoint that a job rolled back to. Returns empty if the job restarted from the beginning. */
     static Optional<String> target(JobHistoryEvent.StepsUndone undone) {
         return undone.rollback()
                 .filter(to -> to.steps() > 0)
                 .map(to -> "its checkpoint " + place(to.steps(), to.round()));
     }
 
-    /** Which checkpoints it has written, which it could not, or why it has none though it needed one. */
+    /**
+     * Describes the checkpoints that were written or abandoned. If a job without checkpoints rolled back, says why it
+     * has none.
+     */
     static List<String> of(Job job, List<HistoryEntry> history) {
         String last = "";
         List<String> abandoned = new ArrayList<>();
@@ -43,13 +46,13 @@ final class CheckpointFindings {
             findings.add("The job has written " + Phrases.count(written, "checkpoint") + last + ".");
         }
         if (!abandoned.isEmpty()) {
-            findings.add(Phrases.count(abandoned.size(), "checkpoint") + " could not be written, and the job went on: "
+            findings.add(Phrases.count(abandoned.size(), "checkpoint") + " could not be written, and the job continued: "
                     + abandoned.get(abandoned.size() - 1) + ".");
         }
         boolean wentBack =
                 job.steps().taken().filter(taken -> taken.undone() > 0).isPresent();
         if (wentBack && job.spec().output().isEmpty()) {
-            findings.add("The job writes no checkpoints: they lie beside the output, and it has none.");
+            findings.add("The job writes no checkpoints: they are stored next to " + "the output, and the job has no output.");
         } else if (wentBack && job.spec().options().checkpointMillis() == 0) {
             findings.add("The job writes no checkpoints: --checkpoint-every is 0.");
         }

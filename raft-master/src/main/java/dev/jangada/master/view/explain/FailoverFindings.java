@@ -30,7 +30,7 @@ final class FailoverFindings {
     private final List<HistoryEntry> history;
     private final LongFunction<String> timeOfDay;
 
-    /** {@code tasks} are those of all steps that are still known. */
+    /** Creates the findings for {@code job}. {@code tasks} holds the tasks of all steps that are still in the state. */
     FailoverFindings(Job job, ClusterState state, List<Task> tasks, LongFunction<String> timeOfDay) {
         this.job = job;
         this.state = state;
@@ -39,7 +39,7 @@ final class FailoverFindings {
         this.timeOfDay = timeOfDay;
     }
 
-    /** Describes the latest changes, and sums up the earlier ones. */
+    /** Describes the latest leader changes and summarizes the earlier ones. */
     List<String> all() {
         List<HistoryEntry> changes = history.stream()
                 .filter(entry -> entry.event() instanceof JobHistoryEvent.LeaderChanged)
@@ -74,7 +74,7 @@ final class FailoverFindings {
                 + firstAssignment(entry)
                         .map(millis -> ", next task assigned " + Phrases.seconds(millis) + " after")
                         .orElse("")
-                + "; " + (survivors == 0 ? "" : Phrases.count(survivors, "running attempt") + " went on across it; ")
+                + "; " + (survivors == 0 ? "" : Phrases.count(survivors, "running attempt") + " survived the failover; ")
                 + cost(entry) + ".";
     }
 
@@ -86,7 +86,7 @@ final class FailoverFindings {
                 .orElse("");
     }
 
-    /** The time until the new leader assigned its first task, of any job, if this job was still running then. */
+    /** Returns the time until the new leader assigned its first task of any job, if this job was still running then. */
     private Optional<Long> firstAssignment(HistoryEntry change) {
         return state.terms().stream()
                 .filter(record -> record.term() == change.term())
@@ -102,7 +102,9 @@ final class FailoverFindings {
                         || (attempt.state() == AttemptState.COMMITTED && attempt.endedMillis() > failoverMillis));
     }
 
-    /** A loss later in the term is neither blamed on the failover nor cleared of it, unless its cause says so. */
+    /**
+     * Describes the work lost in the new term. A loss is attributed to the failover only if its recorded cause says so.
+     */
     private String cost(HistoryEntry change) {
         List<HistoryEntry> losses = losses(change);
         if (losses.stream().anyMatch(loss -> cause(loss).orElse("").contains("new leader"))) {

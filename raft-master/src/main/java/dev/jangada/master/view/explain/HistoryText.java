@@ -5,13 +5,13 @@ import dev.jangada.core.event.RetryReason;
 import dev.jangada.master.view.Phrases;
 import dev.jangada.protocol.v1.HistoryEntry;
 
-/** A job's history in sentences. */
+/** Converts the entries of a job's history to readable text. */
 final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Line> {
     private static final HistoryText TEXT = new HistoryText();
 
     private HistoryText() {}
 
-    /** Holds the kind of an event, and a sentence. */
+    /** The kind of a history event and its text. */
     record Line(String kind, String text) {}
 
     static HistoryEntry of(dev.jangada.core.event.HistoryEntry entry) {
@@ -35,7 +35,7 @@ final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Line> {
     public Line leaderChanged(JobHistoryEvent.LeaderChanged event) {
         return new Line(
                 "FAILOVER",
-                "Master " + event.leader() + " leads now; nobody led for " + Phrases.outage(event.outageMillis())
+                "Master " + event.leader() + " became the leader; there was no leader for " + Phrases.outage(event.outageMillis())
                         + ".");
     }
 
@@ -43,7 +43,7 @@ final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Line> {
     public Line speculationStarted(JobHistoryEvent.SpeculationStarted event) {
         return new Line(
                 "BACKUP",
-                "Attempt " + event.attempt() + " starts on " + event.worker() + " beside the one that runs: "
+                "Speculative attempt " + event.attempt() + " started on " + event.worker() + ": "
                         + event.reason() + ".");
     }
 
@@ -61,14 +61,14 @@ final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Line> {
         return new Line(
                 "OUTPUT_LOST",
                 Phrases.count(event.count(), "finished map output") + " on " + event.holder()
-                        + " " + (event.count() == 1 ? "is" : "are") + " gone (" + event.cause() + "): "
+                        + " " + (event.count() == 1 ? "is" : "are") + " lost (" + event.cause() + "): "
                         + Phrases.maps(event.maps(), event.count())
                         + event.step().map(step -> " of " + step).orElse("") + ".");
     }
 
     @Override
     public Line taskRequeued(JobHistoryEvent.TaskRequeued event) {
-        return new Line("TASK_AGAIN", Phrases.task(event.task()) + " is to run again: " + why(event.reason()) + ".");
+        return new Line("TASK_AGAIN", Phrases.task(event.task()) + " will run again: " + why(event.reason()) + ".");
     }
 
     @Override
@@ -80,7 +80,7 @@ final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Line> {
 
     @Override
     public Line cleanupSkipped(JobHistoryEvent.CleanupSkipped event) {
-        return new Line("CLEANUP_SKIPPED", "What the job left at its output is not removed: " + event.reason() + ".");
+        return new Line("CLEANUP_SKIPPED", "The job's temporary output files were not removed: " + event.reason() + ".");
     }
 
     @Override
@@ -88,22 +88,22 @@ final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Line> {
         String done = event.done()
                 .map(label -> label.call() + (label.round() == 0 ? "" : " of round " + label.round()) + " is done. ")
                 .orElse("");
-        return new Line("STEP", done + "The next step begins: " + event.step() + ".");
+        return new Line("STEP", done + "The next step starts: " + event.step() + ".");
     }
 
     @Override
     public Line stepsUndone(JobHistoryEvent.StepsUndone event) {
         return new Line(
                 "STEPS_UNDONE",
-                "The job goes back to " + CheckpointFindings.target(event).orElse("its beginning")
-                        + ", for a result that it needs is lost: " + event.cause() + ".");
+                "The job rolled back to " + CheckpointFindings.target(event).orElse("its beginning")
+                        + ", because a result that it needs was lost: " + event.cause() + ".");
     }
 
     @Override
     public Line checkpointWritten(JobHistoryEvent.CheckpointWritten event) {
         return new Line(
                 "CHECKPOINT",
-                "A checkpoint is written " + CheckpointFindings.place(event.steps(), event.round()) + "; that took "
+                "A checkpoint was written " + CheckpointFindings.place(event.steps(), event.round()) + "; that took "
                         + Phrases.seconds(event.tookMillis()) + ".");
     }
 
@@ -111,7 +111,7 @@ final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Line> {
     public Line checkpointAbandoned(JobHistoryEvent.CheckpointAbandoned event) {
         return new Line(
                 "CHECKPOINT_ABANDONED",
-                "A checkpoint could not be written, and the job goes on without it: " + event.reason() + ".");
+                "A checkpoint could not be written, and the job continued without it: " + event.reason() + ".");
     }
 
     private static String why(RetryReason why) {
@@ -119,9 +119,9 @@ final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Line> {
             case ATTEMPT_FAILED -> "its attempt failed";
             case ATTEMPT_LOST -> "its attempt was lost with its worker";
             case FETCH_FAILED -> "its attempt could not read a map output";
-            case ATTEMPT_RELEASED -> "its worker gave its attempt back";
-            case OUTPUT_LOST -> "its output is gone";
-            case CONSUMED_LOST_OUTPUT -> "it read a map output that is gone and may come out different next time";
+            case ATTEMPT_RELEASED -> "its worker released its attempt";
+            case OUTPUT_LOST -> "its output was lost";
+            case CONSUMED_LOST_OUTPUT -> "it read a map output that was lost and may differ when it is recomputed";
         };
     }
 }

@@ -28,13 +28,18 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Explains the result of a job: its history, the tasks worth looking at, and what follows from them in sentences. */
+/**
+ * Builds the response to {@code jobs explain}: a job's history, its unfinished or retried tasks, and findings derived
+ * from them.
+ */
 public final class JobExplanation {
     private static final int TASKS_SHOWN = 1_000;
 
     private JobExplanation() {}
 
-    /** Explains {@code job}; {@code soft} is that of the leader, or none. Times of day are those of {@code zone}. */
+    /**
+     * Explains {@code job}, with times of day in {@code zone}. On a follower, {@code soft} is {@link SoftState#none()}.
+     */
     public static ExplainJobResponse.Builder of(
             Job job, ClusterState state, SoftState soft, ZoneId zone, long nowMillis) {
         ExplainJobResponse.Builder explanation =
@@ -60,7 +65,10 @@ public final class JobExplanation {
                 .addAllFindings(waiting.reasons(job));
     }
 
-    /** A step ends when the next one begins, and that entry of the history says what it was. */
+    /**
+     * Returns the start and end of each step. The history entry that starts a step also carries the label of the
+     * previous step.
+     */
     private static List<StepTime> steps(Job job, JobInfo info) {
         List<StepTime> steps = new ArrayList<>();
         JobId step = job.id();
@@ -72,7 +80,7 @@ public final class JobExplanation {
                         .setBeganAtMillis(since)
                         .setEndedAtMillis(entry.timeMillis());
                 began.done().ifPresent(label -> done.setCall(label.call()).setRound(label.round()));
-                if (Step.number(began.step()) == Step.number(step) + 1) { // else those between are not kept
+                if (Step.number(began.step()) == Step.number(step) + 1) { // otherwise the history has a gap
                     steps.add(done.build());
                 }
                 step = began.step();

@@ -33,8 +33,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Derives findings from a job's history and attempts, in sentences: failovers and what they cost, what was lost with
- * workers, what failed. Each claim is looked up in the attempts, not assumed. Used once.
+ * Derives findings from a job's history and attempts: failovers and their cost, work lost with workers, and failed
+ * tasks. Statements about a task are checked against its attempts. An instance is used once.
  */
 final class JobFindings {
     private static final int MAX_FAILURE_CAUSES = 5;
@@ -75,22 +75,22 @@ final class JobFindings {
         storageRetries();
         if (whole.isUnsettled()) {
             findings.add(
-                    "A loop ended with its last round, not by its condition: its result has not settled. Allow more rounds.");
+                    "A loop reached its maximum number of rounds without converging. Allow more rounds.");
         }
         findings.addAll(new SpeculationFindings(whole, this::at).all(history));
         exclusions();
         if (job.historyDropped() > 0) {
             findings.add(
-                    job.historyDropped() + " entries of its history are not kept; what they told is missing here.");
+                    job.historyDropped() + " history entries were dropped, so these findings may be incomplete.");
         }
         String end = PublicationStatus.isInDoubt(job)
-                ? "It is being stopped, and succeeds only if its output turns out to be published already: "
-                : PublicationStatus.isUnknown(job) ? "Its outcome is unknown: " : "It ends without a result: ";
+                ? "The job is being stopped, and succeeds only if its output was already published: "
+                : PublicationStatus.isUnknown(job) ? "The job's outcome is unknown: " : "The job ends without a result: ";
         job.failureCause().ifPresent(verdict -> findings.add(end + verdict.describe() + "."));
         return findings;
     }
 
-    /** Where it is among its steps, and what it has cost that results were lost after theirs. */
+    /** Describes the current step, and the rollbacks caused by lost results of earlier steps. */
     private void steps(List<HistoryEntry> history) {
         whole.steps()
                 .filter(steps -> !job.isEnded() && !steps.getCall().isEmpty() && steps.getAll() != 1)
@@ -122,20 +122,20 @@ final class JobFindings {
     private String rollbacks(List<Rollback> rollbacks) {
         Rollback last = rollbacks.get(rollbacks.size() - 1);
         String where = CheckpointFindings.target(last.event)
-                .map(to -> "went back to " + to + ",")
-                .orElse("began again from its inputs");
-        return "The job " + where + " at " + at(last.timeMillis) + ", for a result that it still needed was lost ("
+                .map(to -> "rolled back to " + to + ",")
+                .orElse("restarted from its inputs");
+        return "The job " + where + " at " + at(last.timeMillis) + ", because a result that it still needed was lost ("
                 + last.event.cause() + "): " + Phrases.count(last.steps, "finished step")
-                + " had to be done once more."
+                + " had to run again."
                 + (rollbacks.size() == 1
                         ? ""
-                        : " It went back " + rollbacks.size() + " times for this kind of cause, which cost "
+                        : " It rolled back " + rollbacks.size() + " times for this kind of cause, which cost "
                                 + Phrases.count(
                                         rollbacks.stream()
                                                 .mapToInt(Rollback::steps)
                                                 .sum(),
                                         "finished step")
-                                + " in all.");
+                                + " in total.");
     }
 
     private void skips() {
@@ -144,7 +144,7 @@ final class JobFindings {
             task.restrictions().skips().forEach(record -> skipped.add(Phrases.task(task.id()) + ": " + record.where()));
         }
         if (!skipped.isEmpty()) {
-            findings.add(Phrases.count(skipped.size(), "record") + " skipped, at each of which two attempts failed ("
+            findings.add(Phrases.count(skipped.size(), "record") + " skipped, each after two failed attempts ("
                     + Phrases.list(skipped, skipped.size()) + ").");
         }
     }
@@ -154,7 +154,7 @@ final class JobFindings {
         long throttled = counters.getOrDefault("jangada.storage.throttled", 0L);
         long failed = counters.getOrDefault("jangada.storage.failed", 0L);
         if (throttled + failed > 0) {
-            findings.add("Finished tasks repeated requests to their storage, " + throttled + " after throttling and "
+            findings.add("Finished tasks retried storage requests, " + throttled + " after throttling and "
                     + failed
                     + " after a broken connection or a server error; the pauses add up to "
                     + Phrases.seconds(counters.getOrDefault("jangada.storage.waited.millis", 0L)) + ".");
@@ -182,7 +182,7 @@ final class JobFindings {
                                 .format(Instant.ofEpochMilli(millis).atZone(zone));
     }
 
-    /** Holds what was lost for one cause: with workers that were fenced together, or in reads that failed alike. */
+    /** The work lost to one cause: either workers that were fenced together, or fetches that failed in the same way. */
     private final class Loss {
         private final boolean isFence;
         private final long timeMillis;
@@ -190,7 +190,7 @@ final class JobFindings {
         private final String pattern;
         private final Set<String> workers = new TreeSet<>();
 
-        /** When each task was last lost. */
+        /** The time at which each task was last lost. */
         private final Map<TaskId, Long> lost = new TreeMap<>();
 
         private int outputs;
@@ -230,9 +230,9 @@ final class JobFindings {
             });
             StringJoiner text = new StringJoiner("; ", head, ".");
             add("these tasks ran again: ", again, text);
-            add(job.isEnded() ? "not run again, for the job ended: " : "these are still to run again: ", open, text);
-            add("these went on in another attempt: ", goOn, text);
-            add("the steps of these are over: ", over, text);
+            add(job.isEnded() ? "not run again, because the job ended: " : "these tasks still have to run again: ", open, text);
+            add("these tasks continued in another attempt: ", goOn, text);
+            add("these tasks belong to finished steps: ", over, text);
             return text.toString();
         }
 
@@ -242,7 +242,10 @@ final class JobFindings {
             }
         }
 
-        /** Whether an attempt elsewhere, which was live at the time, is so still or has won since. */
+        /**
+         * Returns whether another attempt was live at {@code timeMillis} and is either still live or has since
+         * committed.
+         */
         private boolean goesOn(TaskId task, long timeMillis) {
             return whole.task(task).stream()
                     .flatMap(known -> known.attempts().stream())
@@ -293,7 +296,10 @@ final class JobFindings {
         return loss;
     }
 
-    /** The history names the first 100 maps of an event only; the others are known by their attempts. */
+    /**
+     * Adds the lost map tasks that the event does not name. An event names at most 100; the others are found by their
+     * attempts.
+     */
     private void addUnreported(JobHistoryEvent.OutputsLost event, JobId step, Loss loss, long timeMillis) {
         int unreported = event.count() - event.maps().size();
         for (Task task : tasks) {
@@ -354,7 +360,7 @@ final class JobFindings {
                 .limit(TASKS_NAMED)
                 .map(ended -> Phrases.task(ended.attempt().task()))
                 .toList();
-        return tasks.size() + " tasks failed with the same kind of error, " + workers.size() + " times in all, on "
+        return tasks.size() + " tasks failed with the same kind of error, " + workers.size() + " times in total, on "
                 + Phrases.and(List.copyOf(new TreeSet<>(workers))) + " (" + Phrases.list(names, tasks.size())
                 + "). For example, " + example.attempt() + ": " + example.reason() + ".";
     }

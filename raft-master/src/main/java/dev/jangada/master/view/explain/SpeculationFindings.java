@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
 
-/** Lists the tasks of a job that got a speculative attempt, with reason and winner, in sentences. */
+/** Describes the speculative attempts of a job: why each one started and how it ended. */
 final class SpeculationFindings {
     private static final int NAMED = 20;
 
-    /** Of backups with the same kind of reason and the same outcome. */
+    /** Maximum number of speculative attempts to describe that have the same kind of reason and the same outcome. */
     private static final int MAX_NAMED_ALIKE = 3;
 
     private final JobWithSteps job;
@@ -46,13 +46,13 @@ final class SpeculationFindings {
             more += entries.size() - named;
         }
         if (more > 0) {
-            findings.add(Phrases.count(more, "more backup") + " ran.");
+            findings.add(Phrases.count(more, "more speculative attempt") + " ran.");
         }
         return findings;
     }
 
     private String describe(long millis, JobHistoryEvent.SpeculationStarted started) {
-        return "Task " + Phrases.task(started.attempt().task()) + " got a backup at " + timeOfDay.apply(millis)
+        return "Task " + Phrases.task(started.attempt().task()) + " got a speculative attempt at " + timeOfDay.apply(millis)
                 + ", attempt " + started.attempt().number() + " on " + started.worker() + ", because "
                 + started.reason()
                 + outcome(started) + ".";
@@ -66,7 +66,7 @@ final class SpeculationFindings {
             return "";
         }
         return switch (speculative.get().state()) {
-            case ASSIGNED, RUNNING -> "; it runs";
+            case ASSIGNED, RUNNING -> "; it is still running";
             case COMMITTED, OUTPUT_LOST, VOIDED -> "; it won";
             case FAILED -> "; it failed: " + speculative.get().endReason();
             case LOST -> "; it was lost with its worker";

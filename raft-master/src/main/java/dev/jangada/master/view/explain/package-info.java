@@ -1,4 +1,7 @@
-/** TODO describe this package. */
+/**
+ * Builds the response to {@code jangada jobs explain}: a job's history as text, and findings about failovers, lost
+ * work, failures, checkpoints and speculation.
+ */
 @NullMarked
 package dev.jangada.master.view.explain;
 

@@ -23,7 +23,7 @@ class PeerCallsIT {
     private static final MasterInfo SELF =
             MasterInfo.newBuilder().setId("m1").setRole("LEADER").build();
 
-    /** A master that says who it is, whoever was meant. */
+    /** A peer that describes itself regardless of which master was addressed. */
     private static final class Described extends PeerGrpc.PeerImplBase {
         private final String id;
 

@@ -219,7 +219,7 @@ class ApiIT {
         ErrorDetail loss = refusal(
                 () -> client().getJob(ask.setHeader(seen.setSeenTerm(99)).build()));
         assertThat(loss.getCode()).isEqualTo(ErrorCode.DATA_LOSS);
-        assertThat(loss.getMessage()).contains("of term 99 acknowledged", "the masters hold another one");
+        assertThat(loss.getMessage()).contains("of term 99 acknowledged", "the masters hold a different entry");
     }
 
     @Test

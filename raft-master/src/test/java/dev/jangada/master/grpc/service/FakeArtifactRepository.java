@@ -9,7 +9,7 @@ import java.io.InputStream;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Artifacts in memory; believes every digest. */
+/** Stores artifacts in memory without verifying their digests. */
 final class FakeArtifactRepository implements ArtifactRepository {
     private final Map<String, byte[]> artifacts = new ConcurrentHashMap<>();
 

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** A group whose members answer as the test says, and whose changes end when the test says. */
+/** A group in which the test controls which members respond and when changes complete. */
 final class FakeMasterGroup implements MasterGroup {
     final List<String> asked = new ArrayList<>();
     List<String> responding = List.of("m1", "m2", "m3");

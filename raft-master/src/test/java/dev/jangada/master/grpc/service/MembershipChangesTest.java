@@ -43,7 +43,7 @@ class MembershipChangesTest {
 
     @Test
     void onlyMasterStays() {
-        assertThatThrownBy(() -> of(changes.remove("m1"))).hasMessageContaining("m1 is the only one");
+        assertThatThrownBy(() -> of(changes.remove("m1"))).hasMessageContaining("m1 is the only master");
         assertThat(group.asked).isEmpty();
     }
 
@@ -61,9 +61,9 @@ class MembershipChangesTest {
         MasterAddress self = FakeReplicatedCore.SELF;
         assertThatThrownBy(() -> of(changes.add(new MasterAddress("m1", "127.0.0.1:9", "127.0.0.1:9", ""))))
                 .isInstanceOf(ExecutionException.class)
-                .hasMessageContaining("there is a master m1 already");
+                .hasMessageContaining("master m1 already exists");
         assertThatThrownBy(() -> of(changes.add(new MasterAddress("m4", self.raftAddress(), "127.0.0.1:9", ""))))
-                .hasMessageContaining("another master has an address of m4");
+                .hasMessageContaining("another master already uses an address of m4");
     }
 
     @Test
@@ -74,7 +74,7 @@ class MembershipChangesTest {
         assertThat(group.asked).isEqualTo(List.of("remove m2"));
         group.change.completeExceptionally(new IllegalStateException("the disk is on fire"));
         assertThatThrownBy(() -> of(changes.remove("m2")))
-                .hasMessageContaining("could not remove m2: the disk is on fire; it can be repeated");
+                .hasMessageContaining("could not remove m2: the disk is on fire; it is safe to try again");
         group.change = new CompletableFuture<>();
         assertThat(of(changes.remove("m2")).done()).isFalse();
         group.change.complete(null);
@@ -86,7 +86,7 @@ class MembershipChangesTest {
         core.join(GONE, new MasterAddress("m3", "127.0.0.1:3", "127.0.0.1:3", ""));
         // m3 was heard a moment ago, but is dead by now.
         assertThatThrownBy(() -> of(changes.remove("m2")))
-                .hasMessageContaining("of the 2 masters that would be left only 1 answer");
+                .hasMessageContaining("of the 2 masters that would remain, only 1 respond");
         assertThat(group.asked).isEmpty();
     }
 }

@@ -14,11 +14,8 @@ import dev.jangada.master.replication.MasterStartException.Reason;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -27,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the checks at the start of a master, each with its own sentence. */
+/** Tests the startup checks of a master and their messages. */
 class MasterStartIT {
     @TempDir
     Path base;
@@ -87,7 +84,7 @@ class MasterStartIT {
     @Tag("scenario:master-empty-disk")
     void masterThatHasLostItsLogIsRefused() throws Exception {
         TestGroup group = withData();
-        delete(group.directory("m1").resolve("raft"));
+        lose(group.directory("m1").resolve("raft"));
         assertThat(refusal(group.configuration("m1", StartMode.RESTART))).isEqualTo(Reason.STORAGE_MISSING);
         assertThat(refusal(group.configuration("m1", StartMode.BOOTSTRAP))).isEqualTo(Reason.STORAGE_MISSING);
     }
@@ -134,11 +131,11 @@ class MasterStartIT {
         }
         group.close();
         Path snapshot = RatisRecoveryIT.newestSnapshot(group.directory("m1"));
-        delete(snapshot.getParent());
+        lose(snapshot.getParent());
         assertThat(refusal(group.configuration("m1", StartMode.RESTART))).isEqualTo(Reason.STORAGE_DAMAGED);
     }
 
-    /** In an entry amid the log, and in the last one. */
+    /** Flips a bit in a middle entry and in the last entry. */
     @ParameterizedTest
     @ValueSource(doubles = {0.5, 1})
     @Tag("scenario:storage-bit-flip-log-middle")
@@ -157,7 +154,7 @@ class MasterStartIT {
         byte[] bytes = Files.readAllBytes(log);
         int end = bytes.length;
         while (bytes[end - 1] == 0) {
-            end--; // what is set aside for more
+            end--; // preallocated space
         }
         bytes[(int) Math.min(end - 1, end * place)] ^= 1;
         Files.write(log, bytes);
@@ -186,20 +183,9 @@ class MasterStartIT {
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
-    private static void delete(@Nullable Path directory) throws IOException {
-        assertThat(directory).isNotNull();
-        Files.walkFileTree(directory, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                Files.delete(file);
-                return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult postVisitDirectory(Path visited, @Nullable IOException failure) throws IOException {
-                Files.delete(visited);
-                return FileVisitResult.CONTINUE;
-            }
-        });
+    /** Simulates the loss of a directory by moving it out of the master's data directory. */
+    private void lose(@Nullable Path lost) throws IOException {
+        assertThat(lost).isNotNull();
+        Files.move(lost, base.resolve("lost"));
     }
 }

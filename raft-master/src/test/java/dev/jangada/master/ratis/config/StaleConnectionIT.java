@@ -15,7 +15,7 @@ import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Connections between masters that stay open and lead nowhere, as when a machine is gone without a word. */
+/** Tests connections between masters that stay open but deliver nothing, as when a host vanishes. */
 class StaleConnectionIT {
     private static final RaftTuning HASTY = RaftTuning.cluster()
             .withReconnects(new ReconnectPolicy.Times(
@@ -53,8 +53,7 @@ class StaleConnectionIT {
 
             group.masters.forEach(master -> relays.strand(master.id()));
 
-            // The time without a leader is not waited for: it is too short to be seen if a connection had just ended of
-            // age.
+            // The test does not wait for the leaderless period, which can be too short to observe.
             await().atMost(TestGroup.TIMEOUT.multipliedBy(3))
                     .ignoreExceptions()
                     .untilAsserted(() -> group.register("w2"));
@@ -62,7 +61,7 @@ class StaleConnectionIT {
         }
     }
 
-    /** Ratis sends the entry only once, and learns from no heartbeat that it has arrived. Decision 71. */
+    /** Ratis sends the entry only once, and heartbeats do not acknowledge it. See decision 71. */
     @Test
     void leaderThatMissedTheAnswerToItsFirstEntryMakesRoomForAnother() throws Exception {
         try (Relays relays = new Relays();
@@ -90,10 +89,7 @@ class StaleConnectionIT {
         }
     }
 
-    /**
-     * Masters connect when they have something to say, so those that never led or stood for election may have no connection
-     * yet, and a new one works.
-     */
+    /** Opens all connections first. Masters connect lazily, and a connection opened later would work. */
     private static void connectEachToEach(TestGroup group, Relays relays) {
         for (MasterAddress master : group.masters) {
             await().atMost(TestGroup.TIMEOUT).ignoreExceptions().until(() -> {

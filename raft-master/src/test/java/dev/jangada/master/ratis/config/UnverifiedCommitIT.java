@@ -20,7 +20,7 @@ import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A follower alone; what the other masters would send comes from the test. */
+/** Tests a single follower, with the test playing the other masters. */
 class UnverifiedCommitIT {
     private static final String SELF = "m3";
     private static final long NONE = -1;
@@ -75,8 +75,8 @@ class UnverifiedCommitIT {
     }
 
     /**
-     * The first entry of a leader that lost its office at once, and a heartbeat of the next leader, which has committed
-     * another first entry and says so before it sends it.
+     * The follower gets the first entry of a leader that is deposed immediately. The next leader commits a different
+     * first entry, and sends a heartbeat before it sends that entry.
      */
     @Test
     void aHeartbeatThatNamesNoEntryCommitsNone(@TempDir Path base) throws Exception {

@@ -94,7 +94,7 @@ public class RatisRecoveryIT {
         }
     }
 
-    /** So the disk of a master looks that dies while its leader's snapshot takes the place of its log. */
+    /** Simulates the disk of a master that crashed while installing its leader's snapshot. */
     @Test
     @Tag("scenario:master-killed-in-snapshot-install")
     void aLogThatEndsBeforeTheSnapshotIsLeftBehind() throws Exception {
@@ -198,7 +198,7 @@ public class RatisRecoveryIT {
                     .untilAsserted(() -> assertThat(group.fatal.ends())
                             .singleElement()
                             .asString()
-                            .startsWith(FatalErrorHandler.STORAGE_LOST + " raft has closed the replica of master m1"));
+                            .startsWith(FatalErrorHandler.STORAGE_LOST + " Raft has closed the replica of master m1"));
             assertThat(node.leadership().alive()).isFalse();
             assertThat(node.leadership().leaderReady()).isFalse();
         }

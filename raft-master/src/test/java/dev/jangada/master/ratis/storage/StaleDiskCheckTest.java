@@ -111,7 +111,7 @@ class StaleDiskCheckTest {
         before.note(met("disk", 5, "another", 90), 0);
         assertThat(KnownPeers.in(directory).all())
                 .containsExactly(new KnownPeer("m3", "h:3", "disk", 5, "another", 100));
-        // Growth alone is written down now and then.
+        // A change of only the index is written periodically.
         before.note(met("disk", 5, "another", 110), 1);
         assertThat(KnownPeers.in(directory).all().get(0).index()).isEqualTo(100);
         before.note(met("disk", 5, "another", 120), 20_000_000_000L);

@@ -26,14 +26,14 @@ class AtomicAppendsTest {
 
     private final AtomicAppends appends = new AtomicAppends();
 
-    /** Of the calls so far, whether the thread that made them held the replica's lock. */
+    /** For each call so far, whether the calling thread held the replica's lock. */
     private final List<Boolean> held = new ArrayList<>();
 
     private RaftPeerRole role = RaftPeerRole.FOLLOWER;
 
     private final RaftServer.Division replica = proxy(RaftServer.Division.class, proxy(DivisionInfo.class, null));
 
-    /** Only its info is asked for, and of that only whether it follows. */
+    /** Stubs a replica that only reports whether it is a follower. */
     private <T> T proxy(Class<T> type, @Nullable Object info) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> switch (method.getName()) {

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The raft port of m3, at an address where m1 was before. */
+/** Tests the Raft port of m3, listening at an address that m1 had before. */
 class RaftPortIT {
     private static final RaftPeerId SELF = RaftPeerId.valueOf("m3");
 
@@ -150,7 +150,7 @@ class RaftPortIT {
     void connectionsOfOneAddressAreBoundedUntilItClosesThem() throws IOException {
         List<Socket> held = new ArrayList<>();
         try {
-            do { // who is let in is greeted
+            do { // an accepted connection receives data
                 held.add(new Socket(InetAddress.getLoopbackAddress(), server.getPort()));
             } while (held.get(held.size() - 1).getInputStream().read() >= 0 && held.size() < 2_000);
         } finally {
@@ -210,9 +210,9 @@ class RaftPortIT {
 
                 var admin = AdminProtocolServiceGrpc.newBlockingStub(there).withDeadlineAfter(30, TimeUnit.SECONDS);
                 assertThatThrownBy(() -> admin.groupManagement(deleteOf(log, master)))
-                        .hasMessageContaining("only masters talk to each other here");
+                        .hasMessageContaining("which only other masters may use");
                 assertThatThrownBy(() -> admin.groupList(GroupListRequestProto.getDefaultInstance()))
-                        .hasMessageContaining("only masters talk to each other here");
+                        .hasMessageContaining("which only other masters may use");
                 assertThat(base.resolve(master)
                                 .resolve("raft")
                                 .resolve(log.getUuid().toString()))

@@ -61,20 +61,20 @@ class ClusterDiagnosisTest {
         cluster.start(cluster.job("ana", Map.of(), 3), 0, W2);
 
         assertThat(status().getVerdict().getSentence())
-                .isEqualTo("The cluster is well: 3 masters, 2 workers, 1 of 2 slots busy.");
+                .isEqualTo("The cluster is healthy: 3 masters, 2 workers, 1 of 2 slots busy.");
         assertThat(status().getReadyTasks()).isEqualTo(2);
-        assertThat(status().getMargins(0)).endsWith("can spare 1.");
-        assertThat(status().getMargins(1)).isEqualTo("Losing worker w2 costs most: at least 1 task would run again.");
+        assertThat(status().getMargins(0)).endsWith("masters that can fail: 1.");
+        assertThat(status().getMargins(1)).isEqualTo("Losing worker w2 would cost the most: at least 1 task would run again.");
     }
 
     @Test
     void mastersAreLostOneByOne() {
         m3.setAlive(false);
         assertThat(status().getVerdict().getSentence())
-                .isEqualTo("Master m3 is down: one more loss stops the cluster.");
+                .isEqualTo("Master m3 is down: losing one more master stops the cluster.");
 
         header.setStale(true);
-        assertThat(status().getVerdict().getSentence()).startsWith("No leader answers, though a majority");
+        assertThat(status().getVerdict().getSentence()).startsWith("No leader responds, although a majority");
 
         m2.setAlive(false);
         assertThat(status().getVerdict().getSentence()).contains("m1 does not reach m2 and m3");
@@ -150,7 +150,7 @@ class ClusterDiagnosisTest {
         link(m2, "m3", Reachability.NO_ANSWER, 9_000);
 
         assertThat(status().getVerdict().getSentence())
-                .isEqualTo("Master m3 cannot be reached: m1 and m2 get no answer at m3:7102. One more loss may stop the"
+                .isEqualTo("Master m3 cannot be reached: m1 and m2 get no answer at m3:7102. Losing one more master may stop the"
                         + " cluster.");
         assertNoRemovalIsAdvised();
 
@@ -200,7 +200,7 @@ class ClusterDiagnosisTest {
         link(m1.removeLinks(1), "m3", Reachability.REACHED, 60_000);
         assertThat(problems()).hasSize(1);
         assertThat(status().getVerdict().getSentence()).contains("m2 does not reach m3", "m3 does not reach m2");
-        assertThat(status().getMargins(0)).doesNotContain("can spare");
+        assertThat(status().getMargins(0)).doesNotContain("masters that can fail");
     }
 
     @Test
@@ -211,7 +211,7 @@ class ClusterDiagnosisTest {
 
         assertThat(problems()).hasSize(4);
         assertNoRemovalIsAdvised();
-        assertThat(status().getMargins(0)).doesNotContain("can spare");
+        assertThat(status().getMargins(0)).doesNotContain("masters that can fail");
     }
 
     private void loseAndRegain(String reason, WorkerId... workers) {

@@ -45,7 +45,7 @@ class JobVerdictTest {
         cluster.reduce(job, 1, 1_000, 6_000, "'b'");
 
         assertThat(verdict().getSentence())
-                .isEqualTo("job-1 (count, of ana) succeeded in 2.0 s; 1 attempt failed or got lost on the way.");
+                .isEqualTo("job-1 (count, of ana) succeeded in 2.0 s; 1 attempt failed or were lost.");
         assertThat(spread().getSkewed()).isFalse();
     }
 
@@ -76,7 +76,7 @@ class JobVerdictTest {
 
         cluster.pass(1);
         assertThat(verdict().getSentence())
-                .endsWith("all slots are busy: 2 of 2. Of the slots, job-2 (count, of bob) has 2.");
+                .endsWith("all slots are busy: 2 of 2. Slots in use: job-2 (count, of bob) has 2.");
     }
 
     @Test
@@ -112,7 +112,7 @@ class JobVerdictTest {
         cluster.reduce(job, 0, 1_000, 5_000, "'a'");
         cluster.reduce(job, 1, 9_000, 5_000, "'b'");
 
-        assertThat(spread().getSentence()).contains("reduce 1 on w1 took 9.0 s", "its worker is slow");
+        assertThat(spread().getSentence()).contains("reduce 1 on w1 took 9.0 s", "Its worker may be slow");
         assertThat(verdict().getSeverity()).isEqualTo(Severity.WELL);
     }
 }

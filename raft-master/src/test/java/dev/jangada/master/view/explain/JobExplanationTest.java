@@ -114,7 +114,7 @@ class JobExplanationTest {
         assertThat(explain().getFindingsList())
                 .containsExactly(
                         "Leader changed from m1 to m3 in term 5 at 1970-01-01 00:00:04 UTC: no leader for 0.93 s, next"
-                                + " task assigned 0.07 s after; 1 running attempt went on across it; no finished task ran"
+                                + " task assigned 0.07 s after; 1 running attempt survived the failover; no finished task ran"
                                 + " again because of it.");
         FailoverInfo last = FailoverView.last(coordinator.state()).orElseThrow();
         assertThat(last.getPreviousLeaderId()).isEqualTo("m1");
@@ -169,7 +169,7 @@ class JobExplanationTest {
         assertThat(explain(many).getFindingsList())
                 .singleElement()
                 .asString()
-                .startsWith("30 tasks failed with the same kind of error, 30 times in all, on w1 ")
+                .startsWith("30 tasks failed with the same kind of error, 30 times in total, on w1 ")
                 .contains("cannot write file 29");
     }
 
@@ -210,7 +210,7 @@ class JobExplanationTest {
         assertThat(explain(many).getFindingsList())
                 .anySatisfy(finding -> assertThat(finding)
                         .contains("250 finished map outputs")
-                        .contains("map 19 and 10 more; these are still to run again")
+                        .contains("map 19 and 10 more; these tasks still have to run again")
                         .endsWith("map 49 and 200 more."));
     }
 
@@ -231,12 +231,12 @@ class JobExplanationTest {
         at(4_000, new Command.AssignAttempt(map(2), SECOND, "it makes no progress", true));
         assertThat(explain().getFindingsList())
                 .containsExactly(
-                        "Task map 2 got a backup at 1970-01-01 00:00:04 UTC, attempt 1 on w2@1, because it makes no"
-                                + " progress; it runs.");
+                        "Task map 2 got a speculative attempt at 1970-01-01 00:00:04 UTC, attempt 1 on w2@1, because it makes no"
+                                + " progress; it is still running.");
         at(5_000, commitMap(2, 1, SECOND));
         assertThat(explain().getFindingsList())
                 .containsExactly(
-                        "Task map 2 got a backup at 1970-01-01 00:00:04 UTC, attempt 1 on w2@1, because it makes no"
+                        "Task map 2 got a speculative attempt at 1970-01-01 00:00:04 UTC, attempt 1 on w2@1, because it makes no"
                                 + " progress; it won.");
         assertThat(explain().getHistoryList())
                 .anyMatch(entry -> entry.getText().contains("job-1/map/2/1 committed first"));
@@ -248,7 +248,7 @@ class JobExplanationTest {
         at(10_000, new Command.FenceWorker(FIRST, "silent for 5000 ms"));
         assertThat(explain().getFindingsList())
                 .anyMatch(finding -> finding.endsWith(
-                        "these are still to run again: map 0; these went on in another" + " attempt: map 2."));
+                        "these tasks still have to run again: map 0; these tasks continued in another" + " attempt: map 2."));
     }
 
     @Test

@@ -41,7 +41,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A job of several steps looks like one job, whose later steps are jobs of their own to the masters. */
+/** Tests that a job with several steps appears as one job, although the masters store each step as a job. */
 class StepsViewTest {
     private static final JobId JOB = new JobId("job-1");
     private static final JobId SECOND = new JobId("job-1-2");
@@ -219,7 +219,7 @@ class StepsViewTest {
         assertThat(shown().getCountersMap()).containsEntry("words", 12L);
         assertThat(explained().getFindingsList())
                 .anyMatch(finding ->
-                        finding.startsWith("The job went back to its checkpoint in round 4, after step 2, at "))
+                        finding.startsWith("The job rolled back to its checkpoint in round 4, after step 2, at "))
                 .anyMatch(finding -> finding.startsWith("The job has written 1 checkpoint;"));
     }
 
@@ -266,8 +266,8 @@ class StepsViewTest {
                         .build());
         assertThat(explained().getFindingsList())
                 .anySatisfy(finding -> assertThat(finding)
-                        .startsWith("The job began again from its inputs at ")
+                        .startsWith("The job restarted from its inputs at ")
                         .contains("silent for 5000 ms")
-                        .endsWith("1 finished step had to be done once more."));
+                        .endsWith("1 finished step had to run again."));
     }
 }

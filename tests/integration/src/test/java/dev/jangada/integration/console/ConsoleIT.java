@@ -83,7 +83,7 @@ class ConsoleIT {
         assertThat(browser.errors()).isEmpty();
 
         cluster.kill(leader);
-        browser.sees("main", "It goes on with", "Leader changed from " + leader, "no finished task ran again");
+        browser.sees("main", "The page now uses", "Leader changed from " + leader, "no finished task ran again");
         IncidentJobs.release(cluster, "watched");
         browser.sees("h1", "succeeded in");
         browser.sees("#attempts", "publish/0/0");
@@ -92,7 +92,7 @@ class ConsoleIT {
         browser.photograph("failover", 1280, "light");
         browser.click("map/5/0");
         browser.sees("pre", "task 5 goes on");
-        browser.click("Night");
+        browser.click("Events");
         browser.sees("td", "after the last sign of " + leader, "No handover was recorded");
         assertThat(browser.errors()).allMatch(error -> error.contains("net::ERR_") || error.contains("503"));
         browser.open(OPERATOR.link(cluster.leader()));
@@ -109,7 +109,7 @@ class ConsoleIT {
         browser.confirm("Cancel");
         browser.sees("h1", "was cancelled", "in the console");
         browser.go("masters?id=" + next);
-        browser.confirm("Let it lead");
+        browser.confirm("Make leader");
         browser.sees("td", "Leadership was handed over");
     }
 
@@ -236,7 +236,7 @@ class ConsoleIT {
         assertThat(status.out()).contains("DOWN: Master " + last + " has no leader", "may be old");
         assertThat(OPERATOR.alerts()).contains("JangadaNoLeader");
         browser().open(OPERATOR.link(last));
-        browser().sees("main", last + " has no leader", "may be old");
+        browser().sees("main", last + " has no leader", "may be stale");
         browser().photograph("no-leader", 360, "light");
     }
 

@@ -66,16 +66,16 @@ class IncidentsIT {
      * Checks that the command line, the health probes and the alerts agree. Probes not named in {@code ill} must be
      * healthy.
      */
-    private static void allAgree(String night, int exitCode, String sentence, String alert, Map<String, String> ill)
+    private static void allAgree(String incident, int exitCode, String sentence, String alert, Map<String, String> ill)
             throws IOException {
         assertThat(browser.clicks()).isLessThanOrEqualTo(3);
-        browser.photograph("night-" + night, 360, "dark");
+        browser.photograph("incident-" + incident, 360, "dark");
         assertThat(browser.errors()).isEmpty();
         ExternalCommand status =
                 OperatorSession.soon().until(() -> OPERATOR.jangada("status"), ran -> ran.code() == exitCode);
         assertThat(status.out()).contains(sentence);
         SEEN.append("## %s, %d clicks%n%s%n$ jangada status: %d%n%s"
-                .formatted(night, browser.clicks(), browser.text(".verdict"), status.code(), status.out()));
+                .formatted(incident, browser.clicks(), browser.text(".verdict"), status.code(), status.out()));
         for (String node : cluster.cluster().nodes()) {
             SEEN.append(node + ": "
                     + OperatorSession.soon()
@@ -99,12 +99,12 @@ class IncidentsIT {
         cluster.kill(victim);
         // Its proxy still accepts connections, so the others have no evidence that it has stopped.
         String verdict = "Master " + victim + " cannot be reached";
-        wakeUp(verdict, "One more loss may stop the cluster.");
-        browser.click("What happened to " + victim);
+        wakeUp(verdict, "Losing one more master may stop the cluster.");
+        browser.click("Details of " + victim);
         browser.sees("td", verdict);
         allAgree("master-down", 1, verdict, "JangadaMasterDown", Map.of(victim, "no answer"));
         cluster.start(victim);
-        browser.sees("td", "is not missing any more");
+        browser.sees("td", "is no longer missing");
     }
 
     @Test
@@ -115,7 +115,7 @@ class IncidentsIT {
                 () -> "SKIPPED: " + cluster.disks().unavailableReason());
         cluster.disks().of("w1").fill();
         wakeUp("The disk of worker w1 is full", "jangada workers drain w1");
-        browser.click("What happened to w1");
+        browser.click("Details of w1");
         browser.sees("td", "The disk of worker w1 is full");
         allAgree(
                 "disk-full",
@@ -142,7 +142,7 @@ class IncidentsIT {
         JobHandle hog = cluster.client().submit(IncidentJobs.holding(cluster, "backfill", 4));
         OperatorSession.soon().until(() -> hog.status().attempts().live() == 4);
         JobHandle late = cluster.client().submit(IncidentJobs.pause(cluster, "report", 1, 0));
-        String why = "waits for a slot: all slots are busy: 4 of 4. Of the slots, " + hog.id() + " (backfill";
+        String why = "is waiting for a slot: all slots are busy: 4 of 4. Slots in use: " + hog.id() + " (backfill";
         wakeUp(why, "jangada jobs cancel " + hog.id());
         allAgree("job-waits", 0, why, "JangadaJobWaiting", Map.of());
         assertThat(OPERATOR.jangada("why", late.id()).out()).contains(why);
@@ -191,10 +191,10 @@ class IncidentsIT {
             cluster.start("w2");
             cluster.awaitHealthy();
         }
-        wakeUp("Worker w2 flaps", "jangada workers drain w2");
-        browser.click("What happened to w2");
-        browser.sees("td", "Worker w2 was lost: ", "joined in epoch 4", "Worker w2 flaps");
-        allAgree("worker-flaps", 1, "Worker w2 flaps", "JangadaWorkerFlapping", Map.of());
+        wakeUp("Worker w2 is flapping", "jangada workers drain w2");
+        browser.click("Details of w2");
+        browser.sees("td", "Worker w2 was lost: ", "joined in epoch 4", "Worker w2 is flapping");
+        allAgree("worker-flaps", 1, "Worker w2 is flapping", "JangadaWorkerFlapping", Map.of());
     }
 
     @Test
@@ -209,7 +209,7 @@ class IncidentsIT {
         browser.open(OPERATOR.link(cluster.followers().get(0)));
         browser.sees("h2", "3 of 4 busy");
         browser.inspect("cluster");
-        for (String page : List.of("jobs", "night", "workers", "masters", "use?by=job&last=12h")) {
+        for (String page : List.of("jobs", "events", "workers", "masters", "usage?by=job&last=12h")) {
             browser.go(page);
             browser.inspect(page.split("\\?")[0]);
         }
@@ -218,6 +218,9 @@ class IncidentsIT {
         browser.go("jobs/" + live + "/logs");
         browser.sees("pre", "task 2 waits <b>here</b>");
         browser.inspect("logs");
+        // The former names of the Events and Usage pages still work.
+        browser.go("night");
+        browser.sees("h2", "Events, newest first");
         browser.go("use?by=label");
         browser.sees("td", "team=search");
         browser.type("g", "j");

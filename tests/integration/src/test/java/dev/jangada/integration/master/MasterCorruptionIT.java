@@ -76,7 +76,7 @@ class MasterCorruptionIT {
             for (double place : new double[] {0.5, 1.0}) {
                 byte[] whole = Files.readAllBytes(log);
                 flip(log, place);
-                refuses(group, "the log of master m3 in " + home + " can't be used");
+                refuses(group, "the log of master m3 in " + home + " cannot be used");
                 Files.write(log, whole);
             }
             byte[] whole = Files.readAllBytes(snapshot);

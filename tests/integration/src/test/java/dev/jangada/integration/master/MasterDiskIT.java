@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("processes")
 @Tag("nightly")
 class MasterDiskIT {
-    private static final String REMEDY = "replace it by a new master with another id and an empty directory";
+    private static final String REMEDY = "replace it with a new master that has another id and an empty directory";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
@@ -62,10 +62,10 @@ class MasterDiskIT {
             group.home("m3", directory.resolve("empty"));
             group.start("m3");
             assertThat(group.exitCode("m3")).isEqualTo(ExitCode.FAILED);
-            assertThat(group.log("m3")).contains("holds no master yet");
+            assertThat(group.log("m3")).contains("is not initialized");
             group.start("m3", "--bootstrap");
             assertThat(group.exitCode("m3")).isEqualTo(ExitCode.FAILED);
-            assertThat(group.log("m3")).contains("so this one was lost", REMEDY);
+            assertThat(group.log("m3")).contains("so that disk was lost", REMEDY);
 
             group.home("m3", old);
             for (int again = 0; again < 2; again++) {

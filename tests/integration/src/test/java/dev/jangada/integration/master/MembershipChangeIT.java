@@ -86,7 +86,7 @@ class MembershipChangeIT {
             group.start("m1");
             assertThat(group.exitCode("m1")).isEqualTo(ExitCode.FAILED);
             assertThat(group.log("m1"))
-                    .contains("master m1 was removed from cluster test-cluster, and can't come back");
+                    .contains("master m1 was removed from cluster test-cluster and cannot rejoin");
         }
     }
 
@@ -100,7 +100,7 @@ class MembershipChangeIT {
                     .contains("there is no master m9 to replace: the masters are m1, m2, m3");
             assertThat(masters(group, ExitCode.USAGE, "replace", "m3", group.words("m3"))
                             .err())
-                    .contains("an id of its own");
+                    .contains("a different id");
             String leader = group.leader();
             String dead = leader.equals("m3") ? "m2" : "m3";
             String other = List.of("m1", "m2", "m3").stream()
@@ -111,9 +111,9 @@ class MembershipChangeIT {
             await().atMost(ServerGroup.TIMEOUT)
                     .untilAsserted(() -> assertThat(masters(group, ExitCode.FAILED, "remove", other)
                                     .err())
-                            .contains("of the 2 masters that would be left only 1 answer"));
+                            .contains("of the 2 masters that would remain, only 1 respond"));
             masters(group, ExitCode.SUCCEEDED, "remove", dead);
-            assertThat(masters(group, ExitCode.SUCCEEDED, "remove", dead).err()).contains(dead + " is no member");
+            assertThat(masters(group, ExitCode.SUCCEEDED, "remove", dead).err()).contains(dead + " is not a member");
             group.start(dead);
             assertThat(group.exitCode(dead)).as(group.log(dead)).isZero();
             assertThat(group.log(dead)).contains("was removed from its cluster");

@@ -48,7 +48,7 @@ class RecoveryIT {
             String home = group.home("m1").toString();
             assertThat(run(ExitCode.FAILED, "masters", "recover", "--directory", home)
                             .err())
-                    .contains("another master runs in " + home);
+                    .contains("another master is running in " + home);
             group.kill("m1");
 
             TestTerminal asked = run(ExitCode.FAILED, "masters", "recover", "--directory", home);

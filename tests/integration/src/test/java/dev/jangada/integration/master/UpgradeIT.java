@@ -84,7 +84,7 @@ class UpgradeIT {
             group.kill("m3");
             group.start("m3", AS_BEFORE);
             assertThat(group.exitCode("m3")).isEqualTo(ExitCode.FAILED);
-            assertThat(group.log("m3")).contains("has gone over to log format " + LogFormat.LATEST);
+            assertThat(group.log("m3")).contains("uses log format " + LogFormat.LATEST);
         }
     }
 }

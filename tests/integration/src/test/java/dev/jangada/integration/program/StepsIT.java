@@ -144,7 +144,7 @@ class StepsIT {
         JobStatus.Steps steps = explanation.job().steps().orElseThrow();
         assertThat(steps.restarts() > 0).isEqualTo(isUndone(explanation));
         assertThat(steps.restartCause().isEmpty()).isNotEqualTo(isUndone(explanation));
-        assertThat(explanation.findings().stream().filter(finding -> finding.startsWith("The job began again")))
+        assertThat(explanation.findings().stream().filter(finding -> finding.startsWith("The job restarted")))
                 .hasSize(steps.restarts());
     }
 
@@ -237,8 +237,8 @@ class StepsIT {
             assertThat(back.job().steps().orElseThrow().number())
                     .isEqualTo(without.status().steps().orElseThrow().number());
             assertThat(back.findings())
-                    .anyMatch(finding -> finding.startsWith("The job went back to its checkpoint in round 2,")
-                            && finding.endsWith("0 finished steps had to be done once more."));
+                    .anyMatch(finding -> finding.startsWith("The job rolled back to its checkpoint in round 2,")
+                            && finding.endsWith("0 finished steps had to run again."));
         }
     }
 
@@ -256,7 +256,7 @@ class StepsIT {
             assertSameParts("damaged", "trade");
             assertThat(damaged.findings())
                     .anyMatch(finding ->
-                            finding.startsWith("The job began again") && finding.contains("checkpoint file"));
+                            finding.startsWith("The job restarted") && finding.contains("checkpoint file"));
         }
     }
 

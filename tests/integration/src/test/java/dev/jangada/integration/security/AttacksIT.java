@@ -180,7 +180,7 @@ class AttacksIT {
                 ATTACKS.of(
                         "a second w1",
                         "forbidden",
-                        "worker/w2 is not that of worker w1",
+                        "worker/w2 does not belong to worker w1",
                         () -> NetworkAttacker.hello(leader().api(), w2, "w1")),
                 ATTACKS.of(
                         "in another's name",
@@ -221,7 +221,7 @@ class AttacksIT {
                 ATTACKS.of(
                         "a pass that a person has signed",
                         "unauthenticated",
-                        "is not from a worker",
+                        "was not signed by a worker",
                         () -> NetworkAttacker.fetch(
                                 data,
                                 Credentials.of(
@@ -235,7 +235,7 @@ class AttacksIT {
                 ATTACKS.of(
                         "Ratis's admin calls",
                         "raft",
-                        "only masters talk to each other",
+                        "which only other masters may use",
                         () -> NetworkAttacker.call(
                                 leader().raft(),
                                 authority().place("master", "m1"),
@@ -270,12 +270,12 @@ class AttacksIT {
                 ATTACKS.of(
                         "a rebound host name",
                         "foreign_page",
-                        "is no name of this console",
+                        "is not a host name of this console",
                         () -> http(leader().http(), "GET /v1/jobs", "evil.example")),
                 ATTACKS.of(
                         "no login",
                         "unauthenticated",
-                        "nobody is logged in",
+                        "you are not logged in",
                         () -> http(leader().http(), "GET /v1/jobs", "localhost")));
     }
 

@@ -85,7 +85,7 @@ class S3FaultsIT extends StorageFaults {
                 .singleElement()
                 .asString()
                 .matches(
-                        "Finished tasks repeated .*, [1-9][0-9]* after throttling and [1-9][0-9]* after a broken connection .*");
+                        "Finished tasks retried .*, [1-9][0-9]* after throttling and [1-9][0-9]* after a broken connection .*");
     }
 
     @Test

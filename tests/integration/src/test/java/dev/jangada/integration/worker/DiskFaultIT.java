@@ -66,7 +66,7 @@ class DiskFaultIT {
                 victim + " has ended", () -> cluster.cluster().pid(victim).isEmpty());
         assertThat(cluster.log(victim))
                 .contains(
-                        "this master ends with exit code 74: master " + victim + " could not write log entry",
+                        "this master exits with exit code 74: master " + victim + " could not write log entry",
                         " in " + cluster.cluster().home(victim) + " (" + why + ", and start the master again");
         assertThat(cluster.leader()).isNotEqualTo(victim);
         RUNS.openGate(name);

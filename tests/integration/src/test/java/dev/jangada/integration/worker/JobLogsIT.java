@@ -58,7 +58,7 @@ class JobLogsIT {
             cluster("kill", "w1");
             await().atMost(LONG)
                     .untilAsserted(() -> assertThat(logs(masters, job.id()))
-                            .contains("map/0/0 on w1, LOST", "kept by the masters", "reading one", "map-0-0.log"));
+                            .contains("map/0/0 on w1, LOST", "stored by the masters", "reading one", "map-0-0.log"));
             cluster("restart", "w1");
             Files.createFile(gate);
             job.await(LONG);

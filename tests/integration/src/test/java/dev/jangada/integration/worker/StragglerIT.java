@@ -155,7 +155,7 @@ class StragglerIT {
                 job.await(LONG);
                 assertThat(job.explain().findings())
                         .as("%s", job.explain().findings())
-                        .anyMatch(finding -> finding.contains("got a backup")
+                        .anyMatch(finding -> finding.contains("got a speculative attempt")
                                 && finding.contains("on w1@")
                                 && finding.endsWith("; it won."));
                 assertThat(jangada.workers())

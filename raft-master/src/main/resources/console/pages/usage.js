@@ -1,4 +1,4 @@
-// Who used the slots.
+// Slot time by submitter, label or job.
 import { html } from '../preact.js';
 import { to } from '../address.js';
 import { get, live, now, query, useLoaded } from '../api.js';
@@ -19,7 +19,7 @@ function Bars({ shares, times }) {
   }));
   const highest = Math.max(1, ...bars.map((bar) => bar.reduce((sum, millis) => sum + millis, 0)));
   return html`
-    <p class="quiet">A bar is ${hours} h; the parts of the highest add up to ${duration(highest)}.</p>
+    <p class="quiet">Each bar covers ${hours} h; the tallest represents ${duration(highest)}.</p>
     <div class="bars" role="img" aria-label="slot time over time; the table below has the sums">
       ${bars.map((bar, at) => html`
         <div>${bar.map((millis, index) => millis > 0 && html`
@@ -29,7 +29,7 @@ function Bars({ shares, times }) {
     <div class="ends quiet"><span>${time(first)}</span><span>${time(first + bars.length * hours * HOUR)}</span></div>`;
 }
 
-export function Use({ filters }) {
+export function Usage({ filters }) {
   const times = period(filters, '7d');
   const load = () => get('usage', { ...times, by: filters.by });
   const { data, error } = useLoaded(query(filters), load, { version: live.status.lastEvent, seconds: live.status.liveJobs ? 10 : 300 });
@@ -39,19 +39,19 @@ export function Use({ filters }) {
     ${share.name === '(none)' ? share.name : html`<a href=${to('jobs', { search: share.name })}>${share.name}</a>`}`;
   return html`
     <div>${data ? html`<${Verdict} of=${{ severity: 'NOTICE', sentence: data.summary }} />` : html`<${Pending} error=${error} />`}</div>
-    <${Period} of=${times}><${Choice} label="By" name="by" options=${{ '': 'person', label: 'label', job: 'job' }} /><//>
+    <${Period} of=${times}><${Choice} label="By" name="by" options=${{ '': 'submitter', label: 'label', job: 'job' }} /><//>
     ${data?.shares.length > 0 && html`
       <${Card} title="Slot time">
         <${Bars} shares=${coloured} times=${times} />
         <${Table} rows=${data.shares} id=${(share) => share.name} columns=${[
-          [filters.by ?? 'person', named, 'plain long'],
+          [filters.by ?? 'submitter', named, 'plain long'],
           ['slot time', (share) => duration(share.slotMillis), 'number'],
           ['share', (share) => `${Math.floor((100 * share.slotMillis) / data.slotMillis)} %`, 'number'],
           ['a recent job', (share) => html`<a href=${to(`jobs/${share.lastJob}`)}>${share.lastJob}</a>`],
         ]} />
         <p class="quiet">
-          ${`Whole hours count, and failed attempts too.${filters.by === 'label' ? ' A job counts for each of its labels.' : ''}`}
-          ${data.keptSinceMillis > times.fromMillis && ` Nothing is known from before ${time(data.keptSinceMillis)}.`}
+          ${`The period is widened to whole hours, and failed attempts are included.${filters.by === 'label' ? ' A job counts for each of its labels.' : ''}`}
+          ${data.keptSinceMillis > times.fromMillis && ` There is no data from before ${time(data.keptSinceMillis)}.`}
         </p>
       <//>`}`;
 }
