@@ -178,7 +178,13 @@ public final class Master implements AutoCloseable {
                     peers,
                     new HttpAuthenticator(configuration.security(), callers::require, refusals),
                     new MasterMetrics(
-                            replica, replica::lastIndex, currentLeadership, () -> describe.apply(brief), monitor, telemetry, refusals)));
+                            replica,
+                            replica::lastIndex,
+                            currentLeadership,
+                            () -> describe.apply(brief),
+                            monitor,
+                            telemetry,
+                            refusals)));
         }
         ArtifactCollector collector = new ArtifactCollector(replica, store, ArtifactCollector.GRACE);
         parts.push(collector);

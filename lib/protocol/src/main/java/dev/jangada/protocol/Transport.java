@@ -110,7 +110,8 @@ public final class Transport {
                 return Optional.ofNullable(cause.getMessage());
             } else if (cause instanceof NotSslRecordException) {
                 return Optional.of(
-                        "the master answers without TLS: either it has too many connections from this host, or" + " it runs with --security none and must be named without a profile");
+                        "the master answers without TLS: either it has too many connections from this host, or"
+                                + " it runs with --security none and must be named without a profile");
             }
         }
         return String.valueOf(status.getDescription()).contains(WANTS_TLS) ? Optional.of(WANTS_TLS) : Optional.empty();

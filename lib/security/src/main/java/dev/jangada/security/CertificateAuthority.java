@@ -91,8 +91,8 @@ public record CertificateAuthority(Path directory) {
             Certificates.Signer ca = signer();
             Identity who = Identity.parse("spiffe://" + domain(ca) + "/" + holder, 0)
                     .filter(named -> KINDS.contains(named.kind()))
-                    .orElseThrow(() -> new CredentialsException(
-                            "'" + holder + "' is not a valid identity: a certificate is for a master, worker, pool or user"));
+                    .orElseThrow(() -> new CredentialsException("'" + holder
+                            + "' is not a valid identity: a certificate is for a master, worker, pool or user"));
             Set<String> names = new LinkedHashSet<>(hosts);
             if (who.role() == Role.MASTER) {
                 names.addAll(List.of("localhost", "127.0.0.1", "0:0:0:0:0:0:0:1"));
@@ -119,8 +119,8 @@ public record CertificateAuthority(Path directory) {
                 // Write access to one subdirectory must not be enough to obtain another name or role.
                 if (trusted().stream().noneMatch(ca -> isIssuer(ca, old))
                         || !holder.endsWith(Identity.claimedBy(old).toString())) {
-                    throw new CertificateException(
-                            holder + " has a certificate that this CA did not issue for that directory: issue it again");
+                    throw new CertificateException(holder
+                            + " has a certificate that this CA did not issue for that directory: issue it again");
                 }
                 List<String> hosts = new ArrayList<>(Certificates.names(old, Certificates.DNS));
                 hosts.addAll(Certificates.names(old, Certificates.IP));

@@ -186,7 +186,8 @@ final class Certificates {
             }
             throw new UnknownHostException(host);
         } catch (UnknownHostException e) {
-            throw new CredentialsException("'" + host + "' is not a host name or IP address: give one without a port", e);
+            throw new CredentialsException(
+                    "'" + host + "' is not a host name or IP address: give one without a port", e);
         }
     }
 

@@ -47,8 +47,8 @@ public record Identity(String domain, String kind, String name, Role role, long 
     static Identity claimedBy(X509Certificate certificate) throws CertificateException {
         List<String> uris = Certificates.names(certificate, Certificates.URI);
         return parse(uris.size() == 1 ? uris.get(0) : "", Certificates.issuedMillis(certificate))
-                .orElseThrow(() -> new CertificateException(
-                        "the certificate names no identity: it needs exactly one " + "URI, such as spiffe://CLUSTER/worker/w7"));
+                .orElseThrow(() -> new CertificateException("the certificate names no identity: it needs exactly one "
+                        + "URI, such as spiffe://CLUSTER/worker/w7"));
     }
 
     /** Returns the SPIFFE ID. */

@@ -49,8 +49,8 @@ final class KeyRing {
 
     Identity verify(List<X509Certificate> shown) throws CertificateException {
         if (shown.isEmpty() || shown.size() > CHAIN_MAX) {
-            throw new CertificateException(
-                    "no certificate was presented: pass a profile as --masters; an operator " + "creates one with 'jangada security issue user NAME'");
+            throw new CertificateException("no certificate was presented: pass a profile as --masters; an operator "
+                    + "creates one with 'jangada security issue user NAME'");
         }
         Identity claimed = Identity.claimedBy(shown.get(0));
         for (X509Certificate certificate : shown) {

@@ -16,8 +16,8 @@ public record Security(Optional<Credentials> credentials, String secret) {
     public static final Security NONE = new Security(Optional.empty(), "");
 
     /** The warning that a cluster without security shows. */
-    public static final String NONE_WARNING =
-            "This cluster runs with --security none: nothing is encrypted, and " + "anyone who can reach a port can run code on it.";
+    public static final String NONE_WARNING = "This cluster runs with --security none: nothing is encrypted, and "
+            + "anyone who can reach a port can run code on it.";
 
     private static final SecureRandom RANDOM = new SecureRandom();
 

@@ -79,7 +79,7 @@ class CredentialsTest {
     void expiryProducesAWarning() {
         assertThat(issue("worker/w1").warning()).isEmpty();
         assertThat(issue("worker/w2", Duration.ofSeconds(90)).warning().orElseThrow())
-                .startsWith("The certificate of worker/w2 end");
+                .startsWith("The certificate of worker/w2 expire");
     }
 
     @Test

@@ -62,7 +62,8 @@ final class VerifiedStream extends FilterInputStream {
         if (read != length || !HexFormat.of().formatHex(sha256.digest()).equals(digest)) {
             damaged.run();
             throw new ArtifactException(
-                    "artifact " + digest + " is damaged on this master's disk: it will be fetched from another " + "master if one has it; otherwise upload it again");
+                    "artifact " + digest + " is damaged on this master's disk: it will be fetched from another "
+                            + "master if one has it; otherwise upload it again");
         }
         isVerified = true;
     }

@@ -309,7 +309,8 @@ public final class CommandCodec {
         @Override
         public LoggedCommand expireJob(Command.ExpireJob command) {
             return LoggedCommand.newBuilder()
-                    .setExpireJob(ExpireJobCommand.newBuilder().setJob(command.job().value()))
+                    .setExpireJob(
+                            ExpireJobCommand.newBuilder().setJob(command.job().value()))
                     .build();
         }
 
@@ -361,7 +362,8 @@ public final class CommandCodec {
         @Override
         public LoggedCommand forgetJob(Command.ForgetJob command) {
             return LoggedCommand.newBuilder()
-                    .setForgetJob(ForgetJobCommand.newBuilder().setJob(command.job().value()))
+                    .setForgetJob(
+                            ForgetJobCommand.newBuilder().setJob(command.job().value()))
                     .build();
         }
 

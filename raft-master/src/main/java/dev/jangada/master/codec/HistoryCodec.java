@@ -3,7 +3,6 @@ package dev.jangada.master.codec;
 import dev.jangada.core.event.HistoryEntry;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.protocol.v1.SavedAttemptEnded;
-import dev.jangada.protocol.v1.SavedSpeculationStarted;
 import dev.jangada.protocol.v1.SavedCheckpointWritten;
 import dev.jangada.protocol.v1.SavedCleanupSkipped;
 import dev.jangada.protocol.v1.SavedHistoryEntry;
@@ -12,6 +11,7 @@ import dev.jangada.protocol.v1.SavedLeaderChanged;
 import dev.jangada.protocol.v1.SavedOutputsLost;
 import dev.jangada.protocol.v1.SavedRecordSkipped;
 import dev.jangada.protocol.v1.SavedRollback;
+import dev.jangada.protocol.v1.SavedSpeculationStarted;
 import dev.jangada.protocol.v1.SavedTaskRetried;
 import java.util.Optional;
 

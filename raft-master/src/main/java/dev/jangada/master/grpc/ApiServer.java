@@ -1,6 +1,5 @@
 package dev.jangada.master.grpc;
 
-import dev.jangada.master.grpc.service.WorkerService;
 import dev.jangada.master.replication.MasterStartException;
 import dev.jangada.master.replication.MasterStartException.Reason;
 import dev.jangada.protocol.RefusalCounter;
@@ -103,7 +102,8 @@ public final class ApiServer implements AutoCloseable {
             throw new MasterStartException(
                     Reason.ADDRESS_UNAVAILABLE,
                     "master " + master + " cannot listen at " + address.getHostString() + ":" + address.getPort()
-                            + " for clients and workers: stop the process that uses " + "this port, or choose another API address",
+                            + " for clients and workers: stop the process that uses "
+                            + "this port, or choose another API address",
                     e);
         }
     }
@@ -113,7 +113,8 @@ public final class ApiServer implements AutoCloseable {
             for (ServerMethodDefinition<?, ?> method : service.bindService().getMethods()) {
                 String row = Authorization.row(method.getMethodDescriptor());
                 if (!Access.table().containsKey(row)) {
-                    throw new IllegalStateException(row + " has no rule in the Access table: add the roles that may call it");
+                    throw new IllegalStateException(
+                            row + " has no rule in the Access table: add the roles that may call it");
                 }
             }
         }

@@ -63,7 +63,8 @@ public final class Responses {
         }
         LOG.error("a call failed", cause);
         return Errors.exception(
-                ErrorCode.INTERNAL, "the master could not process this request (" + cause + "); see its log for details");
+                ErrorCode.INTERNAL,
+                "the master could not process this request (" + cause + "); see its log for details");
     }
 
     /** Returns the result if the command was accepted, and otherwise throws the refusal. */

@@ -47,7 +47,8 @@ final class UnreadResponseLimiter extends ServerStreamTracer.Factory implements 
             return next.startCall(call, headers);
         }
         StatusRuntimeException refusal = Errors.exception(
-                ErrorCode.OVERLOADED, "this master has too many responses that clients have not read: try again in a moment");
+                ErrorCode.OVERLOADED,
+                "this master has too many responses that clients have not read: try again in a moment");
         Metadata trailers = refusal.getTrailers();
         call.close(refusal.getStatus(), trailers == null ? new Metadata() : trailers);
         return new ServerCall.Listener<>() {};

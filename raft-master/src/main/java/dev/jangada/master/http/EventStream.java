@@ -97,10 +97,12 @@ final class EventStream implements AutoCloseable {
         admit.run();
         String last = request.getHeaders().get(LAST_ID);
         if (last != null && !last.matches("[0-9]{1,18}")) {
-            throw Errors.exception(ErrorCode.INVALID, LAST_ID + " must be the sequence number of an event, or 0 for all events");
+            throw Errors.exception(
+                    ErrorCode.INVALID, LAST_ID + " must be the sequence number of an event, or 0 for all events");
         }
         if (readers.size() >= READERS_MAX) {
-            throw Errors.exception(ErrorCode.OVERLOADED, READERS_MAX + " streams are already open on this master: use another master");
+            throw Errors.exception(
+                    ErrorCode.OVERLOADED, READERS_MAX + " streams are already open on this master: use another master");
         }
         response.getHeaders().put(HttpHeader.CONTENT_TYPE, "text/event-stream");
         response.getHeaders().put("X-Accel-Buffering", "no"); // for nginx

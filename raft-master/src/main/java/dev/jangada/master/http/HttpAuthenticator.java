@@ -105,8 +105,8 @@ public final class HttpAuthenticator {
         // Require the same certificate: this process knows no revocations, and the masters see only its own
         // certificate.
         if (own.identity().isPerson() && !person.equals(own.identity())) {
-            throw new CertificateException(
-                    "this console serves only the profile of " + own.identity() + ": open the console of a master instead");
+            throw new CertificateException("this console serves only the profile of " + own.identity()
+                    + ": open the console of a master instead");
         }
         verified.put(token, person);
         return person;

@@ -52,7 +52,8 @@ record HttpReply(int status, String type, ByteBuffer body) {
             case UNAUTHENTICATED ->
                 error.apply(
                         401,
-                        "With a valid profile, 'jangada console --link' prints a login link. " + "curl and Prometheus can use the profile's certificate.");
+                        "With a valid profile, 'jangada console --link' prints a login link. "
+                                + "curl and Prometheus can use the profile's certificate.");
             case FORBIDDEN -> error.apply(403, "Ask an operator.");
             case INVALID -> error.apply(400, "Correct the request; see /v1/openapi.json.");
             case WRONG_STATE, TOKEN_CONFLICT, OUTPUT_IN_USE, MISSING_ARTIFACT, WRONG_CLUSTER, SUPERSEDED ->

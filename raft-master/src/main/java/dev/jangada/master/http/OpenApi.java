@@ -36,7 +36,8 @@ final class OpenApi {
                 "operationId",
                 "Stream",
                 "summary",
-                "Stream server-sent events: 'status' (StatusResponse) every " + "second, and each 'event' (EventInfo) once",
+                "Stream server-sent events: 'status' (StatusResponse) every "
+                        + "second, and each 'event' (EventInfo) once",
                 "parameters",
                 List.of(parameter(EventStream.LAST_ID, "header", false, Map.of("type", "integer"))),
                 "responses",
@@ -52,7 +53,8 @@ final class OpenApi {
                         "version",
                         "1",
                         "description",
-                        "Any master serves this API. The fields are documented in " + "jangada/v1/jobs.proto and cluster.proto."),
+                        "Any master serves this API. The fields are documented in "
+                                + "jangada/v1/jobs.proto and cluster.proto."),
                 "paths",
                 paths,
                 "components",

@@ -22,7 +22,11 @@ import java.util.Optional;
  */
 record Route(String verb, String path, MethodDescriptor<? extends Message, ? extends Message> method, String summary) {
     static final List<Route> ALL = List.of(
-            new Route("GET", "/v1/status", ClientGrpc.getGetStatusMethod(), "Get the cluster's health, problems and suggested fixes"),
+            new Route(
+                    "GET",
+                    "/v1/status",
+                    ClientGrpc.getGetStatusMethod(),
+                    "Get the cluster's health, problems and suggested fixes"),
             new Route("GET", "/v1/events", ClientGrpc.getListEventsMethod(), "List cluster events"),
             new Route("GET", "/v1/usage", ClientGrpc.getGetUsageMethod(), "Get slot usage by submitter, label or job"),
             new Route("GET", "/v1/jobs", ClientGrpc.getListJobsMethod(), "List jobs, newest first"),
@@ -32,14 +36,28 @@ record Route(String verb, String path, MethodDescriptor<? extends Message, ? ext
                     "/v1/jobs/{job}/explain",
                     ClientGrpc.getExplainJobMethod(),
                     "Explain a job's history and performance"),
-            new Route("GET", "/v1/jobs/{job}/attempts", ClientGrpc.getListAttemptsMethod(), "List a job's task attempts"),
-            new Route("GET", "/v1/jobs/{job}/logs", ClientGrpc.getGetJobLogsMethod(), "Get the logs of a job's attempts"),
+            new Route(
+                    "GET", "/v1/jobs/{job}/attempts", ClientGrpc.getListAttemptsMethod(), "List a job's task attempts"),
+            new Route(
+                    "GET", "/v1/jobs/{job}/logs", ClientGrpc.getGetJobLogsMethod(), "Get the logs of a job's attempts"),
             new Route("GET", "/v1/workers", ClientGrpc.getListWorkersMethod(), "List workers"),
             new Route("GET", "/v1/masters", ClientGrpc.getListMastersMethod(), "List masters"),
             new Route("POST", "/v1/jobs/{job}/cancel", ClientGrpc.getCancelJobMethod(), "Cancel a job"),
-            new Route("POST", "/v1/workers/{worker}/drain", ClientGrpc.getDrainWorkerMethod(), "Stop assigning tasks to a worker"),
-            new Route("POST", "/v1/workers/{worker}/resume", ClientGrpc.getResumeWorkerMethod(), "Resume assigning tasks to a worker"),
-            new Route("POST", "/v1/masters/{to}/lead", ClientGrpc.getTransferLeadershipMethod(), "Transfer leadership to a master"),
+            new Route(
+                    "POST",
+                    "/v1/workers/{worker}/drain",
+                    ClientGrpc.getDrainWorkerMethod(),
+                    "Stop assigning tasks to a worker"),
+            new Route(
+                    "POST",
+                    "/v1/workers/{worker}/resume",
+                    ClientGrpc.getResumeWorkerMethod(),
+                    "Resume assigning tasks to a worker"),
+            new Route(
+                    "POST",
+                    "/v1/masters/{to}/lead",
+                    ClientGrpc.getTransferLeadershipMethod(),
+                    "Transfer leadership to a master"),
             new Route(
                     "POST",
                     "/v1/masters",
@@ -116,7 +134,8 @@ record Route(String verb, String path, MethodDescriptor<? extends Message, ? ext
 
     private static String checked(FieldDescriptor field, String text, String form, String words) {
         if (!text.matches(form)) {
-            throw Errors.exception(ErrorCode.INVALID, field.getJsonName() + " must be " + words + ", not '" + text + "'");
+            throw Errors.exception(
+                    ErrorCode.INVALID, field.getJsonName() + " must be " + words + ", not '" + text + "'");
         }
         return text;
     }

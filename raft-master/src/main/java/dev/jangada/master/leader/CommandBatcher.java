@@ -75,8 +75,7 @@ final class CommandBatcher {
         if (CommandSize.of(command) > COMMAND_BYTES_MAX) {
             Reply refusal = new Reply.Refused(
                     Refusal.LIMIT,
-                    "the request exceeds " + COMMAND_BYTES_MAX
-                            + " bytes once encoded for the log: make it smaller");
+                    "the request exceeds " + COMMAND_BYTES_MAX + " bytes once encoded for the log: make it smaller");
             answer.decided(new Decision(List.of(), refusal), new AppliedBatch(term, 0, List.of()));
             return;
         }

@@ -274,7 +274,8 @@ public final class LeaderTerm {
 
         private void refuse(WorkerChannel channel, MalformedMessageException why) {
             drop(channel);
-            channel.refuse(Errors.detail(ErrorCode.INVALID, why.getMessage() + ": the worker and the master disagree about the protocol"));
+            channel.refuse(Errors.detail(
+                    ErrorCode.INVALID, why.getMessage() + ": the worker and the master disagree about the protocol"));
         }
 
         @Override

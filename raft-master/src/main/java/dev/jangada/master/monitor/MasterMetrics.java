@@ -70,7 +70,10 @@ public final class MasterMetrics implements MonitoringEndpoints {
                 "Calls that workers' data ports refused while this master was the leader.",
                 "reason",
                 monitor::refusedByWorkers);
-        text.add("jangada_secure", "1 if this master uses certificates, 0 with --security none.", () -> self.hasCertificate() ? 1 : 0);
+        text.add(
+                "jangada_secure",
+                "1 if this master uses certificates, 0 with --security none.",
+                () -> self.hasCertificate() ? 1 : 0);
         text.add(
                 "jangada_certificate_end_timestamp_seconds",
                 "Unix time at which a master's or worker's certificate, or its CA, expires.",
@@ -104,16 +107,31 @@ public final class MasterMetrics implements MonitoringEndpoints {
                 "Other masters that this master has not heard from for 20 seconds.",
                 () -> Collections.frequency(replica.knownFormats().others(), FormatUpgrade.UNHEARD));
         text.add("jangada_raft_term", "Current Raft term.", () -> self.getTerm());
-        text.add("jangada_raft_applied_index", "Index of the last log entry that this master applied.", () -> self.getAppliedIndex());
-        text.add("jangada_raft_commit_index", "Index of the last log entry known to be committed.", () -> self.getCommitIndex());
-        text.add("jangada_raft_snapshot_index", "Index of the last log entry covered by a snapshot.", () -> self.getSnapshotIndex());
+        text.add(
+                "jangada_raft_applied_index",
+                "Index of the last log entry that this master applied.",
+                () -> self.getAppliedIndex());
+        text.add(
+                "jangada_raft_commit_index",
+                "Index of the last log entry known to be committed.",
+                () -> self.getCommitIndex());
+        text.add(
+                "jangada_raft_snapshot_index",
+                "Index of the last log entry covered by a snapshot.",
+                () -> self.getSnapshotIndex());
         text.add(
                 "jangada_raft_commit_lag",
                 "Entries in this master's log that are not yet known to be committed.",
                 () -> Math.max(0, lastLogIndex.getAsLong() - self.getCommitIndex()));
         text.add("jangada_raft_elections_total", "Elections that this master has started.", () -> self.getElections());
-        text.add("jangada_raft_log_sync_p50_seconds", "Median time to sync the Raft log to disk.", () -> self.getSyncP50Seconds());
-        text.add("jangada_raft_log_sync_p99_seconds", "99th percentile of the time to sync the Raft log to disk.", () -> self.getSyncP99Seconds());
+        text.add(
+                "jangada_raft_log_sync_p50_seconds",
+                "Median time to sync the Raft log to disk.",
+                () -> self.getSyncP50Seconds());
+        text.add(
+                "jangada_raft_log_sync_p99_seconds",
+                "99th percentile of the time to sync the Raft log to disk.",
+                () -> self.getSyncP99Seconds());
         text.add(
                 "jangada_master_disk_free_bytes",
                 "Free space on the master's disk.",
@@ -150,9 +168,13 @@ public final class MasterMetrics implements MonitoringEndpoints {
                         .orElse(0));
         text.add("jangada_jobs_live", "Jobs that have not ended.", () -> replica.read(ClusterState::liveSubmitted));
         text.add(
-                "jangada_jobs_submitted_total", "Jobs that the cluster has accepted since it was created.", () -> replica.read(ClusterState::jobsSubmitted));
+                "jangada_jobs_submitted_total",
+                "Jobs that the cluster has accepted since it was created.",
+                () -> replica.read(ClusterState::jobsSubmitted));
         text.add(
-                "jangada_tasks_ready", "Tasks that are waiting for a slot.", () -> replica.read(ClusterDiagnosis::readyTasks));
+                "jangada_tasks_ready",
+                "Tasks that are waiting for a slot.",
+                () -> replica.read(ClusterDiagnosis::readyTasks));
         text.add(
                 "jangada_attempts_live",
                 "Task attempts that are assigned or running.",
@@ -170,7 +192,10 @@ public final class MasterMetrics implements MonitoringEndpoints {
                 "jangada_workers_attached",
                 "Workers that have an open session with this master.",
                 () -> workers.stream().filter(WorkerInfo::getAttached).count());
-        text.add("jangada_workers_trusted", "Active and draining workers, which may commit task results.", () -> inState("ACTIVE") + inState("DRAINING"));
+        text.add(
+                "jangada_workers_trusted",
+                "Active and draining workers, which may commit task results.",
+                () -> inState("ACTIVE") + inState("DRAINING"));
         text.add("jangada_workers_active", "Workers that accept new tasks.", () -> inState("ACTIVE"));
         ofWorker(
                 "jangada_worker_lost",
@@ -208,24 +233,38 @@ public final class MasterMetrics implements MonitoringEndpoints {
                 "jangada_worker_heap_max_bytes",
                 "Maximum heap size of the worker process.",
                 of -> of.getResources().getHeapBytes());
-        measured("jangada_worker_executors", "Executor JVMs, which run job code, on the worker.", WorkerMetrics::getExecutors);
+        measured(
+                "jangada_worker_executors",
+                "Executor JVMs, which run job code, on the worker.",
+                WorkerMetrics::getExecutors);
         measured(
                 "jangada_executor_heap_used_bytes",
                 "Highest heap use among the worker's executors.",
                 WorkerMetrics::getExecutorHeapUsedBytes);
-        measured("jangada_executor_heap_max_bytes", "Maximum heap size of each executor on the worker.", WorkerMetrics::getExecutorHeapBytes);
+        measured(
+                "jangada_executor_heap_max_bytes",
+                "Maximum heap size of each executor on the worker.",
+                WorkerMetrics::getExecutorHeapBytes);
         measured(
                 "jangada_worker_shuffle_served_bytes_total",
                 "Shuffle data that the worker's data port has sent.",
                 WorkerMetrics::getShuffleServedBytes);
-        measured("jangada_worker_shuffle_read_bytes_total", "Shuffle data that the worker's reduce tasks have read.", WorkerMetrics::getShuffleReadBytes);
         measured(
-                "jangada_worker_spilled_bytes_total", "Data that the worker's tasks have spilled to disk while sorting.", WorkerMetrics::getSpilledBytes);
+                "jangada_worker_shuffle_read_bytes_total",
+                "Shuffle data that the worker's reduce tasks have read.",
+                WorkerMetrics::getShuffleReadBytes);
+        measured(
+                "jangada_worker_spilled_bytes_total",
+                "Data that the worker's tasks have spilled to disk while sorting.",
+                WorkerMetrics::getSpilledBytes);
         measured(
                 "jangada_worker_attempts_succeeded_total",
                 "Task attempts that succeeded on the worker.",
                 WorkerMetrics::getAttemptsSucceeded);
-        measured("jangada_worker_attempts_failed_total", "Task attempts that failed on the worker.", WorkerMetrics::getAttemptsFailed);
+        measured(
+                "jangada_worker_attempts_failed_total",
+                "Task attempts that failed on the worker.",
+                WorkerMetrics::getAttemptsFailed);
     }
 
     private Map<String, Long> certificateExpiry() {
@@ -274,7 +313,11 @@ public final class MasterMetrics implements MonitoringEndpoints {
     @Override
     public HealthProbe liveness() {
         return new HealthProbe()
-                .check("raft", replica.leadership().alive(), "the replica is running", "the replica is closed: see the master's log");
+                .check(
+                        "raft",
+                        replica.leadership().alive(),
+                        "the replica is running",
+                        "the replica is closed: see the master's log");
     }
 
     @Override

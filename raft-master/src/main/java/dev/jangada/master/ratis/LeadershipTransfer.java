@@ -59,8 +59,8 @@ final class LeadershipTransfer {
     CompletableFuture<String> transfer(String to) {
         RoleInfoProto role = division.getInfo().getRoleInfoProto();
         if (!role.hasLeaderInfo()) {
-            return CompletableFuture.failedFuture(
-                    new NotLeadingException("master " + division.getId() + " is not the leader and cannot transfer leadership"));
+            return CompletableFuture.failedFuture(new NotLeadingException(
+                    "master " + division.getId() + " is not the leader and cannot transfer leadership"));
         }
         List<RaftPeerId> candidates = to.isEmpty() ? byFreshness(role) : List.of(RaftPeers.id(to));
         if (candidates.isEmpty()) {

@@ -70,8 +70,8 @@ final class Membership {
                     new IllegalArgumentException("there is no master '" + id + "' in this cluster"));
         }
         if (next.isEmpty()) {
-            return CompletableFuture.failedFuture(
-                    new IllegalArgumentException("master '" + id + "' is the last master of this cluster and cannot be removed"));
+            return CompletableFuture.failedFuture(new IllegalArgumentException(
+                    "master '" + id + "' is the last master of this cluster and cannot be removed"));
         }
         return change(current, next);
     }

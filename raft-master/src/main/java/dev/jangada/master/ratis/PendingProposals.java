@@ -61,9 +61,8 @@ final class PendingProposals {
             return false;
         }
         replies.execute(() -> proposal.future()
-                .completeExceptionally(new NotLeadingException(
-                        "it is unknown whether the batch was applied, because " + "this master is no longer the leader: "
-                                + why)));
+                .completeExceptionally(new NotLeadingException("it is unknown whether the batch was applied, because "
+                        + "this master is no longer the leader: " + why)));
         return true;
     }
 

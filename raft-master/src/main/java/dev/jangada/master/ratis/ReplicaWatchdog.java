@@ -187,7 +187,9 @@ final class ReplicaWatchdog {
                 .orElse(applied);
         if (applying.isStalled(applied, committed > applied, System.nanoTime())) {
             LOG.error(
-                    "this master is not applying committed entries: restart it, and if" + " that does not help, replace it (jangada masters replace): " + "master={} appliedIndex={} committedIndex={}",
+                    "this master is not applying committed entries: restart it, and if"
+                            + " that does not help, replace it (jangada masters replace): "
+                            + "master={} appliedIndex={} committedIndex={}",
                     master,
                     applied,
                     committed);
@@ -219,7 +221,9 @@ final class ReplicaWatchdog {
         } else {
             fatal.end(
                     FatalErrorHandler.STORAGE_LOST,
-                    "Raft has closed the replica of master " + master + " (see the log above for the cause): check the disk of " + directory + " and start the master again",
+                    "Raft has closed the replica of master " + master
+                            + " (see the log above for the cause): check the disk of " + directory
+                            + " and start the master again",
                     null);
         }
     }

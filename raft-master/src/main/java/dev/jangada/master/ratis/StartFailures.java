@@ -21,7 +21,8 @@ final class StartFailures {
                     Reason.ADDRESS_UNAVAILABLE,
                     "master " + configuration.self().id() + " cannot listen on its raft address "
                             + configuration.self().raftAddress()
-                            + ": another process uses it, or it is not an address of this " + "machine; stop that process or choose another address",
+                            + ": another process uses it, or it is not an address of this "
+                            + "machine; stop that process or choose another address",
                     failure);
         }
         SnapshotDamagedException damaged = find(failure, SnapshotDamagedException.class);
@@ -32,7 +33,8 @@ final class StartFailures {
                 Reason.STORAGE_DAMAGED,
                 "the log of master " + configuration.self().id() + " in " + configuration.directory()
                         + " cannot be used (" + rootMessage(failure)
-                        + "): if the disk is full, free some space; otherwise remove this master from its " + "cluster and add a new one with another id and an empty directory",
+                        + "): if the disk is full, free some space; otherwise remove this master from its "
+                        + "cluster and add a new one with another id and an empty directory",
                 failure);
     }
 

@@ -98,8 +98,8 @@ public final class AppliedCore {
         }
         if (entry.getFormat() > knownFormat) {
             throw new IllegalStateException(
-                    "it has log format " + entry.getFormat() + ", but this version supports only formats up to " + knownFormat
-                            + ": start a newer version on this directory");
+                    "it has log format " + entry.getFormat() + ", but this version supports only formats up to "
+                            + knownFormat + ": start a newer version on this directory");
         }
         List<Decision> decisions = new ArrayList<>(entry.getCommandsCount());
         Reply.Refused refusal = refusalOfAll(place, entry);

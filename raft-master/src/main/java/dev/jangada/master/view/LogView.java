@@ -86,8 +86,7 @@ public final class LogView {
             for (int i = answer.getLogsCount() - 1; i >= 0; i--) {
                 LogEnd end = answer.getLogs(i);
                 AttemptLog known = logs.computeIfAbsent(end.getAttempt(), attempt -> log(attempt, worker, state, soft));
-                if (end.getLength()
-                        >= known.getText().length()) { // otherwise the masters have more text
+                if (end.getLength() >= known.getText().length()) { // otherwise the masters have more text
                     boolean isCut = end.getTextBytes().size() < end.getLength();
                     logs.put(
                             end.getAttempt(),

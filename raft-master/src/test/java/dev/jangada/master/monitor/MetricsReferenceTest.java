@@ -88,7 +88,14 @@ class MetricsReferenceTest {
     private static List<Definition> definitions() {
         FakeReplicatedCore core = new FakeReplicatedCore();
         LeaderContext context = new LeaderContext(
-                "m1", "test", "first", LeaderSettings.DEFAULT, () -> 0, () -> 0, JobObserver.NONE, (code, text, cause) -> {});
+                "m1",
+                "test",
+                "first",
+                LeaderSettings.DEFAULT,
+                () -> 0,
+                () -> 0,
+                JobObserver.NONE,
+                (code, text, cause) -> {});
         CurrentLeadership leadership = new CurrentLeadership(core, context);
         MasterInfo self = MasterInfo.getDefaultInstance();
         try (PeerCalls peers = new PeerCalls("test", core, request -> self, Security.NONE);

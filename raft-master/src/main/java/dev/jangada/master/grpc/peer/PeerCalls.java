@@ -179,7 +179,10 @@ public final class PeerCalls implements AutoCloseable {
 
     private CompletableFuture<MasterInfo> describe(MasterAddress master, DescribeRequest request, Duration within) {
         Single<MasterInfo> answer = new Single<>();
-        channel(master).resetConnectBackoff(); // Without the reset, a master that was down for long would seem down for two more minutes. The root context is used because other callers may share this response.
+        channel(master)
+                .resetConnectBackoff(); // Without the reset, a master that was down for long would seem down for two
+                                        // more minutes. The root context is used because other callers may share this
+                                        // response.
         Context.ROOT.run(() -> PeerGrpc.newStub(channel(master))
                 .withDeadlineAfter(within.toMillis(), TimeUnit.MILLISECONDS)
                 .describe(request, answer));

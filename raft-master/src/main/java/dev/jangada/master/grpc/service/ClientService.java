@@ -104,7 +104,8 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             LeaderSession leader = guard.leader(request.getHeader());
             String token = request.getToken();
             if (token.isEmpty() || token.length() > TOKEN_LENGTH) {
-                throw new MalformedMessageException("a submission needs an idempotency token of 1 to " + TOKEN_LENGTH + " characters");
+                throw new MalformedMessageException(
+                        "a submission needs an idempotency token of 1 to " + TOKEN_LENGTH + " characters");
             }
             Optional<Identity> caller = Authorization.caller();
             Optional<String> person = caller.map(Identity::name);
@@ -357,8 +358,8 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
                             "this cluster does not use certificates: start it with --security DIR"));
             String subject = request.getSubject();
             if (!subject.matches("(user|worker|pool)/" + Identity.NAME)) {
-                throw new MalformedMessageException(
-                        "only a user, worker or pool can be revoked; if a " + "master's key is compromised, rotate the CA");
+                throw new MalformedMessageException("only a user, worker or pool can be revoked; if a "
+                        + "master's key is compromised, rotate the CA");
             }
             ClusterEvent event =
                     new ClusterEvent(EventKind.OPERATION, "", caller.name() + " has revoked " + subject + ".", false);

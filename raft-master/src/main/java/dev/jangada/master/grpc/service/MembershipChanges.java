@@ -80,7 +80,8 @@ public final class MembershipChanges {
         Set<String> taken = new HashSet<>();
         here.masters().forEach(master -> taken.addAll(List.of(master.raftAddress(), master.apiAddress())));
         if (taken.contains(added.raftAddress()) || taken.contains(added.apiAddress())) {
-            return refused("another master already uses an address of " + added.id() + ": give the new master different ports");
+            return refused("another master already uses an address of " + added.id()
+                    + ": give the new master different ports");
         }
         return peers.describe(added, PROBE_TIMEOUT)
                 .handle((self, failure) -> failure == null
@@ -211,7 +212,8 @@ public final class MembershipChanges {
         if (current != null && !current.change().isDone()) {
             return current.name().equals(name)
                     ? CompletableFuture.completedFuture(null)
-                    : refused("another membership change is in progress (" + current.name() + "): wait until it finishes");
+                    : refused("another membership change is in progress (" + current.name()
+                            + "): wait until it finishes");
         }
         LOG.info("starting membership change: {}", name);
         CompletableFuture<Void> begun = change.begin();

@@ -190,7 +190,8 @@ final class Queries {
                 .toList();
         if (!silent.isEmpty()) {
             found.addGaps("The logs on " + Limits.truncate(String.join(", ", silent), Limits.REASON_LENGTH)
-                    + " could not be read: for attempts on those workers, only the" + " tails that the masters keep are shown.");
+                    + " could not be read: for attempts on those workers, only the"
+                    + " tails that the masters keep are shown.");
         }
         return found.setHeader(search.header).build();
     }

@@ -128,10 +128,11 @@ public final class ArtifactTransfers implements AutoCloseable {
                                     failure.getMessage());
                         }
                         if (open.decrementAndGet() == 0) {
-                            enough.completeExceptionally(Errors.exception(
-                                    ErrorCode.NOT_READY,
-                                    "only " + copies.get() + " of " + (others.size() + 1)
-                                            + " masters could store the artifact: try again when more masters are running"));
+                            enough.completeExceptionally(
+                                    Errors.exception(
+                                            ErrorCode.NOT_READY,
+                                            "only " + copies.get() + " of " + (others.size() + 1)
+                                                    + " masters could store the artifact: try again when more masters are running"));
                         }
                     });
         }
@@ -174,8 +175,7 @@ public final class ArtifactTransfers implements AutoCloseable {
         }
         if (!disk.holds(digest)) {
             throw Errors.exception(
-                    ErrorCode.MISSING_ARTIFACT,
-                    "no reachable master has artifact " + digest + ": upload it again");
+                    ErrorCode.MISSING_ARTIFACT, "no reachable master has artifact " + digest + ": upload it again");
         }
     }
 

@@ -18,6 +18,7 @@ public record HostAndPort(String host, int port) {
                         bracketed ? host.substring(1, host.length() - 1) : host, Integer.parseInt(digits));
             }
         }
-        throw new IllegalArgumentException("'" + address + "' is not an address: use HOST:PORT, such as 127.0.0.1:7101");
+        throw new IllegalArgumentException(
+                "'" + address + "' is not an address: use HOST:PORT, such as 127.0.0.1:7101");
     }
 }

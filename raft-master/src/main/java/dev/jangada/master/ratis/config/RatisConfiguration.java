@@ -92,8 +92,8 @@ public record RatisConfiguration(
             }
         }
         if (mode == StartMode.BOOTSTRAP && !founders.contains(self)) {
-            throw new IllegalArgumentException(
-                    "master " + self.id() + " must be in the list of masters of the new group, with the same addresses");
+            throw new IllegalArgumentException("master " + self.id()
+                    + " must be in the list of masters of the new group, with the same addresses");
         }
     }
 

@@ -71,7 +71,8 @@ public final class DataDirectory {
                 throw new MasterStartException(
                         Reason.STORAGE_MISSING,
                         "the log of master " + identity.masterId() + " is missing from " + directory
-                                + ", and a master must not lose its votes: remove it from the cluster, and " + "add a new master with another id and an empty directory");
+                                + ", and a master must not lose its votes: remove it from the cluster, and "
+                                + "add a new master with another id and an empty directory");
             }
             DataDirectory opened =
                     new DataDirectory(directory, lockFile, identity.atNextBoot(), KnownPeers.in(directory));
@@ -153,11 +154,11 @@ public final class DataDirectory {
             throw new MasterStartException(
                     Reason.NEWER_FORMAT,
                     "cluster " + self.cluster() + " uses log format "
-                            + other.formats().agreed() + ", and master " + self.master() + " supports only formats up to "
+                            + other.formats().agreed() + ", and master " + self.master()
+                            + " supports only formats up to "
                             + self.formats().known() + ": "
                             + Snapshots.remedy(
-                                    other.formats().agreed(),
-                                    "run the same version as master " + other.master()));
+                                    other.formats().agreed(), "run the same version as master " + other.master()));
         }
     }
 
@@ -242,18 +243,18 @@ public final class DataDirectory {
         if (!isEmpty(directory.resolve("raft"))) {
             throw new MasterStartException(
                     Reason.IDENTITY_MISSING,
-                    directory + " contains a Raft log but no identity: restore the file "
-                            + MasterIdentity.FILE + ", or give this master an empty directory");
+                    directory + " contains a Raft log but no identity: restore the file " + MasterIdentity.FILE
+                            + ", or give this master an empty directory");
         }
         if (configuration.mode() == StartMode.RESTART) {
             throw new MasterStartException(
                     Reason.NOT_INITIALIZED,
-                    directory + " is not initialized: create a new cluster with --bootstrap, or join a running one with" + " --join; if a master ran here before, check that its disk is mounted");
+                    directory + " is not initialized: create a new cluster with --bootstrap, or join a running one with"
+                            + " --join; if a master ran here before, check that its disk is mounted");
         }
         String cluster = configuration.clusterId();
         if (cluster == null) {
-            throw new MasterStartException(
-                    Reason.INVALID_CONFIGURATION, "a new master needs the name of its cluster");
+            throw new MasterStartException(Reason.INVALID_CONFIGURATION, "a new master needs the name of its cluster");
         }
         List<MasterAddress> founders =
                 configuration.mode() == StartMode.BOOTSTRAP ? configuration.founders() : List.of();

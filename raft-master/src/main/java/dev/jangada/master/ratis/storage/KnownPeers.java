@@ -57,7 +57,8 @@ public final class KnownPeers {
                             Long.parseLong(fields[4])));
         } catch (IndexOutOfBoundsException | NumberFormatException e) {
             throw new IOException(
-                    file + " is damaged (it has the line '" + line + "'): delete it; the other masters keep the same information",
+                    file + " is damaged (it has the line '" + line
+                            + "'): delete it; the other masters keep the same information",
                     e);
         }
     }

@@ -72,7 +72,8 @@ public final class StaleDiskCheck {
                         Reason.LEFT_BEHIND,
                         "cluster " + self.cluster() + " was recovered without master " + self.master() + " (master "
                                 + other.master() + " is in generation " + other.generation() + ", this one in "
-                                + self.generation() + "): add a new master with another id and an empty directory (jangada masters add)"));
+                                + self.generation()
+                                + "): add a new master with another id and an empty directory (jangada masters add)"));
     }
 
     private static Optional<MasterStartException> disk(PeerHandshake self, KnownPeer memory, PeerHandshake other) {

@@ -46,7 +46,8 @@ final class RaftServiceFilter implements ServerInterceptor {
             return next.startCall(call, headers);
         }
         String message = "this is the raft port of master " + self
-                + ", which only other masters may use: connect to its API port " + "instead, for example with 'jangada masters'";
+                + ", which only other masters may use: connect to its API port "
+                + "instead, for example with 'jangada masters'";
         refusals.refused(
                 "raft",
                 call.getMethodDescriptor().getBareMethodName() + " from "

@@ -88,7 +88,9 @@ public final class ClusterDiagnosis {
                 "The cluster is healthy: " + Phrases.count(status.getMastersCount(), "master") + ", "
                         + Phrases.count(status.getWorkers(), "worker") + ", " + status.getBusySlots() + " of "
                         + Phrases.count(status.getSlots(), "slot") + " busy"
-                        + (jobs == 0 ? "." : jobs == 1 ? "; 1 job needs attention." : "; several jobs need attention."));
+                        + (jobs == 0
+                                ? "."
+                                : jobs == 1 ? "; 1 job needs attention." : "; several jobs need attention."));
     }
 
     /** Returns the current problems, most severe first. Only a few job problems of each kind are included. */

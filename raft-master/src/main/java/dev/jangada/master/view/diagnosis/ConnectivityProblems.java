@@ -97,7 +97,8 @@ public final class ConnectivityProblems {
                 "master/" + first.to().id(),
                 "Workers " + workers + (more > 0 ? " and " + more + " more" : "") + " cannot reach master "
                         + first.to().id() + " at " + first.to().address() + " (" + first.error() + ").",
-                "Check the firewall and the routes of that master's host. The " + "cluster detects automatically when the link recovers.",
+                "Check the firewall and the routes of that master's host. The "
+                        + "cluster detects automatically when the link recovers.",
                 Problems.DOCTOR);
     }
 

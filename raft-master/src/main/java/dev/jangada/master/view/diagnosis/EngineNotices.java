@@ -43,7 +43,7 @@ public final class EngineNotices {
                 .lines()
                 .filter(line -> line.startsWith(MARK))
                 .reduce((earlier, last) -> last)
-                .ifPresent(line ->
-                        notices.add("Task " + Phrases.task(attempt.task()) + ": " + line.substring(MARK.length()) + "."));
+                .ifPresent(line -> notices.add(
+                        "Task " + Phrases.task(attempt.task()) + ": " + line.substring(MARK.length()) + "."));
     }
 }

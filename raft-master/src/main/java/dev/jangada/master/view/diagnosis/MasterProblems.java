@@ -96,7 +96,8 @@ final class MasterProblems {
         if (haveMissingStopped()) {
             return problem.setSentence("No leader can be elected: " + unreached
                             + ". Nothing accepts connections at their addresses, so no job makes progress.")
-                    .setRemedy("Start them again, and all jobs will continue. If their disks are lost, see " + "'jangada masters recover --help'. To check their ports:")
+                    .setRemedy("Start them again, and all jobs will continue. If their disks are lost, see "
+                            + "'jangada masters recover --help'. To check their ports:")
                     .build();
         }
         return problem.setSentence("Master " + self + " has no leader: " + unreached + " ("
@@ -116,7 +117,8 @@ final class MasterProblems {
                     + (haveMissingStopped() ? "stops" : "may stop") + " the cluster until it is back.";
         }
         return links.broken().isEmpty()
-                ? "Losing a master causes at most an election and loses no work; masters that can fail: " + spare() + "."
+                ? "Losing a master causes at most an election and loses no work; masters that can fail: " + spare()
+                        + "."
                 : "Losing a master may stop the cluster, because not all masters reach each other.";
     }
 
@@ -163,8 +165,9 @@ final class MasterProblems {
         String name = "Master " + master.getId();
         String subject = "master/" + master.getId();
         if (links.hasStopped(master)) {
-            String meaning =
-                    spare() == 0 ? ": losing one more master stops the cluster" : ": the cluster can tolerate losing " + spare() + " more";
+            String meaning = spare() == 0
+                    ? ": losing one more master stops the cluster"
+                    : ": the cluster can tolerate losing " + spare() + " more";
             return Problems.of(
                     EventKind.MASTER_DOWN,
                     subject,
@@ -200,7 +203,8 @@ final class MasterProblems {
                     EventKind.DISK_FULL,
                     subject,
                     disk + " is full: " + Problems.room(master.getResources()) + ".",
-                    "A master exits when it cannot write. Free space on the disk, but " + "never delete files in the master's directory.",
+                    "A master exits when it cannot write. Free space on the disk, but "
+                            + "never delete files in the master's directory.",
                     ""));
         }
         if (master.getSyncP50Seconds() > SLOW_SYNC_SECONDS) {

@@ -32,7 +32,8 @@ final class SecurityProblems {
                         EventKind.CERTIFICATE_ENDING,
                         each.getKey(),
                         each.getValue().getWarning(),
-                        "Put new files in its --security directory; no restart is " + "needed. On the host that has the CA, run:",
+                        "Put new files in its --security directory; no restart is "
+                                + "needed. On the host that has the CA, run:",
                         "jangada security "
                                 + (each.getValue().getWarning().startsWith("The CA") ? "rotate add" : "renew")
                                 + " --ca DIR"))

@@ -40,7 +40,8 @@ public final class Skew {
     private static final long MIN_SLOW_MILLIS = 5_000;
 
     private static final String REMEDY =
-            "More workers will not help, because one task gets all values of a key. Add a combiner," + " filter the key out, or salt it with a second component. For details:";
+            "More workers will not help, because one task gets all values of a key. Add a combiner,"
+                    + " filter the key out, or salt it with a second component. For details:";
 
     private Skew() {}
 
@@ -110,7 +111,8 @@ public final class Skew {
             spread.setSkewed(true)
                     .setSentence(name(millis.top) + " took " + Phrases.duration(millis.most) + ", while the median of "
                             + tasks + " is " + Phrases.duration(millis.median)
-                            + ", although it did not read many more records. Its worker may be slow, it may have " + "waited for storage or other workers, or some records may be expensive.");
+                            + ", although it did not read many more records. Its worker may be slow, it may have "
+                            + "waited for storage or other workers, or some records may be expensive.");
         } else {
             spread.setSentence("None of " + tasks + (step.steps().isLaterStep() ? " of " + step : "")
                     + " stands out: the longest took " + Phrases.duration(millis.most) + ".");

@@ -103,7 +103,8 @@ public final class WaitReasons {
                         + (others.isEmpty() ? "" : " " + heldBy(others)),
                 others.isEmpty()
                         ? "Start a worker, or resume one:"
-                        : "The job gets a slot when a task ends. Add a worker or, " + "if it is urgent, cancel another job:",
+                        : "The job gets a slot when a task ends. Add a worker or, "
+                                + "if it is urgent, cancel another job:",
                 others.isEmpty()
                         ? "jangada workers list"
                         : "jangada jobs cancel " + others.get(0)

@@ -94,7 +94,8 @@ public final class WorkerLosses {
                 .setSentence(
                         Phrases.workersWere(subjects.stream().map(Problems::id).toList()) + " lost at least " + REPEATED
                                 + " times in 15 minutes, " + when + ".")
-                .setRemedy("This suggests a common cause, such as the network, the masters or a " + "shared host. Do not drain the workers. Check the cluster:")
+                .setRemedy("This suggests a common cause, such as the network, the masters or a "
+                        + "shared host. Do not drain the workers. Check the cluster:")
                 .setCommand(Problems.DOCTOR)
                 .build());
     }

@@ -146,7 +146,8 @@ final class WorkerProblems {
                 "worker/" + worker.id(),
                 "Worker " + worker.id() + " is lost, with its "
                         + Phrases.count(worker.profile().slots(), "slot") + ": " + worker.reason() + ".",
-                "If it is only cut off, it rejoins automatically once it reaches the leader. If it " + "has stopped, start it again, with its other options as before:",
+                "If it is only cut off, it rejoins automatically once it reaches the leader. If it "
+                        + "has stopped, start it again, with its other options as before:",
                 "jangada worker --id " + worker.id() + " --directory "
                         + worker.profile().directory());
         return Optional.of(

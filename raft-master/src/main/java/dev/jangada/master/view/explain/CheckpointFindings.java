@@ -46,13 +46,14 @@ final class CheckpointFindings {
             findings.add("The job has written " + Phrases.count(written, "checkpoint") + last + ".");
         }
         if (!abandoned.isEmpty()) {
-            findings.add(Phrases.count(abandoned.size(), "checkpoint") + " could not be written, and the job continued: "
-                    + abandoned.get(abandoned.size() - 1) + ".");
+            findings.add(Phrases.count(abandoned.size(), "checkpoint")
+                    + " could not be written, and the job continued: " + abandoned.get(abandoned.size() - 1) + ".");
         }
         boolean wentBack =
                 job.steps().taken().filter(taken -> taken.undone() > 0).isPresent();
         if (wentBack && job.spec().output().isEmpty()) {
-            findings.add("The job writes no checkpoints: they are stored next to " + "the output, and the job has no output.");
+            findings.add("The job writes no checkpoints: they are stored next to "
+                    + "the output, and the job has no output.");
         } else if (wentBack && job.spec().options().checkpointMillis() == 0) {
             findings.add("The job writes no checkpoints: --checkpoint-every is 0.");
         }

@@ -74,7 +74,8 @@ final class FailoverFindings {
                 + firstAssignment(entry)
                         .map(millis -> ", next task assigned " + Phrases.seconds(millis) + " after")
                         .orElse("")
-                + "; " + (survivors == 0 ? "" : Phrases.count(survivors, "running attempt") + " survived the failover; ")
+                + "; "
+                + (survivors == 0 ? "" : Phrases.count(survivors, "running attempt") + " survived the failover; ")
                 + cost(entry) + ".";
     }
 

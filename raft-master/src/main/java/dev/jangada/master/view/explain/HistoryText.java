@@ -35,16 +35,16 @@ final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Line> {
     public Line leaderChanged(JobHistoryEvent.LeaderChanged event) {
         return new Line(
                 "FAILOVER",
-                "Master " + event.leader() + " became the leader; there was no leader for " + Phrases.outage(event.outageMillis())
-                        + ".");
+                "Master " + event.leader() + " became the leader; there was no leader for "
+                        + Phrases.outage(event.outageMillis()) + ".");
     }
 
     @Override
     public Line speculationStarted(JobHistoryEvent.SpeculationStarted event) {
         return new Line(
                 "BACKUP",
-                "Speculative attempt " + event.attempt() + " started on " + event.worker() + ": "
-                        + event.reason() + ".");
+                "Speculative attempt " + event.attempt() + " started on " + event.worker() + ": " + event.reason()
+                        + ".");
     }
 
     @Override
@@ -80,7 +80,8 @@ final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Line> {
 
     @Override
     public Line cleanupSkipped(JobHistoryEvent.CleanupSkipped event) {
-        return new Line("CLEANUP_SKIPPED", "The job's temporary output files were not removed: " + event.reason() + ".");
+        return new Line(
+                "CLEANUP_SKIPPED", "The job's temporary output files were not removed: " + event.reason() + ".");
     }
 
     @Override

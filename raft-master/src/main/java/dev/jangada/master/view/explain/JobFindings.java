@@ -74,18 +74,18 @@ final class JobFindings {
         skips();
         storageRetries();
         if (whole.isUnsettled()) {
-            findings.add(
-                    "A loop reached its maximum number of rounds without converging. Allow more rounds.");
+            findings.add("A loop reached its maximum number of rounds without converging. Allow more rounds.");
         }
         findings.addAll(new SpeculationFindings(whole, this::at).all(history));
         exclusions();
         if (job.historyDropped() > 0) {
-            findings.add(
-                    job.historyDropped() + " history entries were dropped, so these findings may be incomplete.");
+            findings.add(job.historyDropped() + " history entries were dropped, so these findings may be incomplete.");
         }
         String end = PublicationStatus.isInDoubt(job)
                 ? "The job is being stopped, and succeeds only if its output was already published: "
-                : PublicationStatus.isUnknown(job) ? "The job's outcome is unknown: " : "The job ends without a result: ";
+                : PublicationStatus.isUnknown(job)
+                        ? "The job's outcome is unknown: "
+                        : "The job ends without a result: ";
         job.failureCause().ifPresent(verdict -> findings.add(end + verdict.describe() + "."));
         return findings;
     }
@@ -230,7 +230,10 @@ final class JobFindings {
             });
             StringJoiner text = new StringJoiner("; ", head, ".");
             add("these tasks ran again: ", again, text);
-            add(job.isEnded() ? "not run again, because the job ended: " : "these tasks still have to run again: ", open, text);
+            add(
+                    job.isEnded() ? "not run again, because the job ended: " : "these tasks still have to run again: ",
+                    open,
+                    text);
             add("these tasks continued in another attempt: ", goOn, text);
             add("these tasks belong to finished steps: ", over, text);
             return text.toString();

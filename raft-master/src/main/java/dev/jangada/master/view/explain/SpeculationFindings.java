@@ -52,7 +52,8 @@ final class SpeculationFindings {
     }
 
     private String describe(long millis, JobHistoryEvent.SpeculationStarted started) {
-        return "Task " + Phrases.task(started.attempt().task()) + " got a speculative attempt at " + timeOfDay.apply(millis)
+        return "Task " + Phrases.task(started.attempt().task()) + " got a speculative attempt at "
+                + timeOfDay.apply(millis)
                 + ", attempt " + started.attempt().number() + " on " + started.worker() + ", because "
                 + started.reason()
                 + outcome(started) + ".";

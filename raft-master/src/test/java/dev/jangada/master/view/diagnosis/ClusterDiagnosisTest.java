@@ -64,7 +64,8 @@ class ClusterDiagnosisTest {
                 .isEqualTo("The cluster is healthy: 3 masters, 2 workers, 1 of 2 slots busy.");
         assertThat(status().getReadyTasks()).isEqualTo(2);
         assertThat(status().getMargins(0)).endsWith("masters that can fail: 1.");
-        assertThat(status().getMargins(1)).isEqualTo("Losing worker w2 would cost the most: at least 1 task would run again.");
+        assertThat(status().getMargins(1))
+                .isEqualTo("Losing worker w2 would cost the most: at least 1 task would run again.");
     }
 
     @Test
@@ -150,8 +151,9 @@ class ClusterDiagnosisTest {
         link(m2, "m3", Reachability.NO_ANSWER, 9_000);
 
         assertThat(status().getVerdict().getSentence())
-                .isEqualTo("Master m3 cannot be reached: m1 and m2 get no answer at m3:7102. Losing one more master may stop the"
-                        + " cluster.");
+                .isEqualTo(
+                        "Master m3 cannot be reached: m1 and m2 get no answer at m3:7102. Losing one more master may stop the"
+                                + " cluster.");
         assertNoRemovalIsAdvised();
 
         m3.setAnswersCaller(true);

@@ -247,8 +247,9 @@ class JobExplanationTest {
         at(4_000, new Command.AssignAttempt(map(2), SECOND, "it makes no progress", true));
         at(10_000, new Command.FenceWorker(FIRST, "silent for 5000 ms"));
         assertThat(explain().getFindingsList())
-                .anyMatch(finding -> finding.endsWith(
-                        "these tasks still have to run again: map 0; these tasks continued in another" + " attempt: map 2."));
+                .anyMatch(finding ->
+                        finding.endsWith("these tasks still have to run again: map 0; these tasks continued in another"
+                                + " attempt: map 2."));
     }
 
     @Test

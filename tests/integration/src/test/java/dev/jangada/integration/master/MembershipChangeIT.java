@@ -85,8 +85,7 @@ class MembershipChangeIT {
             }
             group.start("m1");
             assertThat(group.exitCode("m1")).isEqualTo(ExitCode.FAILED);
-            assertThat(group.log("m1"))
-                    .contains("master m1 was removed from cluster test-cluster and cannot rejoin");
+            assertThat(group.log("m1")).contains("master m1 was removed from cluster test-cluster and cannot rejoin");
         }
     }
 

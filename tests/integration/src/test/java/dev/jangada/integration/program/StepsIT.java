@@ -255,8 +255,8 @@ class StepsIT {
 
             assertSameParts("damaged", "trade");
             assertThat(damaged.findings())
-                    .anyMatch(finding ->
-                            finding.startsWith("The job restarted") && finding.contains("checkpoint file"));
+                    .anyMatch(
+                            finding -> finding.startsWith("The job restarted") && finding.contains("checkpoint file"));
         }
     }
 
