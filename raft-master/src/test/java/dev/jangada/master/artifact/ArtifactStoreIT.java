@@ -117,7 +117,7 @@ class ArtifactStoreIT {
 
     @Test
     void limitsIncludeUploadsInProgress() throws IOException {
-        assertThatThrownBy(() -> store.receive(DIGEST, 101)).hasMessageContaining("100 at most");
+        assertThatThrownBy(() -> store.receive(DIGEST, 101)).hasMessageContaining("the limit is 100");
         try (ArtifactRepository.Incoming incoming = store.receive(DIGEST, 90)) {
             assertThat(incoming).isNotNull();
             assertThatThrownBy(() -> store.receive(DIGEST, 61)).hasMessageContaining("no room for 61 bytes");

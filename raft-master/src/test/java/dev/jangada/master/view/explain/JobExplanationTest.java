@@ -131,8 +131,8 @@ class JobExplanationTest {
         assertThat(findings)
                 .contains(
                         "Worker w1 was lost at 1970-01-01 00:00:10 UTC (silent for 5000 ms): 1 finished map output and"
-                                + " 1 running attempt of this job were lost; these tasks ran again: map 0; these are still"
-                                + " to run again: map 2.");
+                                + " 1 running attempt of this job were lost; these tasks ran again: map 0; these tasks"
+                                + " still have to run again: map 2.");
     }
 
     @Test
