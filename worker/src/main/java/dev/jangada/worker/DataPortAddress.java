@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The address of a worker's data port, with the defaults filled in.
+ * The address of a worker's data port, with defaults applied.
  *
  * @param bind the address that the worker listens on; port 0 lets the system choose
  * @param advertisedHost the host name or address that other workers connect to
@@ -17,10 +17,10 @@ record DataPortAddress(InetSocketAddress bind, String advertisedHost) {
     private static final Pattern LITERAL = Pattern.compile("[0-9.]+|.*:.*|localhost");
 
     /**
-     * Fills in what {@code settings} leave open.
+     * Chooses the values that {@code settings} leave unset.
      *
-     * @param masters addresses of masters, as host:port
-     * @throws WorkerStartException if no address can be chosen, or if other hosts cannot use the configured one
+     * @param masters the masters' addresses, as host:port
+     * @throws WorkerStartException if no address can be chosen, or other hosts cannot use the configured one
      */
     static DataPortAddress choose(DataPortSettings settings, List<String> masters, HostNetwork network)
             throws WorkerStartException {
@@ -37,7 +37,7 @@ record DataPortAddress(InetSocketAddress bind, String advertisedHost) {
         }
         int port = settings.port();
         if (port == DataPortSettings.AUTOMATIC_PORT) {
-            // No firewall stands between workers on loopback, and several of them share the address.
+            // Workers on loopback need no firewall rule, and several of them share the address.
             port = listen.isLoopbackAddress() ? 0 : DataPortSettings.DEFAULT_PORT;
         }
         DataPortAddress address = new DataPortAddress(new InetSocketAddress(listen, port), advertised);
@@ -65,7 +65,7 @@ record DataPortAddress(InetSocketAddress bind, String advertisedHost) {
                 .orElseGet(() -> new InetSocketAddress(0).getAddress());
     }
 
-    /** Returns the local address that leads to the masters. A master on another host is the best evidence. */
+    /** Returns the local address of the route to the masters. Prefers a master on another host. */
     private static InetAddress route(List<String> masters, List<InetAddress> resolved, HostNetwork network)
             throws WorkerStartException {
         return resolved.stream()
@@ -78,7 +78,10 @@ record DataPortAddress(InetSocketAddress bind, String advertisedHost) {
                         + ". Check --masters and the network, or set --listen-host."));
     }
 
-    /** Names are left out: many systems resolve their own name to loopback, while other hosts resolve it correctly. */
+    /**
+     * Parses an address literal. Ignores host names, because many systems resolve their own name to loopback while
+     * other hosts resolve it correctly.
+     */
     private static Optional<InetAddress> literal(String host, HostNetwork network) {
         return LITERAL.matcher(host).matches() ? network.resolve(host) : Optional.empty();
     }

@@ -1,8 +1,8 @@
 package dev.jangada.worker;
 
-/** Names the place where a worker runs user code. */
+/** Where a worker runs user code. */
 public enum ExecutorKind {
-    /** In threads of the worker's own process: starts at once, but user code that crashes takes the worker with it. */
+    /** In threads of the worker's process. Attempts start immediately, but a crash in user code kills the worker. */
     IN_PROCESS,
     /** In a child JVM for each job. */
     CHILD_JVM

@@ -6,13 +6,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Holds the settings of a worker's executor.
+ * The settings of a worker's executor.
  *
- * @param kind in child JVMs, or in the worker's own process
- * @param memoryBytes heap for attempts: of each child JVM, or of what this process may use for them
- * @param options further options for child JVMs
- * @param spares how many child JVMs are started before there is a job for them
- * @param environment names of variables that child JVMs get beside the usual ones
+ * @param kind whether attempts run in child JVMs or in the worker's process
+ * @param memoryBytes the maximum heap of each child JVM, or the heap that in-process attempts may use
+ * @param options additional JVM options for child JVMs
+ * @param spares the number of child JVMs to start in advance
+ * @param environment the names of additional environment variables to pass to child JVMs
+ * @param sandbox the sandbox in which child JVMs run
  */
 public record ExecutorSettings(
         ExecutorKind kind,
@@ -32,19 +33,19 @@ public record ExecutorSettings(
         environment = Set.copyOf(environment);
     }
 
-    /** A child JVM per job, for so many attempts at once, and a spare one. */
+    /** Returns the default settings for one child JVM per job, sized for {@code slots} attempts, with one spare. */
     public static ExecutorSettings childJvms(int slots) {
         return new ExecutorSettings(
                 ExecutorKind.CHILD_JVM, DEFAULT_MEMORY_PER_SLOT * slots, List.of(), 1, Set.of(), Sandbox.NONE);
     }
 
-    /** This process, with all the heap that it may have. */
+    /** Returns settings for running attempts in this process, with its whole heap. */
     public static ExecutorSettings ownProcess() {
         return new ExecutorSettings(
                 ExecutorKind.IN_PROCESS, Runtime.getRuntime().maxMemory(), List.of(), 0, Set.of(), Sandbox.NONE);
     }
 
-    /** What is wrong, a sentence each; empty if nothing. */
+    /** Returns one message per invalid setting. */
     List<String> problems() {
         List<String> problems = new ArrayList<>();
         if (memoryBytes < MIN_MEMORY) {

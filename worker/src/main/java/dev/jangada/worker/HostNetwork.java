@@ -8,7 +8,7 @@ import java.net.NetworkInterface;
 import java.net.UnknownHostException;
 import java.util.Optional;
 
-/** Answers questions about the names, addresses and routes of this host. Methods may block on the name service. */
+/** Looks up the names, addresses and routes of this host. Methods may block on DNS. */
 interface HostNetwork {
     /** The network of the machine that this process runs on. Thread-safe. */
     HostNetwork SYSTEM = new SystemNetwork();
@@ -22,7 +22,7 @@ interface HostNetwork {
     /** Returns whether {@code address} belongs to this host. */
     boolean isLocal(InetAddress address);
 
-    /** Asks the operating system. */
+    /** The implementation that queries the operating system. */
     final class SystemNetwork implements HostNetwork {
         private static final int DISCARD_PORT = 9;
 
@@ -55,7 +55,7 @@ interface HostNetwork {
                         || address.isAnyLocalAddress()
                         || NetworkInterface.getByInetAddress(address) != null;
             } catch (IOException e) {
-                return true; // Without the list of interfaces, there is no evidence against the address.
+                return true; // Without the list of interfaces, assume that the address is local.
             }
         }
     }

@@ -40,7 +40,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The worker's directory and executors, as the session uses them. What takes time is left to a thread for cleaning. */
+/**
+ * Gives the session access to the worker's directory and executors. Slow work runs on a separate cleanup thread, so the
+ * session never blocks.
+ */
 final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalWorkerEnvironment.class);
@@ -91,8 +94,7 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
         clean("old artifacts", () -> artifacts.deleteUnused(neededArtifacts, TIDY_INTERVAL));
     }
 
-    /** The service for the run files that are kept here. */
-    /** What data port and executors have measured. */
+    /** Returns the current metrics of the data port and the executors. */
     WorkerMetrics.Builder measure() {
         LongSummaryStatistics heaps = ChildExecutor.heapsUsed();
         WorkerMetrics.Builder metrics = WorkerMetrics.newBuilder();
@@ -154,7 +156,7 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
         return refusals;
     }
 
-    /** Whose attempt a thread of this process runs. */
+    /** Returns the attempt that a thread of this process is running, if any. */
     Optional<AttemptRef> attemptOf(Thread thread) {
         InProcessExecutor executor = inProcess;
         return executor == null ? Optional.empty() : executor.attemptOf(thread);
@@ -187,7 +189,7 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
         neededArtifacts = Set.copyOf(needed);
     }
 
-    /** Something to be deleted. */
+    /** A deletion that may fail. */
     private interface Deletion {
         void run() throws IOException;
     }

@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Looks at the logs of running attempts from time to time and tells what was printed last, so that it is known after the
- * worker has died. A log is read when its length has changed. Thread-safe.
+ * Polls the logs of running attempts and reports their tails, so that the leader still has them if the worker dies.
+ * Reads a log only when its length has changed. Thread-safe.
  */
 final class LogTailWatcher extends ForwardingListener {
 
-    /** So much of each log is told. */
+    /** The number of characters reported from the end of each log. */
     static final int REPORTED_LENGTH = 2_000;
 
     private final AttemptListener listener;
@@ -44,7 +44,7 @@ final class LogTailWatcher extends ForwardingListener {
         super.finished(outcome);
     }
 
-    /** Reads what has changed. Takes a file access for each running attempt. */
+    /** Reports the logs that have changed. Makes at least one file access per running attempt. */
     void poll() {
         for (AttemptRef attempt : List.copyOf(running.keySet())) {
             Path log = logs.whileRunning(attempt.getJob()).attempt(attempt);

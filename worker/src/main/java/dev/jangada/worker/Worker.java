@@ -31,11 +31,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A running worker. Thread-safe. */
+/** A running worker: its directory, data port, executors and session with the leader. Thread-safe. */
 public final class Worker implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
-    /** Linux has one there, usually as large as half of the memory; containers have a small one if nothing is said. */
+    /** On Linux this is usually half of the memory. In containers it is small by default. */
     private static final Path MEMORY_FILE_SYSTEM = Path.of("/dev/shm");
 
     private static final Duration RELEASE_GRACE = Duration.ofSeconds(4);
@@ -51,7 +51,7 @@ public final class Worker implements AutoCloseable {
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    /** Holds the components of a worker. */
+    /** The components of a worker. */
     private record Parts(
             WorkerDirectory directory,
             LocalWorkerEnvironment workplace,
@@ -73,9 +73,9 @@ public final class Worker implements AutoCloseable {
     }
 
     /**
-     * Starts a worker. It looks for the leader from then on, however long that takes.
+     * Starts a worker. It then searches for the leader in the background, without a time limit.
      *
-     * @throws WorkerStartException when its settings are wrong, or its directory or port cannot be used
+     * @throws WorkerStartException if the settings are invalid, or the directory or port cannot be used
      */
     public static Worker start(WorkerConfiguration configuration) throws WorkerStartException {
         List<String> problems = configuration.problems();
@@ -105,7 +105,10 @@ public final class Worker implements AutoCloseable {
         return worker;
     }
 
-    /** Only a worker that was told to keep outputs in memory needs it; to others it is a wish of some jobs. */
+    /**
+     * Sets up the memory file system. A failure is fatal only if the worker is configured to keep all map outputs in
+     * memory.
+     */
     private static void offerMemory(WorkerConfiguration configuration, WorkerDirectory directory)
             throws WorkerDirectoryException {
         if (configuration.keepsOutputsInMemory()) {
@@ -196,34 +199,34 @@ public final class Worker implements AutoCloseable {
         return version == null ? "dev" : version;
     }
 
-    /** What the worker counts. */
+    /** Returns the worker's metrics. */
     public MetricRegistry metrics() {
         return metrics;
     }
 
-    /** Its probes. */
+    /** Returns the telemetry, which provides the liveness and readiness probes. */
     public Telemetry telemetry() {
         return telemetry;
     }
 
-    /** The host name or address that other workers connect to. */
+    /** Returns the host name or address that other workers connect to. */
     public String advertisedHost() {
         return address.advertisedHost();
     }
 
-    /** The port at which other workers fetch map outputs. */
+    /** Returns the port from which other workers fetch map outputs. */
     public int shufflePort() {
         return shuffle.port();
     }
 
-    /** The attempt that a thread of this process runs, by a name for people. */
+    /** Returns the display name of the attempt that a thread of this process is running, if any. */
     public Optional<String> attemptOf(Thread thread) {
         return environment.attemptOf(thread).map(AttemptNames::text);
     }
 
     /**
-     * Takes no more work, finishes what runs, waits until nobody needs what it keeps, and then leaves; after the grace of
-     * the configuration what still runs is given back to the leader.
+     * Stops accepting tasks, waits until running attempts finish and the map outputs are no longer needed, and closes
+     * the worker. Attempts that are still running after the configured grace period are released to the leader.
      */
     public void drain() {
         CompletableFuture<Void> drained = session.drain();
@@ -236,7 +239,7 @@ public final class Worker implements AutoCloseable {
         awaitClosed();
     }
 
-    /** Somebody else may have closed this in the meantime. */
+    /** Waits for {@link #close} to finish, because another thread may have called it first. */
     private void awaitClosed() {
         try {
             if (!closed.await(RELEASE_GRACE.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -254,7 +257,7 @@ public final class Worker implements AutoCloseable {
         } catch (TimeoutException e) {
             return false;
         } catch (ExecutionException e) {
-            return true; // the session is over, so there is nothing to wait for
+            return true; // The session has ended, so there is nothing to wait for.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return true;
@@ -269,7 +272,7 @@ public final class Worker implements AutoCloseable {
     /**
      * Waits until the worker is closed or refused.
      *
-     * @throws WorkerRefusedException when the masters have no place for it
+     * @throws WorkerRefusedException if the masters permanently refuse the worker
      */
     public void awaitTermination() throws InterruptedException, WorkerRefusedException {
         try {
@@ -284,7 +287,7 @@ public final class Worker implements AutoCloseable {
         }
     }
 
-    /** Stops at once: attempts that run are lost, their leader will notice. */
+    /** Stops the worker immediately. Running attempts are lost, and the leader schedules them again. */
     @Override
     public void close() {
         if (!isClosed.compareAndSet(false, true)) {

@@ -11,16 +11,16 @@ import java.util.regex.Pattern;
 /**
  * The settings of a worker.
  *
- * @param id the worker's id, the same at each start; letters, digits, dots, dashes and underscores
- * @param masters addresses of masters, host:port; not all need be named
- * @param directory where it keeps its files
- * @param slots how many attempts run at once
- * @param dataPort where other workers fetch map outputs
- * @param executors where user code runs
- * @param drainGrace how long a draining worker waits for what runs before it gives it back
- * @param machine the name of the machine: workers of the same name read each other's files; empty to find out
- * @param keepsOutputsInMemory whether map outputs are in a memory file system while it has room
- * @param cacheBytes what copies of named data sets may take of its disk
+ * @param id the worker's id, which stays the same across restarts; letters, digits, dots, dashes and underscores
+ * @param masters the addresses of some or all masters, as host:port
+ * @param directory the directory for the worker's files
+ * @param slots the number of attempts that run concurrently
+ * @param dataPort the port from which other workers fetch map outputs
+ * @param executors how user code runs
+ * @param drainGrace how long a draining worker waits before it releases its running attempts
+ * @param machine the host id, or empty to detect it; workers with the same host id read each other's files directly
+ * @param keepsOutputsInMemory whether to store map outputs in a memory file system while it has space
+ * @param cacheBytes the disk space for caching named data sets
  */
 public record WorkerConfiguration(
         String id,
@@ -46,7 +46,7 @@ public record WorkerConfiguration(
         masters = List.copyOf(masters);
     }
 
-    /** The usual settings: a slot per processor, loopback, a child JVM per job. */
+    /** Returns the default settings: one slot per processor, a loopback data port, and one child JVM per job. */
     public static WorkerConfiguration of(String id, List<String> masters, Path directory) {
         int slots = Math.max(1, Runtime.getRuntime().availableProcessors());
         ExecutorSettings executors = ExecutorSettings.childJvms(slots);
@@ -54,7 +54,7 @@ public record WorkerConfiguration(
                 id, masters, directory, slots, DataPortSettings.ofLoopback(), executors, DRAIN_GRACE, "", false, 0);
     }
 
-    /** The same in the caller's process: for embedded use. */
+    /** Returns a copy that runs attempts in this process, for embedded use. */
     public WorkerConfiguration inProcess(int slotCount) {
         ExecutorSettings own = ExecutorSettings.ownProcess();
         return new WorkerConfiguration(
@@ -70,24 +70,24 @@ public record WorkerConfiguration(
                 cacheBytes);
     }
 
-    /** The same with another grace for draining. */
+    /** Returns a copy with another grace period for draining. */
     public WorkerConfiguration drainGrace(Duration grace) {
         return new WorkerConfiguration(
                 id, masters, directory, slots, dataPort, executors, grace, machine, keepsOutputsInMemory, cacheBytes);
     }
 
-    /** The same with map outputs in memory while there is room. */
+    /** Returns a copy that keeps map outputs in memory while there is space. */
     public WorkerConfiguration outputsInMemory() {
         return new WorkerConfiguration(
                 id, masters, directory, slots, dataPort, executors, drainGrace, machine, true, cacheBytes);
     }
 
-    /** About how much heap the buffers of one attempt may take; as much is left to user code. */
+    /** Returns the approximate heap that one attempt's buffers may use. The same amount is left for user code. */
     public long attemptMemoryBytes() {
         return Math.max(1 << 20, executors.memoryBytes() / 2 / slots);
     }
 
-    /** What is wrong with the settings, a sentence each; empty if nothing. */
+    /** Returns one message per invalid setting. */
     public List<String> problems() {
         List<String> problems = new ArrayList<>();
         if (!ID.matcher(id).matches()) {
@@ -116,7 +116,7 @@ public record WorkerConfiguration(
         return problems;
     }
 
-    /** The same with other security. */
+    /** Returns a copy with other security settings. */
     public WorkerConfiguration securedBy(Security security) {
         DataPortSettings port =
                 new DataPortSettings(dataPort.host(), dataPort.port(), dataPort.advertisedHost(), security);

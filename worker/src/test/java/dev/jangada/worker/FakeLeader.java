@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** A master that does as it is told by a test: a real gRPC server with a script instead of a log. */
+/** A scripted master: a real gRPC server that a test controls, without a Raft log. */
 public final class FakeLeader implements AutoCloseable {
 
     /** Selects the answer to a Hello. */
@@ -150,7 +150,7 @@ public final class FakeLeader implements AutoCloseable {
         return reports;
     }
 
-    /** All outcomes reported so far, those told again included. */
+    /** Returns all outcomes reported so far, including repeated ones. */
     public List<Outcome> outcomes() {
         return reports.stream()
                 .flatMap(report -> report.getOutcomesList().stream())

@@ -52,7 +52,7 @@ class SessionIT {
         await().pollInterval(Duration.ofMillis(5)).until(() -> leader.hasWorker("w1"));
     }
 
-    /** Waits until the worker keeps what the Welcome told it: that the leader sent one does not say so. */
+    /** Waits until the worker has stored the cluster id. The leader having sent a Welcome does not prove that. */
     private void awaitMarker() {
         Path marker = directory.resolve("w1/worker.marker");
         await().ignoreExceptions()

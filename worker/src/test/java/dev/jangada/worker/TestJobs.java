@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 
-/** Jobs for tests, and the messages that give them to a worker. */
+/** Jobs for tests, and the messages that assign them to a worker. */
 public final class TestJobs {
 
     public static final String JOB = "job-1";
@@ -39,7 +39,7 @@ public final class TestJobs {
         }
     }
 
-    /** Does what its argument says, in its map function. */
+    /** Misbehaves in its map function in the way that its argument selects. */
     public static final class Misbehaving implements JobDefinition {
         @Override
         public void define(JobBuilder job) {

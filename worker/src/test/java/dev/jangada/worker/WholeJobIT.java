@@ -35,7 +35,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A job from its plan to its output over two workers with child JVMs, by the hand of a fake leader. */
+/** Runs a job from plan to output on two workers with child JVMs, driven by a fake leader. */
 class WholeJobIT {
 
     @TempDir

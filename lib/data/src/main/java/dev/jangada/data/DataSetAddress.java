@@ -9,22 +9,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Locates a named data set as the input or output of a job: {@code data://NAME?home=HOME}, or {@code data://NAME?append&home=HOME}.
- * Masters take that for a path like others.
+ * The path by which a job names a data set: {@code data://NAME?home=WAREHOUSE}, or
+ * {@code data://NAME?append&home=WAREHOUSE}. Masters treat it as an opaque path. The parameter is still called
+ * {@code home} because the path is stored in the replicated state.
  *
- * @param warehouse the absolute place of the home
+ * @param warehouse the absolute location of the warehouse
  * @param name the data set's name
- * @param appends whether a job that writes there keeps the objects that it finds
+ * @param appends whether a job that writes here keeps the existing objects
  */
 public record DataSetAddress(String warehouse, String name, boolean appends) {
     private static final Pattern FORM = Pattern.compile("data://([^?]+)\\?(append&)?home=(.+)", Pattern.DOTALL);
 
-    /** Checks the name. */
+    /** Validates the name. */
     public DataSetAddress {
         DataSetNames.check(name);
     }
 
-    /** The data set that a path of a job stands for; empty if it is that of files. */
+    /** Parses a job's input or output path. Returns empty if the path names files rather than a data set. */
     public static Optional<DataSetAddress> parse(String path) {
         Matcher matcher = FORM.matcher(path);
         return matcher.matches() && DataSetNames.isName(matcher.group(1))
@@ -32,14 +33,14 @@ public record DataSetAddress(String warehouse, String name, boolean appends) {
                 : Optional.empty();
     }
 
-    /** A path of a job as people read it. */
+    /** Returns a job's input or output path in the form used in messages. */
     public static String displayName(String path) {
         return parse(path)
                 .map(address -> DataSetNames.PREFIX + address.name + " in " + address.warehouse)
                 .orElse(path);
     }
 
-    /** The data set's versions. Touches nothing. */
+    /** Returns the data set's version log. Does not access the storage. */
     public VersionLog open(Storage storage) throws StorageException {
         return new VersionLog(new Warehouse(warehouse, storage, Clock.systemUTC()), name);
     }

@@ -6,46 +6,46 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Selects keys by a range of their hashes: one of some that are equally long.
+ * One of {@code count} equal ranges of key hashes.
  *
- * @param index which, from 0
- * @param count of how many
+ * @param index the number of this range, from 0
+ * @param count the number of ranges
  */
 public record HashPartition(int index, int count) {
-    /** All keys. */
+    /** The partition that contains all keys. */
     public static final HashPartition WHOLE = new HashPartition(0, 1);
 
-    /** Rejects what is none. */
+    /** Rejects an index that is out of range. */
     public HashPartition {
         if (index < 0 || index >= count) {
             throw new IllegalArgumentException("there is no partition " + index + " of " + count);
         }
     }
 
-    /** So many, which together have each key once. */
+    /** Returns all {@code count} partitions. Each key is in exactly one of them. */
     public static List<HashPartition> all(int count) {
         return IntStream.range(0, count)
                 .mapToObj(index -> new HashPartition(index, count))
                 .toList();
     }
 
-    /** The one of so many that has a key. */
+    /** Returns the partition that contains a key, out of {@code count} partitions. */
     public static HashPartition of(Utf8 key, int count) {
         return new HashPartition(
                 KeyBytes.partition(KeyBytes.hash(key.bytes(), key.offset(), key.length()), count), count);
     }
 
-    /** Whether a key is in it. */
+    /** Returns whether this partition contains a key. */
     public boolean contains(Utf8 key) {
         return of(key, count).index == index;
     }
 
-    /** Where its range begins, in the upper half of hashes. */
+    /** Returns the start of the range, as the upper 32 bits of a hash. */
     public int start() {
         return (int) (((long) index << Integer.SIZE) / count);
     }
 
-    /** Those of another number that may have keys of this one. */
+    /** Returns the partitions that overlap this one when the hashes are divided into {@code others} ranges. */
     List<HashPartition> overlapping(int others) {
         int first = (int) ((long) index * others / count);
         int last = (int) (((index + 1L) * others - 1) / count);

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Holds a JSON object of texts, whole numbers and lists of such objects. As a file it has a format and a checksum. Owned by one thread. */
+/**
+ * A JSON object whose fields are strings, integers, or lists of such objects. When stored as a file, it also has a
+ * format number and a checksum. Owned by one thread.
+ */
 final class JsonObject {
     private static final JsonFactory JSON = new JsonFactory();
     private static final long FORMAT = 1;
@@ -25,12 +28,12 @@ final class JsonObject {
 
     private final Map<String, Object> fields = new LinkedHashMap<>();
 
-    /** Begins the object that is a whole file. */
+    /** Creates the top-level object of a file. */
     static JsonObject file() {
         return new JsonObject().with("format", FORMAT);
     }
 
-    /** Adds a field: a {@code Long}, a list of objects, or else the text of the value. */
+    /** Adds a field. A {@code Long} or a list of objects is stored as it is, and any other value as its string form. */
     JsonObject with(String name, Object value) {
         fields.put(name, value instanceof Long || value instanceof List ? value : value.toString());
         return this;
@@ -40,7 +43,7 @@ final class JsonObject {
         return field(name, String.class);
     }
 
-    /** Adds a text field unless the text is empty. */
+    /** Adds a string field unless the string is empty. */
     JsonObject withOptional(String name, String text) {
         return text.isEmpty() ? this : with(name, text);
     }
@@ -66,7 +69,7 @@ final class JsonObject {
         return type.cast(value);
     }
 
-    /** The bytes of the file. */
+    /** Returns the bytes of the file, including the checksum. */
     byte[] encode() {
         fields.remove(CHECKSUM);
         byte[] plain = bytes();
@@ -101,7 +104,7 @@ final class JsonObject {
         json.writeEndObject();
     }
 
-    /** What a file says, if its bytes are exactly those that {@link #encode} wrote. */
+    /** Parses a file. Fails unless its bytes are exactly the bytes that {@link #encode} produces. */
     static <T> T decode(byte[] bytes, String file, Function<JsonObject, T> reader) throws StorageException {
         try (JsonParser json = JSON.createParser(bytes)) {
             json.nextToken();

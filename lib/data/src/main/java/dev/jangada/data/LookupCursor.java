@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Looks up keys, each in the newest run first, and passes over those that no run has. Owned by one thread. */
+/** Looks up a sequence of keys, searching the runs from newest to oldest. Skips absent keys. Owned by one thread. */
 final class LookupCursor implements ObjectCursor {
     private final Snapshot snapshot;
     private final Iterator<Utf8> keys;

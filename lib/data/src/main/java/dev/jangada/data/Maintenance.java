@@ -14,30 +14,36 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Merges the runs of a data set, and deletes what nobody needs any more. Safe beside any readers and writers. Thread-safe. */
+/**
+ * Merges the runs of a data set and deletes expired versions. May run concurrently with any readers and writers.
+ * Thread-safe.
+ */
 public final class Maintenance {
-    /** How long a version can be read after the next one was made. */
+    /** How long a version stays readable after it has been superseded. */
     public static final Duration GRACE = Duration.ofDays(1);
 
-    /** With more runs, who appends merges some. */
+    /** If a data set has more runs than this after an append, the writer merges some of them. */
     static final int MAX_RUNS_WITHOUT_MERGE = 8;
 
-    /** Of a merge that nobody has asked for: one thread does it, and a job waits for it. */
+    /** The size limit of an automatic merge. It runs in one thread while the job waits. */
     private static final long MAX_MERGED_BYTES = 1L << 30;
 
-    /** So little is always worth merging. */
+    /** A run of at most this size is always included in a merge. */
     private static final long SMALL_BYTES = 1 << 20;
 
     private static final long PART_BYTES = 128L << 20;
 
     private final VersionLog log;
 
-    /** Of a data set. */
+    /** Creates the maintenance operations for a data set. */
     public Maintenance(VersionLog log) {
         this.log = log;
     }
 
-    /** What each writer does. It has succeeded whatever happens here, and the next one tries again. */
+    /**
+     * Expires and merges after a commit. A failure is only logged: the commit has succeeded, and the next writer tries
+     * again.
+     */
     void afterCommit() {
         try {
             expire(GRACE);
@@ -51,7 +57,10 @@ public final class Maintenance {
         }
     }
 
-    /** Runs of about one size are merged, so that an object is written again a logarithmic number of times (size-tiered compaction). */
+    /**
+     * Selects the newest runs of similar size. Each object is thus rewritten a logarithmic number of times (size-tiered
+     * compaction).
+     */
     private static List<Run> newest(List<Run> runs) {
         int first = runs.size();
         long bytes = 0;
@@ -68,9 +77,10 @@ public final class Maintenance {
     }
 
     /**
-     * Merges all runs into one, in the calling thread, and deletes replaced runs and those of writers that never ended.
+     * Merges all runs into one, in the calling thread. Then deletes superseded runs and the runs of writers that never
+     * finished.
      *
-     * @param grace what is younger stays; readers and writers that began before that may fail, and say so
+     * @param grace the minimum age of deleted data; readers and writers that started earlier than this may fail
      */
     public void compact(Duration grace) throws StorageException {
         Version latest = log.writers().isEmpty() ? log.snapshot().version() : log.latest();
@@ -79,7 +89,7 @@ public final class Maintenance {
         abortWriters(grace);
     }
 
-    /** Removes the data set, and deletes its runs at once. */
+    /** Removes the data set and deletes its runs immediately. */
     public void remove() throws StorageException {
         Version base = log.snapshot().version();
         String state = "is not removed";
@@ -99,7 +109,7 @@ public final class Maintenance {
         }
     }
 
-    /** Deletes the runs of a data set that was removed in the version after {@code last}. */
+    /** Deletes the runs of a data set that was removed by the version after {@code last}. */
     void afterRemoval(Version last) throws StorageException {
         for (Run run : last.runs()) {
             log.deleteRun(run.tag());
@@ -156,7 +166,10 @@ public final class Maintenance {
         return new Version.Content(latest.schemas(), runs, latest.owner());
     }
 
-    /** Goes from the oldest version on, so that the chain from the latest one has no gap. Writers need that for a day in any case. */
+    /**
+     * Deletes expired runs and versions, oldest first, so the parent chain from the latest version has no gap. Version
+     * files stay for at least {@link #GRACE}, because writers follow that chain.
+     */
     private void expire(Duration grace) throws StorageException {
         List<Long> numbers = log.numbers();
         boolean isOldest = true;
@@ -166,7 +179,7 @@ public final class Maintenance {
                 return;
             }
             for (Run run : log.read(numbers.get(i - 1)).map(Version::runs).orElse(List.of())) {
-                // The next one may be that of a writer who came a day late, and count for nothing.
+                // A writer that was paused for a day may have recreated the next version, so check the latest one too.
                 if (!next.get().hasRun(run.tag()) && !log.latest().hasRun(run.tag())) {
                     log.deleteRun(run.tag());
                 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
-/** Merges the tables of several runs by key, and shows the newest value of each. Owned by one thread. */
+/** Merges the tables of several runs by key, and returns the newest value of each key. Owned by one thread. */
 final class MergingCursor implements ObjectCursor {
     private final List<TableReader> tables;
     private final HashPartition partition;
@@ -16,7 +16,7 @@ final class MergingCursor implements ObjectCursor {
 
     private record Head(StoredObject object, int table) {}
 
-    /** Of tables in the order of their runs, which may have keys of other partitions, too. */
+    /** Creates a cursor over tables that are ordered from oldest to newest. Keys outside the partition are skipped. */
     MergingCursor(List<TableReader> tables, HashPartition partition) {
         this.tables = tables;
         this.partition = partition;

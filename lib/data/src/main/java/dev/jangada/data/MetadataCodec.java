@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 
-/** Encodes versions and intents as their files have them. */
+/** Converts versions and write intents to and from their JSON files. */
 final class MetadataCodec {
     private MetadataCodec() {}
 

@@ -15,12 +15,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * Reads and adds objects of a named data set right in its storage, without a job. Each call sees the latest version. Methods throw
- * {@link StorageException}, with a sentence for people, if the data set has other types, the storage fails, or, when reading, there is no
- * such data set. Thread-safe.
+ * Reads and writes a named data set directly in its storage, without running a job. Each call uses the latest version.
+ * Thread-safe.
  *
- * @param <K> the keys
- * @param <V> the values
+ * <p>Methods throw {@link StorageException} if the data set has different types or the storage fails. Methods that read
+ * objects also throw it if the data set does not exist.
+ *
+ * @param <K> the key type
+ * @param <V> the value type
  */
 public final class NamedDataSet<K, V> {
     private final VersionLog log;
@@ -35,17 +37,20 @@ public final class NamedDataSet<K, V> {
         this.schemas = Schemas.of(keyType, valueType);
     }
 
-    /** Whether there is such a data set. */
+    /** Returns whether the data set exists. */
     public boolean exists() throws StorageException {
         return log.latest().exists();
     }
 
-    /** The value of a key; empty if there is no such key. Reads about 160 KiB of each run, however large it is. */
+    /**
+     * Returns the value of a key, or empty if the key is absent. Reads about 160 KiB per run, regardless of the run's
+     * size.
+     */
     public Optional<V> get(K key) throws StorageException {
         return log.snapshot().as(schemas).get(Encoding.encode(keyType, key)).map(Encoding.decoder(valueType));
     }
 
-    /** Calls a function for all objects of one version, in no order. */
+    /** Calls a function for each object of the latest version, in no particular order. */
     public void forEach(BiConsumer<? super K, ? super V> action) throws StorageException {
         Function<Utf8, K> keys = Encoding.decoder(keyType);
         Function<Utf8, V> values = Encoding.decoder(valueType);
@@ -54,7 +59,10 @@ public final class NamedDataSet<K, V> {
                 .forEach(object -> action.accept(keys.apply(object.key()), values.apply(object.value())));
     }
 
-    /** Adds objects or gives their keys new values, all at once, and makes the data set if there is none. Each call is a version: give many at a time. */
+    /**
+     * Atomically adds objects or replaces their values, and creates the data set if necessary. Each call creates a
+     * version, so pass many objects at once.
+     */
     public void putAll(Map<? extends K, ? extends V> objects) throws StorageException {
         List<StoredObject> sorted = new ArrayList<>();
         objects.forEach((key, value) ->
@@ -73,7 +81,7 @@ public final class NamedDataSet<K, V> {
         });
     }
 
-    /** Removes the data set and deletes its objects; jobs that still read them fail. */
+    /** Removes the data set and deletes its objects. Jobs that are still reading it fail. */
     public void remove() throws StorageException {
         new Maintenance(log).remove();
     }

@@ -4,9 +4,9 @@ import dev.jangada.storage.StorageException;
 import java.io.Closeable;
 import org.jspecify.annotations.Nullable;
 
-/** Reads objects in the order of their keys. Owned by one thread. */
+/** Iterates over objects in key order. Owned by one thread. */
 public interface ObjectCursor extends Closeable {
-    /** The next object; null at the end. */
+    /** Returns the next object, or null at the end. */
     @Nullable
     StoredObject next() throws StorageException;
 

@@ -8,22 +8,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps a user from writing inside what belongs to others. Readers take every file below an output for a part of it, so writing there
- * changes the output.
+ * Prevents a user from writing inside another user's output. Readers treat every file below an output as a part of it,
+ * so such a write would change that output.
  *
- * <p>One check before the job prepares its output is enough. From then on the job has files at that place, and nobody can publish an
- * output above them. Thread-safe.
+ * <p>One check before the job prepares its output is enough. After that the job has files at its output path, so no
+ * other job can publish an output above it. Thread-safe.
  */
 public final class OutputNesting {
 
     private OutputNesting() {}
 
     /**
-     * Checks the place of a job's output.
+     * Checks the location of a job's output. Only a {@link Principal#isRestricted restricted} user is checked.
      *
      * @param output a directory or the {@link DataSetAddress address of a data set}
-     * @throws StorageException if the user is {@link Principal#isRestricted restricted} and the place is, or lies in, an output that they
-     *     may not change, or lies among the files of a data set or of a running job; or if the storage fails
+     * @throws StorageException if the location is, or is inside, an output that the user may not change; if it is among
+     *     the files of a data set or a running job; or if the storage fails
      */
     public static void check(String output, Principal user, Storage storage) throws StorageException {
         if (!user.isRestricted()) {

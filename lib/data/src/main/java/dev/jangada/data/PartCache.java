@@ -16,34 +16,34 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Caches parts of data sets on a worker's disk, and evicts those that were not used for the longest time. The directory is all its state,
- * so the worker's JVMs share it; whatever goes wrong with it costs time only. Thread-safe.
+ * A least-recently-used cache of data set parts on a worker's disk. All state is in the directory, so the worker's JVMs
+ * share the cache. A cache failure only makes a read slower. Thread-safe.
  *
- * @param directory where the copies lie
- * @param maxBytes of all of them, but for those that several tasks begin to copy at the same moment
+ * @param directory the directory that holds the cached files
+ * @param maxBytes the limit on their total size; tasks that start copying at the same moment can exceed it
  */
 public record PartCache(Path directory, long maxBytes) {
-    /** Keeps nothing. */
+    /** A cache that stores nothing. */
     public static final PartCache NONE = new PartCache(Path.of(""), 0);
 
     private static final int CHUNK_BYTES = 1 << 20;
 
-    /** What an entry counts at least, which bounds their number. */
+    /** The minimum size that an entry counts as. This bounds the number of entries. */
     private static final long MIN_BYTES = 1 << 20;
 
-    /** Of the room that the disk would have without the cache, it takes one part in so many: map outputs need the rest. */
+    /** The cache uses at most 1/N of the space that would be free without it. Map outputs need the rest. */
     private static final int SHARE_OF_DISK = 4;
 
-    /** Reads a part where it lies. */
+    /** Reads a part from the warehouse. */
     @FunctionalInterface
     interface Source {
         byte[] read(long position, int length) throws StorageException;
     }
 
     /**
-     * Opens the copy of a part, which is made now if there is none.
+     * Opens the cached copy of a part, and fetches it first if necessary.
      *
-     * @return empty if there is no room for it, or the disk fails
+     * @return empty if the part does not fit or the local disk fails
      * @throws StorageException if the source fails
      */
     Optional<FileChannel> open(String entry, long bytes, Source source) throws StorageException {
@@ -69,7 +69,7 @@ public record PartCache(Path directory, long maxBytes) {
         Path draft = directory.resolve("new-" + UUID.randomUUID());
         try {
             try (RandomAccessFile out = new RandomAccessFile(draft.toFile(), "rw")) {
-                out.setLength(bytes); // So others count all of it.
+                out.setLength(bytes); // Other processes then count the full size.
                 for (long at = 0; at < bytes; at += CHUNK_BYTES) {
                     out.write(source.read(at, (int) Math.min(CHUNK_BYTES, bytes - at)));
                 }
@@ -101,7 +101,7 @@ public record PartCache(Path directory, long maxBytes) {
         return room >= 0;
     }
 
-    /** Deletes a copy that is damaged. If it stays, the next reader rejects it as well. */
+    /** Deletes a corrupt entry. If that fails, the next reader rejects the entry too. */
     void evict(String entry) {
         boolean unused = directory.resolve(entry).toFile().delete();
     }

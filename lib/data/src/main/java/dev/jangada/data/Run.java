@@ -4,10 +4,10 @@ import dev.jangada.storage.PartSummary;
 import java.util.List;
 
 /**
- * Lists the tables that one writer has added to a data set.
+ * The tables that one writer added to a data set.
  *
- * @param tag of the writer
- * @param parts by their partitions; at least one
+ * @param tag the writer's tag
+ * @param parts the tables in partition order; at least one
  */
 public record Run(String tag, List<PartSummary> parts) {
     /** Copies the list. */
@@ -15,12 +15,12 @@ public record Run(String tag, List<PartSummary> parts) {
         parts = List.copyOf(parts);
     }
 
-    /** The objects of all parts. */
+    /** Returns the number of objects in all parts. */
     public long records() {
         return parts.stream().mapToLong(PartSummary::records).sum();
     }
 
-    /** The bytes of all parts. */
+    /** Returns the size of all parts in bytes. */
     public long bytes() {
         return parts.stream().mapToLong(PartSummary::bytes).sum();
     }

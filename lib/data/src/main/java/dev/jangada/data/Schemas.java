@@ -8,24 +8,27 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import java.util.Optional;
 
-/** Describes how the keys and the values of a data set are encoded. */
+/** The key schema and the value schema of a data set. */
 public record Schemas(SchemaCodec keys, SchemaCodec values) {
-    /** Those of two types. */
+    /** Returns the schemas of a key type and a value type. */
     public static Schemas of(Type<?> keys, Type<?> values) {
         return new Schemas(SchemaCodec.of(keys), SchemaCodec.of(values));
     }
 
-    /** Those of the pairs of a job. */
+    /** Returns the schemas of the key-value pairs that a job writes. */
     public static Schemas of(ElementTypes pairs) {
         return of(pairs.keyType().orElseThrow(), pairs.valueType());
     }
 
-    /** Whether each object is a file: its key a name, and its value the content. */
+    /** Returns whether each object is a file, with the name as its key and the content as its value. */
     public boolean areFiles() {
         return values.equals(SchemaCodec.BYTES);
     }
 
-    /** The line of key, tab and value that shows an object; empty if it would be read as other lines or columns. */
+    /**
+     * Renders an object as a line: key, tab, value. Returns empty if a tab or line break in the data would make the
+     * line ambiguous.
+     */
     public Optional<Utf8> line(StoredObject object) {
         ByteSink line = new ByteSink(object.key().length() + 1 + object.value().length());
         boolean isKeyPlain = keys.render(object.key(), false, line);
@@ -35,7 +38,7 @@ public record Schemas(SchemaCodec keys, SchemaCodec values) {
                 : Optional.empty();
     }
 
-    /** An encoded key as messages show it. */
+    /** Formats an encoded key for a message. */
     public String quoted(Utf8 key) {
         return PrintableText.quoted(keys.render(key).toString());
     }

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
-/** Reads one version of a data set, whatever is written meanwhile. Thread-safe. */
+/** A read-only view of one version of a data set. Later writes do not affect it. Thread-safe. */
 public final class Snapshot {
     private static final int MAX_NAMED = 10;
 
@@ -26,24 +26,24 @@ public final class Snapshot {
         this.cache = cache;
     }
 
-    /** Takes objects. */
+    /** Receives the objects of a snapshot. */
     @FunctionalInterface
     public interface Visitor {
-        /** Called once for each. */
+        /** Called once for each object. */
         void visit(StoredObject object) throws StorageException;
     }
 
-    /** The data set's name. */
+    /** Returns the data set's name. */
     public String name() {
         return log.name();
     }
 
-    /** What is read. */
+    /** Returns the version that this snapshot reads. */
     public Version version() {
         return version;
     }
 
-    /** How its objects are encoded. */
+    /** Returns the schemas of the objects. */
     public Schemas schemas() {
         return version.schemas();
     }
@@ -52,7 +52,7 @@ public final class Snapshot {
         return log;
     }
 
-    /** How many bytes of tables were read from the home so far, and not from a cache. */
+    /** Returns the number of table bytes read from the warehouse so far. Cache hits are not counted. */
     public long fetchedBytes() {
         return fetched.get();
     }
@@ -61,7 +61,7 @@ public final class Snapshot {
         fetched.addAndGet(bytes);
     }
 
-    /** Returns this, if its objects can be decoded as a reader means to. */
+    /** Checks that the objects can be decoded with the given schemas, and returns this snapshot. */
     public Snapshot as(Schemas wanted) throws StorageException {
         if (!wanted.keys().matches(schemas().keys())
                 || !wanted.values().matches(schemas().values())) {
@@ -71,19 +71,21 @@ public final class Snapshot {
         return this;
     }
 
-    /** The encoded value of an encoded key. Takes two requests for each run that is looked into. */
+    /** Returns the encoded value of an encoded key. Makes two storage requests for each run that it searches. */
     public Optional<Utf8> get(Utf8 key) throws StorageException {
         try (ObjectCursor found = select(List.of(key))) {
             return Optional.ofNullable(found.next()).map(StoredObject::value);
         }
     }
 
-    /** The objects that have some keys, which are sorted and of one of the {@link #partitions}. */
+    /**
+     * Returns the objects with the given keys. The keys must be sorted and belong to one of the {@link #partitions}.
+     */
     public ObjectCursor select(List<Utf8> keys) {
         return new LookupCursor(this, keys.iterator());
     }
 
-    /** Fails unless there is an object for each key, and names those without. */
+    /** Checks that every key exists. The exception names the missing keys. */
     public void requireKeys(Collection<Utf8> keys) throws StorageException {
         SortedSet<Utf8> unknown = new TreeSet<>(keys);
         int count = version.partitions();
@@ -97,7 +99,7 @@ public final class Snapshot {
         }
     }
 
-    /** Says that there are no such keys. */
+    /** Returns an exception that reports the given keys as missing. */
     public StorageException missingKeyError(Collection<Utf8> unknown) {
         String named = unknown.stream().limit(MAX_NAMED).map(schemas()::quoted).collect(Collectors.joining(", "));
         String more = unknown.size() > MAX_NAMED ? " and " + (unknown.size() - MAX_NAMED) + " more" : "";
@@ -105,12 +107,12 @@ public final class Snapshot {
                 + ": jangada data get " + name() + " --keys shows those that it has.");
     }
 
-    /** Partitions that together have all objects, and each of which needs at most two tables of a run. */
+    /** Returns partitions that together cover all objects. Each overlaps at most two tables of any run. */
     public List<HashPartition> partitions() {
         return HashPartition.all(version.partitions());
     }
 
-    /** The objects of a partition. */
+    /** Returns the objects of a partition. */
     public ObjectCursor scan(HashPartition partition) {
         return scan(version.runs(), partition);
     }
@@ -130,7 +132,7 @@ public final class Snapshot {
         return new TableReader(new TableFile(this, run, run.parts().get(partition.index()), through));
     }
 
-    /** Visits all objects, one partition after the other. */
+    /** Visits all objects, partition by partition. */
     public void forEach(Visitor visitor) throws StorageException {
         for (HashPartition partition : partitions()) {
             drain(scan(partition), visitor);
@@ -145,7 +147,7 @@ public final class Snapshot {
         }
     }
 
-    /** Reads all runs and compares them with their checksums; returns what is wrong, a sentence each. */
+    /** Reads all runs and verifies their checksums. Returns one message per problem. */
     public List<String> verify() throws StorageException {
         List<String> damages = new ArrayList<>();
         for (Run run : version.runs()) {
@@ -157,7 +159,7 @@ public final class Snapshot {
         return damages;
     }
 
-    /** A run that can't be read may have been deleted on purpose. */
+    /** Returns a clearer exception if the run is unreadable because it has expired, and otherwise the given one. */
     StorageException explain(Run run, StorageException failure) {
         try {
             Version latest = log.latest();

@@ -11,7 +11,10 @@ import java.nio.channels.FileChannel;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** Supplies the bytes of a part: from a copy in the cache as long as that is intact, else from the home. Owned by one thread. */
+/**
+ * Reads the bytes of a part from the cache, or from the warehouse if the cached copy is unavailable or corrupt. Owned
+ * by one thread.
+ */
 final class TableFile implements Closeable {
     private final Snapshot snapshot;
     private final Run run;
@@ -41,7 +44,7 @@ final class TableFile implements Closeable {
         return run.tag() + "-" + part.name() + "-" + HexFormat.of().toHexDigits(part.crc32c());
     }
 
-    /** A range of bytes; {@code goesOn} announces that those behind it will be read, too. */
+    /** Reads a range of bytes. {@code hasMore} says that the caller will also read the bytes that follow. */
     byte[] read(long position, int length, boolean hasMore) throws StorageException {
         if (copy == null && original == null) {
             copy = cache.open(entry(), part.bytes(), (at, count) -> readOriginal(at, count, true))
@@ -83,9 +86,9 @@ final class TableFile implements Closeable {
     }
 
     /**
-     * Rejects what was read last; the next read is of the original.
+     * Reports that the last read returned corrupt data. The next read goes to the warehouse.
      *
-     * @throws StorageException if that was the original
+     * @throws StorageException if the corrupt data came from the warehouse
      */
     void reject(String reason) throws StorageException {
         if (copy == null) {
@@ -105,7 +108,7 @@ final class TableFile implements Closeable {
         try (FileChannel open = copy) {
             copy = null;
         } catch (IOException e) {
-            // It was only read.
+            // The file was open only for reading, so no data is lost.
         }
     }
 

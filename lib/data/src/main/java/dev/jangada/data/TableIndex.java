@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * Locates the blocks of a table.
+ * The block index of a table.
  *
- * @param blocks in the order of their keys
+ * @param blocks the blocks in key order
  */
 record TableIndex(List<Block> blocks) {
     /** The first bytes of a table. */
@@ -20,13 +20,13 @@ record TableIndex(List<Block> blocks) {
 
     static final int TRAILER_BYTES = Integer.BYTES;
 
-    /** A reader holds it in memory. With keys of usual length that is enough for some hundred GB. */
+    /** The size limit of an index, which a reader holds in memory. With typical keys it covers a few hundred GB. */
     static final int MAX_BYTES = 64 << 20;
 
     /**
-     * Locates a block.
+     * The location of a block.
      *
-     * @param separator greater than all keys before the block, and not greater than its first one
+     * @param separator a key that is greater than all keys before the block, and not greater than the block's first key
      */
     record Block(long offset, int length, int crc32c, Utf8 separator) {
         int entryBytes() {
@@ -41,8 +41,9 @@ record TableIndex(List<Block> blocks) {
     }
 
     /**
-     * The index and the trailer. They begin with the checksum of all bytes before them, lowest byte first, which brings a CRC into the same
-     * state as four zeros do. So the checksum of the whole table, which its version has, can be computed from them alone.
+     * Encodes the index and the trailer. They start with the little-endian checksum of all preceding bytes, which
+     * leaves a CRC in the same state as four zero bytes do. The checksum of the whole table, which the version stores,
+     * can therefore be computed from the index and trailer alone.
      */
     byte[] encode(int checksumSoFar) {
         int length = Integer.BYTES + blocks.stream().mapToInt(Block::entryBytes).sum();
@@ -54,12 +55,17 @@ record TableIndex(List<Block> blocks) {
         return out.putInt(length).array();
     }
 
-    /** How many last bytes of a table {@link #decode} needs, by its trailer; nonsense if that is damaged. */
+    /**
+     * Returns how many trailing bytes of a table {@link #decode} needs. The result is arbitrary if the trailer is
+     * corrupt.
+     */
     static long tailBytes(byte[] tail) {
         return Integer.toUnsignedLong(ByteBuffer.wrap(tail).getInt(tail.length - TRAILER_BYTES)) + TRAILER_BYTES;
     }
 
-    /** The index in the last bytes of a table; empty unless they are those of a table with this checksum. */
+    /**
+     * Decodes the index from the trailing bytes of a table. Returns empty if they do not match the table's checksum.
+     */
     static Optional<TableIndex> decode(byte[] tail, int crc32c) {
         long length = tailBytes(tail) - TRAILER_BYTES;
         long start = tail.length - TRAILER_BYTES - length;
@@ -79,14 +85,14 @@ record TableIndex(List<Block> blocks) {
         return Optional.of(new TableIndex(blocks));
     }
 
-    /** A view of the next bytes of a buffer. */
+    /** Returns a view of the next bytes of a buffer, and advances the buffer. */
     static Utf8 take(ByteBuffer in, int length) {
         Utf8 view = Utf8.wrap(in.array(), in.arrayOffset() + in.position(), length);
         in.position(in.position() + length);
         return view;
     }
 
-    /** The number of the only block that can have a key; -1 if there are none. */
+    /** Returns the number of the only block that can contain a key, or -1 if there are no blocks. */
     int find(Utf8 key) {
         int found = Collections.binarySearch(blocks, new Block(0, 0, 0, key), Comparator.comparing(Block::separator));
         return found >= 0 ? found : -found - 2;

@@ -7,9 +7,9 @@ import java.util.Collection;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one part of a run, either all of it or by keys, and uses no byte before its checksum was compared. Owned by one thread. */
+/** Reads one table, by scanning or by key lookup. Verifies checksums before it uses any data. Owned by one thread. */
 final class TableReader implements ObjectCursor {
-    /** Enough for the index of a part of the usual size. */
+    /** Large enough for the index of a typical part. */
     private static final int TAIL_BYTES = 32 << 10;
 
     private final TableFile file;
@@ -70,7 +70,7 @@ final class TableReader implements ObjectCursor {
         return new StoredObject(TableIndex.take(block, keyLength), TableIndex.take(block, valueLength));
     }
 
-    /** The value of a key. Keys that are asked for in their order share the blocks that are read. */
+    /** Returns the value of a key. Lookups in key order reuse the block that was last read. */
     Optional<Utf8> find(Utf8 key) throws StorageException {
         int number = index().find(key);
         if (number >= 0) {
@@ -89,7 +89,7 @@ final class TableReader implements ObjectCursor {
         file.close();
     }
 
-    /** Closes all of them, whichever fail. */
+    /** Closes all tables, and then throws the first failure, if any. */
     static void closeAll(Collection<TableReader> tables) throws StorageException {
         StorageException first = null;
         for (TableReader table : tables) {

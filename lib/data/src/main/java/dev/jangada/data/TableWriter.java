@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.zip.CRC32C;
 
-/** Writes one part of a run: sorted objects in blocks, and their index. Closing it before the commit discards it. Owned by one thread. */
+/**
+ * Writes one table: blocks of sorted objects, followed by their index. Closing without a commit discards the table.
+ * Owned by one thread.
+ */
 public final class TableWriter implements Closeable {
     private static final int BLOCK_BYTES = 128 << 10;
 
@@ -26,14 +29,14 @@ public final class TableWriter implements Closeable {
     private final CRC32C checksum = new CRC32C();
     private Utf8 separator = new Utf8();
 
-    /** Where the present block begins in the buffer, which holds the header at first. */
+    /** The offset of the current block in the buffer. The first block follows the header. */
     private int blockStart = TableIndex.HEADER.length();
 
     private long written;
     private long indexBytes;
     private long records;
 
-    /** Begins the part of a partition, for one attempt. */
+    /** Starts an attempt's table for a partition. */
     public TableWriter(OutputArea area, int attempt, HashPartition partition, Schemas schemas) throws StorageException {
         this.out = area.createPart(String.format(Locale.ROOT, "part-r-%05d", partition.index()), attempt);
         this.partition = partition;
@@ -42,9 +45,9 @@ public final class TableWriter implements Closeable {
     }
 
     /**
-     * Copies an object.
+     * Appends a copy of an object.
      *
-     * @throws StorageException unless its key is of the partition, and greater than the one before
+     * @throws StorageException if the key is outside the partition, or is not greater than the previous key
      */
     public void add(Utf8 key, Utf8 value) throws StorageException {
         int order = records == 0 ? 1 : key.compareTo(Utf8.wrap(lastKey.bytes(), 0, lastKey.length()));
@@ -89,7 +92,7 @@ public final class TableWriter implements Closeable {
         blockStart = 0;
     }
 
-    /** Makes the part durable. */
+    /** Writes the index and makes the table durable. */
     public PartSummary commit() throws StorageException {
         endBlock();
         byte[] index = new TableIndex(blocks).encode((int) checksum.getValue());

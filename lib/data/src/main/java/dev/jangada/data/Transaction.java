@@ -12,53 +12,56 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Adds one run to a data set, all or nothing. Holds no state beyond names, so each process of a job has its own; every method may be
- * repeated after a crash, and called by several of them at once.
+ * Adds one run to a data set atomically. All state is in the storage, so each process of a job creates its own
+ * instance. Every method may be repeated after a crash, and may be called by several processes at once.
  */
 public final class Transaction {
-    /** Each is a request for who looks for a key, and an open file for who reads all. */
+    /** Each run costs a lookup a request, and costs a scan an open file. */
     private static final int MAX_RUNS = 100;
 
     private final VersionLog log;
     private final JobIdentity job;
 
-    /** Names what becomes of the objects that a data set has. */
+    /** How a transaction treats the existing objects. */
     public enum Mode {
-        /** There must be no such data set. */
+        /** The data set must not exist. */
         CREATE,
-        /** They are replaced; nobody may change them meanwhile. */
+        /** The objects are replaced. A concurrent change fails the transaction. */
         REPLACE,
-        /** They stay, and so do those that others add meanwhile. */
+        /** The objects are kept, including objects that other writers add concurrently. */
         APPEND,
-        /** They stay; nobody may change them meanwhile, since the new ones are computed from them. */
+        /**
+         * The objects are kept. A concurrent change fails the transaction, because the new objects depend on the old
+         * ones.
+         */
         UPDATE
     }
 
-    /** That of a job. */
+    /** Creates the transaction of a job. */
     public Transaction(VersionLog log, JobIdentity job) {
         this.log = log;
         this.job = job;
     }
 
-    /** Who writes without being a job. */
+    /** Returns a unique identity for a writer that is not a job. */
     static JobIdentity writer(String what) {
         return new JobIdentity("none", UUID.randomUUID().toString(), what);
     }
 
-    /** Where the run's tables are written, once it is prepared. */
+    /** Returns the area for the run's tables. It is usable after {@link #prepare}. */
     public OutputArea area() throws StorageException {
         return log.warehouse().storage().output(log.runDirectory(job.tag()), job);
     }
 
-    /** Refuses an input of files that holds the data set. */
+    /** Rejects file inputs that overlap the data set's directory. */
     public void checkDisjoint(List<String> inputs, List<InputFile> files) throws StorageException {
         log.warehouse().storage().checkDisjoint(inputs, files, log.directory());
     }
 
     /**
-     * Begins. Who reads the data set to write it takes a snapshot after this.
+     * Starts the transaction. A job that also reads the data set must take its snapshot after this call.
      *
-     * @throws StorageException if the data set is not as the mode needs it
+     * @throws StorageException if the state of the data set does not allow the mode
      */
     public void prepare(Mode mode, Schemas schemas) throws StorageException {
         Version base = log.latest();
@@ -86,9 +89,9 @@ public final class Transaction {
     }
 
     /**
-     * Begins to remove the data set; {@link #remove} does it.
+     * Starts the removal of the data set, which {@link #remove} completes.
      *
-     * @throws StorageException if there is no such data set, or the job's user may not change it
+     * @throws StorageException if the data set does not exist, or the job's user may not change it
      */
     public void prepareRemoval() throws StorageException {
         Version base = log.snapshot().version();
@@ -132,10 +135,11 @@ public final class Transaction {
     }
 
     /**
-     * Makes the run a part of the data set, and then tidies up.
+     * Commits the run to the data set, and then runs maintenance.
      *
-     * @param manifest its tables, by their partitions
-     * @throws StorageException if somebody else has changed what must not change, the writer was aborted, or the storage fails
+     * @param manifest the run's tables in partition order
+     * @throws StorageException if another writer made a conflicting change, this writer was aborted, or the storage
+     *     fails
      */
     public void publish(Manifest manifest) throws StorageException {
         WriteIntent intent = intent();
@@ -188,12 +192,14 @@ public final class Transaction {
                         + ": it was cleared away, or not all workers see the same home; run the job again.");
     }
 
-    /** Whether the data set exists now. */
+    /** Returns whether the data set currently exists. */
     public boolean dataSetExists() throws StorageException {
         return log.latest().exists();
     }
 
-    /** Discards the run unless it is committed, and sees to it that it never will be. Returns whether it is. */
+    /**
+     * Discards the run unless it is committed, and prevents any later commit. Returns whether the run was committed.
+     */
     public boolean abort() throws StorageException {
         area().abort();
         String writer = job.tag();
@@ -213,13 +219,16 @@ public final class Transaction {
         return false;
     }
 
-    /** Writes to the storage. */
+    /** The body of a transaction. */
     @FunctionalInterface
     interface Work {
         void run() throws StorageException;
     }
 
-    /** For writers that have no masters to clear up after them. */
+    /**
+     * Runs the work and aborts if it fails. Writers that are not jobs need this, because no master cleans up after
+     * them.
+     */
     void runOrAbort(Work work) throws StorageException {
         try {
             work.run();

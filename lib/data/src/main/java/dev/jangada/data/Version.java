@@ -5,15 +5,15 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Describes a data set after one change.
+ * The state of a data set after one change.
  *
- * @param number from 1; 0 before the first
- * @param time when it was made, by its writer's clock
- * @param operation what the writer did
- * @param writer its tag
- * @param parent the tag of the writer of the version before
- * @param changed the number of the last version that changed what is in the data set
- * @param content what is in it
+ * @param number the version number, from 1; 0 before the first version
+ * @param time the creation time, by the writer's clock
+ * @param operation the change that the writer made
+ * @param writer the writer's tag
+ * @param parent the tag of the previous version's writer
+ * @param changed the number of the last version that changed the objects
+ * @param content the schemas, runs and owner
  */
 public record Version(
         long number, Instant time, Operation operation, String writer, String parent, long changed, Content content) {
@@ -21,7 +21,7 @@ public record Version(
 
     static final Version NONE = new Version(0, Instant.EPOCH, Operation.REMOVE, "", "", 0, Content.NONE);
 
-    /** Names what a writer does. */
+    /** A kind of change. */
     public enum Operation {
         /** Replaces all objects. */
         SAVE,
@@ -29,18 +29,19 @@ public record Version(
         APPEND,
         /** Removes the data set. */
         REMOVE,
-        /** Replaces runs by one with the same objects. */
+        /** Replaces several runs with one run that has the same objects. */
         MERGE,
-        /** Uses up the turn of a writer that has failed. */
+        /** Changes nothing. It uses up a failed writer's one version, so the writer cannot commit later. */
         ABANDON
     }
 
     /**
-     * Lists what is in a data set.
+     * The content of a data set.
      *
-     * @param schemas how its objects are encoded
-     * @param runs the oldest first; none if there is no such data set
-     * @param owner the name of the {@link dev.jangada.storage.Principal principal} that created or last replaced it; empty if it has no owner
+     * @param schemas the schemas of the objects
+     * @param runs the runs, oldest first; empty if the data set does not exist
+     * @param owner the name of the {@link dev.jangada.storage.Principal principal} that created or last replaced the
+     *     data set; empty if it has no owner
      */
     public record Content(Schemas schemas, List<Run> runs, String owner) {
         static final Content NONE = new Content(new Schemas(SchemaCodec.TEXT, SchemaCodec.TEXT), List.of(), "");
@@ -51,7 +52,10 @@ public record Version(
         }
     }
 
-    /** Its number and a hash of its writer, by which jobs ask for it: numbers begin anew when somebody deletes the whole directory. */
+    /**
+     * Returns the id by which jobs refer to this version. It combines the number with a hash of the writer, because
+     * numbers restart if the data set's directory is deleted.
+     */
     public long id() {
         return (number << HASH_BITS) | (writer.hashCode() & ((1L << HASH_BITS) - 1));
     }
@@ -60,42 +64,42 @@ public record Version(
         return id >>> HASH_BITS;
     }
 
-    /** Whether there is such a data set; it may be empty. */
+    /** Returns whether the data set exists in this version. An existing data set may have no objects. */
     public boolean exists() {
         return !runs().isEmpty();
     }
 
-    /** Its runs, the oldest first. */
+    /** Returns the runs, oldest first. */
     public List<Run> runs() {
         return content.runs();
     }
 
-    /** The user that it belongs to, as {@code USER@CA}; empty if it has no owner. */
+    /** Returns the owner as {@code USER@CA}, or an empty string if there is none. */
     public String owner() {
         return content.owner();
     }
 
-    /** How its objects are encoded. */
+    /** Returns the schemas of the objects. */
     public Schemas schemas() {
         return content.schemas();
     }
 
-    /** The objects of all runs: a key that several have counts several times. */
+    /** Returns the number of objects in all runs. A key that occurs in several runs is counted several times. */
     public long records() {
         return runs().stream().mapToLong(Run::records).sum();
     }
 
-    /** The bytes of all runs. */
+    /** Returns the size of all runs in bytes. */
     public long bytes() {
         return runs().stream().mapToLong(Run::bytes).sum();
     }
 
-    /** The parts of all runs. */
+    /** Returns the number of parts in all runs. */
     public int parts() {
         return runs().stream().mapToInt(run -> run.parts().size()).sum();
     }
 
-    /** The most parts that a run has. */
+    /** Returns the largest number of parts in any run. */
     public int partitions() {
         return runs().stream().mapToInt(run -> run.parts().size()).max().orElse(1);
     }

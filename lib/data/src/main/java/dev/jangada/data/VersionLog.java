@@ -11,19 +11,22 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** Orders the changes of one data set, whoever makes them: a version is a file that only one writer can create. Thread-safe. */
+/**
+ * The sequence of versions of one data set. Each version is a file that only one writer can create, which serializes
+ * all changes without a lock. Thread-safe.
+ */
 public final class VersionLog {
-    /** The directories of a data set. */
+    /** The subdirectories of a data set. */
     static final List<String> DIRECTORIES = List.of("versions", "writers", "runs");
 
     private static final String JSON = ".json";
 
-    /** Ends the name of an empty file that says that a version was made, so that its loss is noticed. */
+    /** The suffix of an empty file that records that a version was created. It makes a lost version file detectable. */
     private static final String RECEIPT = ".made";
 
     private static final Pattern VERSION_FILE = Pattern.compile("[0-9]{10,18}\\.(json|made)");
 
-    /** Each try that fails is another writer's success. */
+    /** The limit on commit tries. A try fails only when another writer succeeds. */
     private static final int MAX_TRIES = 1_000;
 
     private final Warehouse warehouse;
@@ -38,18 +41,18 @@ public final class VersionLog {
         this.files = warehouse.storage().metadata(warehouse.location());
     }
 
-    /** Computes what is in the next version, or refuses. */
+    /** Computes the content of the next version, or throws to reject the change. */
     @FunctionalInterface
     interface Change {
         Version.Content after(Version latest) throws StorageException;
     }
 
-    /** The data set's name. */
+    /** Returns the data set's name. */
     public String name() {
         return name;
     }
 
-    /** Where its files lie. */
+    /** Returns the directory that holds the data set's files. */
     public String directory() {
         return directory;
     }
@@ -58,7 +61,7 @@ public final class VersionLog {
         return warehouse;
     }
 
-    /** The latest version, which may say that there is no such data set. */
+    /** Returns the latest version. Check {@link Version#exists}, because the data set may not exist. */
     public Version latest() throws StorageException {
         List<Long> numbers = numbers();
         if (numbers.isEmpty()) {
@@ -72,9 +75,9 @@ public final class VersionLog {
     }
 
     /**
-     * The data set as it is now.
+     * Returns a snapshot of the latest version.
      *
-     * @throws StorageException also if there is none
+     * @throws StorageException if the data set does not exist, or the storage fails
      */
     public Snapshot snapshot() throws StorageException {
         Version latest = latest();
@@ -85,20 +88,20 @@ public final class VersionLog {
         return new Snapshot(this, latest, PartCache.NONE);
     }
 
-    /** The data set as it was in the version with an {@link Version#id id}, read through a cache. */
+    /** Returns a snapshot of the version with the given {@link Version#id id}, which reads through a cache. */
     public Snapshot snapshot(long id, PartCache cache) throws StorageException {
         long number = Version.numberOf(id);
         return new Snapshot(
                 this, read(number).filter(version -> version.id() == id).orElseThrow(() -> superseded(number)), cache);
     }
 
-    /** Whether a directory holds the versions of a data set, which may have been removed. */
+    /** Returns whether a directory holds the versions of a data set, even a removed one. */
     static boolean isAt(String directory, Storage storage) throws StorageException {
         return storage.metadata(directory).names(directory + "/versions").stream()
                 .anyMatch(VERSION_FILE.asMatchPredicate());
     }
 
-    /** The numbers of the versions that are kept, the oldest first. */
+    /** Returns the numbers of the retained versions, oldest first. */
     List<Long> numbers() throws StorageException {
         return files.names(directory + "/versions").stream()
                 .filter(VERSION_FILE.asMatchPredicate())
@@ -119,10 +122,11 @@ public final class VersionLog {
     }
 
     /**
-     * Gives a writer its version, unless it has one.
+     * Creates the writer's version, unless it already has one.
      *
-     * @param base the writer has none up to this number
-     * @return the writer's version, which another of its processes may have made, and by another operation
+     * @param base a version number up to which the writer is known to have no version
+     * @return the writer's version; another process of the writer may have created it, possibly with a different
+     *     operation
      */
     Version commit(String writer, long base, Version.Operation operation, Change change) throws StorageException {
         long checked = base;
@@ -147,11 +151,11 @@ public final class VersionLog {
         try {
             files.create(versionFile(version.number(), RECEIPT), new byte[0]);
         } catch (StorageException e) {
-            // The version counts without it, so its writer must not be told that it has failed.
+            // The version is committed even without its receipt, so the writer must not see a failure.
         }
     }
 
-    /** The version of a writer, looked for in the chain that leads from one version back to a number. */
+    /** Searches for a writer's version by following parent links from {@code from} back to the number {@code after}. */
     Optional<Version> find(String writer, Version from, long after) throws StorageException {
         Version at = from;
         while (at.number() > after + 1 && !at.writer().equals(writer)) {
@@ -166,7 +170,7 @@ public final class VersionLog {
         return at.writer().equals(writer) ? Optional.of(at) : Optional.empty();
     }
 
-    /** Notes what a writer is about to do, unless one of its processes has. */
+    /** Stores a writer's intent, unless another of its processes already has. */
     void recordIntent(WriteIntent intent) throws StorageException {
         files.create(intentFile(intent.job().tag()), MetadataCodec.encode(intent));
     }
@@ -175,7 +179,7 @@ public final class VersionLog {
         return decode(intentFile(writer), MetadataCodec::intent);
     }
 
-    /** The tags of all writers that have a run, or may get one. */
+    /** Returns the tags of all writers that have a run or may still create one. */
     List<String> writers() throws StorageException {
         return files.names(directory + "/writers").stream()
                 .filter(file -> file.endsWith(JSON))
@@ -191,7 +195,10 @@ public final class VersionLog {
         return files.read(runDirectory(writer) + "/" + OutputArea.MANIFEST).isPresent();
     }
 
-    /** The intent goes last: with a new one, a publisher that comes late could commit the same run again. */
+    /**
+     * Deletes a run, and then its intent. In the other order, a delayed publisher with a new intent could commit the
+     * run again.
+     */
     void deleteRun(String writer) throws StorageException {
         files.delete(runDirectory(writer));
         files.delete(intentFile(writer));

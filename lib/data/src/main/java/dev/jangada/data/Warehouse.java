@@ -16,15 +16,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Locates named data sets: a directory on a disk, in S3 or in HDFS, which any number of clusters and programs may share. Needs no
- * cluster. Immutable.
+ * A directory that holds named data sets, on a file system, in S3 or in HDFS. Any number of clusters and programs may
+ * share a warehouse, and using one does not require a cluster. Immutable.
  *
  * <pre>{@code
- * Optional<Long> degrees = Home.at("s3://bucket/jangada").data("hottest", Long.class, Long.class).get(1950L);
+ * Warehouse warehouse = Warehouse.at("s3://bucket/jangada");
+ * Optional<Long> degrees = warehouse.data("hottest", Long.class, Long.class).get(1950L);
  * }</pre>
  */
 public final class Warehouse {
-    /** The environment variable that names the home. */
+    /** The environment variable that names the warehouse. */
     public static final String VARIABLE = "JANGADA_HOME";
 
     private final String location;
@@ -38,9 +39,9 @@ public final class Warehouse {
     }
 
     /**
-     * The home at a place, which is made when something is first written there.
+     * Returns the warehouse at a location. The directory is created by the first write.
      *
-     * @throws IllegalArgumentException if the place is an empty text
+     * @throws IllegalArgumentException if the location is blank
      */
     public static Warehouse at(String location) {
         if (location.isBlank()) {
@@ -51,14 +52,17 @@ public final class Warehouse {
                 AbsolutePaths.of(location).replaceFirst("(?<=[^/:])/+$", ""), Storages.byPath(), Clock.systemUTC());
     }
 
-    /** The home that {@value #VARIABLE} names in an environment, if it does. */
+    /** Returns the warehouse that the environment names, or empty if it names none. */
     public static Optional<Warehouse> fromEnvironment(Map<String, String> environment) {
         return Optional.ofNullable(environment.get(VARIABLE))
                 .filter(location -> !location.isBlank())
                 .map(Warehouse::at);
     }
 
-    /** The {@link #fromEnvironment} one, or else {@code jangada} in the user's folder for data, {@code XDG_DATA_HOME} or {@code ~/.local/share}. */
+    /**
+     * Returns the warehouse {@linkplain #fromEnvironment that the environment names}. The default is the directory
+     * {@code jangada} in {@code XDG_DATA_HOME} or, if that is not set, in {@code ~/.local/share}.
+     */
     public static Warehouse forUser(Map<String, String> environment) {
         String data = environment.getOrDefault("XDG_DATA_HOME", "");
         return fromEnvironment(environment)
@@ -67,21 +71,21 @@ public final class Warehouse {
     }
 
     /**
-     * A data set, which need not exist yet.
+     * Returns a typed view of a data set, which need not exist yet.
      *
-     * @throws dev.jangada.api.error.JobDefinitionException if the name can't be one, or there is no type for a class
-     * @throws StorageException if there is no storage for this home
+     * @throws dev.jangada.api.JobDefinitionException if the name is invalid, or a class has no Jangada type
+     * @throws StorageException if no storage supports the warehouse's location
      */
     public <K, V> NamedDataSet<K, V> data(String name, Class<K> keyClass, Class<V> valueClass) throws StorageException {
         return new NamedDataSet<>(versions(name), Type.of(keyClass), Type.of(valueClass));
     }
 
-    /** The versions of a data set, for tools that know no classes. */
+    /** Returns the version log of a data set, for tools that do not have its key and value classes. */
     public VersionLog versions(String name) throws StorageException {
         return new VersionLog(this, name);
     }
 
-    /** The latest version of each data set, by its name. Takes two requests for each. */
+    /** Returns the latest version of each data set, by name. Makes two storage requests per data set. */
     public SortedMap<String, Version> list() throws StorageException {
         List<String> names = storage.metadata(location).names(location).stream()
                 .filter(DataSetNames::isName)
@@ -99,12 +103,12 @@ public final class Warehouse {
         return all;
     }
 
-    /** Where it is, as an absolute path or with a scheme. */
+    /** Returns the location, as an absolute path or a URI. */
     public String location() {
         return location;
     }
 
-    /** Returns the same home, read through another storage, such as one that asks a cluster. */
+    /** Returns the same warehouse accessed through another storage, such as one that forwards requests to a cluster. */
     public Warehouse withStorage(Storage other) {
         return new Warehouse(location, other, clock);
     }

@@ -4,14 +4,14 @@ import dev.jangada.storage.JobIdentity;
 import java.time.Instant;
 
 /**
- * Records what a writer has set out to do, so that all its attempts and publishers agree.
+ * The operation that a writer has started. It is stored once, so all attempts and publishers of the writer agree on it.
  *
  * @param job the writer
- * @param time when it began
- * @param operation what it does
- * @param base the number of the version that was the latest then
- * @param isExclusive whether it fails if the content changes meanwhile
- * @param schemas of what it writes
+ * @param time when the writer started
+ * @param operation the kind of change
+ * @param base the number of the latest version when the writer started
+ * @param isExclusive whether the write fails if another writer changes the content first
+ * @param schemas the schemas of the objects to be written
  */
 record WriteIntent(
         JobIdentity job, Instant time, Version.Operation operation, long base, boolean isExclusive, Schemas schemas) {}

@@ -1,12 +1,18 @@
 /**
- * Named data sets: maps of keys to values that lie below a {@link dev.jangada.data.Warehouse}. Programs use {@link
- * dev.jangada.data.NamedDataSet}; jobs read a {@link dev.jangada.data.Snapshot} and write in a {@link
- * dev.jangada.data.Transaction}. Layout and protocol are in {@code docs/internals/formats/data-set.md}.
+ * Named data sets: persistent maps from keys to values, stored in a {@link dev.jangada.data.Warehouse}. Programs use
+ * {@link dev.jangada.data.NamedDataSet}. Jobs read a {@link dev.jangada.data.Snapshot} and write through a
+ * {@link dev.jangada.data.Transaction}. {@code docs/internals/formats/data-set.md} describes the layout and the
+ * protocol.
  *
- * <p>Invariants: no file is ever changed; a data set is its latest version; each writer gets at most one version; a run is
- * deleted only when no later version can name it; no byte is used before its checksum was compared.
+ * <p>Invariants:
+ * <ul>
+ * <li>Files are never modified. The latest version defines the data set.
+ * <li>Each writer commits at most one version.
+ * <li>A run is deleted only when no later version can list it.
+ * <li>Data is used only after its checksum has been verified.
+ * </ul>
  *
- * <p>Does not belong here: tasks, masters, and what a storage is made of.
+ * <p>This package does not depend on tasks, masters, or any particular storage.
  */
 @NullMarked
 package dev.jangada.data;

@@ -210,7 +210,7 @@ class LocalWarehouseTest extends WarehouseContract {
         assertThat(home().list()).containsOnlyKeys("x");
     }
 
-    /** Data sets outlive releases. */
+    /** The format must not change, because data sets outlive releases. */
     @Test
     void tableFormatAndKeyPartitioningAreStable() throws IOException {
         texts(home()).putAll(Map.of("k", "v"));

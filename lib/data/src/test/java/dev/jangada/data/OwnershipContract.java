@@ -26,10 +26,10 @@ public abstract class OwnershipContract {
     private static final Principal OLGA = new Principal("olga@blue", true);
     private static final Storage STORAGE = Storages.byPath();
 
-    /** A place that nothing was written to. */
+    /** Returns an unused location. */
     protected abstract String freshPlace();
 
-    /** Each job is of its own cluster, so that only the storage orders them. */
+    /** Each job belongs to its own cluster, so only the storage orders them. */
     private static JobIdentity job(Principal user) {
         return new JobIdentity(UUID.randomUUID().toString(), UUID.randomUUID().toString(), "job-1", user);
     }

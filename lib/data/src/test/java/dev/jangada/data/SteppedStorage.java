@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.function.Executable;
 
-/** Passes all calls on to the real storage, and lets something happen before one of them. */
+/** Forwards all calls to the real storage, and runs an action before a chosen one. */
 final class SteppedStorage {
     private static final Set<String> STEPS =
             Set.of("read", "create", "names", "delete", "open", "prepare", "publish", "abort");
@@ -19,7 +19,7 @@ final class SteppedStorage {
     private final int step;
     private final Executable event;
 
-    /** Ends a process: nothing catches it. */
+    /** Simulates the death of a process. Production code does not catch it. */
     static final class Killed extends Error {}
 
     SteppedStorage(int step, Executable event) {

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes texts to the data set {@code x} as the tasks of a job do, and leaves it to the test who publishes them, and when. */
+/**
+ * Writes strings to the data set {@code x} like the tasks of a job. The test decides when and by whom they are
+ * published.
+ */
 record TestWriter(Manifest manifest) {
     static final Schemas TEXTS = new Schemas(SchemaCodec.TEXT, SchemaCodec.TEXT);
 

@@ -17,7 +17,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What must hold for data sets in any storage. Most tests let something happen before each request of a writer in turn. */
+/**
+ * The contract for data sets in every storage. Most tests inject a crash or a competing writer before each storage
+ * request in turn.
+ */
 public abstract class WarehouseContract extends OwnershipContract {
     private static final Map<String, String> OLD = Map.of("a", "old", "b", "old");
     private static final Map<String, String> NEW = Map.of("b", "new", "c", "new");

@@ -3,15 +3,15 @@ package dev.jangada.storage;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** Paths that mean the same in every working directory. */
+/** Makes paths independent of the working directory. */
 public final class AbsolutePaths {
     private static final Pattern SCHEME = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]+:/.*|file:.*");
 
     private AbsolutePaths() {}
 
     /**
-     * Makes a path or glob absolute and drops its {@code .} steps; {@code ..} stays, because what it means depends on
-     * symbolic links. An address with a scheme stays as it is.
+     * Makes a path or glob absolute and removes its {@code .} components. Keeps {@code ..}, whose meaning depends on
+     * symbolic links. A URI is returned unchanged.
      */
     public static String of(String path) {
         if (SCHEME.matcher(path).matches()) {

@@ -4,19 +4,19 @@ import dev.jangada.storage.local.OutputLayout;
 import java.util.Optional;
 
 /**
- * One of the directories on the way from a path to the root of its storage. It need not exist.
+ * A directory on the way from a path to the root of its storage. It need not exist.
  *
- * @param path its absolute path or URI, without symbolic links and without a final slash (except for a root)
- * @param publisher the job whose output it is; empty if it is no output
+ * @param path the absolute path or URI, with symbolic links resolved and no trailing slash (except for a root)
+ * @param publisher the job that published this directory as its output; empty if it is not an output
  */
 public record Ancestor(String path, Optional<JobIdentity> publisher) {
 
-    /** The last component of the path. */
+    /** Returns the last component of the path. */
     public String name() {
         return path.substring(path.lastIndexOf('/') + 1);
     }
 
-    /** Whether it has the name of a directory that holds the unpublished files of a job. */
+    /** Returns whether the directory is named like a job's staging directory. */
     public boolean isStaging() {
         return OutputLayout.isPrivateName(name());
     }

@@ -5,22 +5,22 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Holds the files of a job's checkpoints, in its staging area: they go when the job is published or aborted. All who write a file of
- * one name write the same bytes, so it does not matter whose stay. Thread-safe.
+ * The checkpoint files of a job. They are stored in its staging area and deleted when the job is published or aborted.
+ * All writers of a given name write the same bytes, so any of them may win. Thread-safe.
  */
 public interface CheckpointFiles {
 
     /**
-     * Starts a file, which appears whole or not at all.
+     * Starts writing a file, which appears atomically on commit.
      *
-     * @throws StorageException if the job is over, or the storage fails
+     * @throws StorageException if the job has ended, or the storage fails
      */
     Writer create(String name) throws StorageException;
 
-    /** Opens a file; empty if there is none. */
+    /** Opens a file, or returns empty if it does not exist. */
     Optional<ReadableFile> open(String name) throws StorageException;
 
-    /** Deletes files by their names. What a writer has left unfinished has the name of its file, a dot, and more. */
+    /** Deletes the files whose names match. An unfinished file has its final name followed by a dot and a suffix. */
     void delete(Predicate<String> isSuperseded) throws StorageException;
 
     /** Writes one file. Closing without a commit discards it. Owned by one thread. */
@@ -29,7 +29,7 @@ public interface CheckpointFiles {
         /** Appends bytes. */
         void write(byte[] bytes, int offset, int length) throws StorageException;
 
-        /** Makes the file durable, and visible under its name. */
+        /** Makes the file durable and visible under its name. */
         void commit() throws StorageException;
 
         @Override

@@ -11,16 +11,18 @@ import java.util.Objects;
 import java.util.zip.CRC32C;
 
 /**
- * Tells by a number whether a file is still the one that was listed. Its upper half says length and time of the last change, which
- * are the same on all machines that see the file, but for digits behind the millisecond. A file that was unpacked or copied may
- * have both in common with the one that it replaced. So the lower half says inode and time of the last change of state, and on
- * which machine: some network file systems number their files differently on each, and copies have times of their own.
+ * Computes a 64-bit version that detects whether a file has changed since it was listed.
+ *
+ * <p>The upper half hashes the length and the modification time in milliseconds, which are the same on all machines. An
+ * extracted or copied file can share both with the file that it replaced, so the lower half hashes the inode and the
+ * change time (ctime). It also identifies the machine, and is compared only on the same machine. Some network file
+ * systems number inodes differently on each client, and copies have their own change times.
  */
 public final class FileVersion {
     private static final long MIX = 0x9E3779B97F4A7C15L; // 2^64 / golden ratio
     private static final int HALF = Short.SIZE;
     private static final int ANYWHERE = 0;
-    /** What sees the same files by the same numbers: a boot of a system and, in containers, what is mounted there. */
+    /** Identifies the boot and the mount namespace. Processes with the same value see the same inode numbers. */
     private static final int HERE = here();
 
     private FileVersion() {}
@@ -30,7 +32,7 @@ public final class FileVersion {
     }
 
     public static long of(Path path, BasicFileAttributes attributes) throws IOException {
-        // File systems other than the machine's number their files for all machines, if they do.
+        // A remote file system's file key, if it has one, is the same on all machines.
         boolean isHere = path.getFileSystem() == FileSystems.getDefault();
         long number = isHere ? 0 : Objects.hashCode(attributes.fileKey());
         long content = (attributes.lastModifiedTime().toMillis() + (attributes.size() + number * MIX) * MIX) * MIX;
@@ -50,7 +52,10 @@ public final class FileVersion {
         }
     }
 
-    /** One version for many files: its upper half is made of their names and upper halves, and its lower half of theirs. */
+    /**
+     * Combines the versions of many files. The upper half hashes their names and upper halves, and the lower half
+     * hashes their lower halves.
+     */
     static long ofAll(List<InputFile> files) {
         CRC32C content = new CRC32C();
         long state = 0;
@@ -64,7 +69,7 @@ public final class FileVersion {
                 | (state >>> (Long.SIZE - HALF));
     }
 
-    /** Whether two versions may be of one file that nobody has changed in between. */
+    /** Returns whether two versions can belong to the same unchanged file. */
     public static boolean isSame(long one, long other) {
         int state = (int) one;
         int otherState = (int) other;

@@ -6,13 +6,13 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Names hosts in messages about paths. Thread-safe. */
+/** Formats host names for messages about paths. Thread-safe. */
 public final class HostName {
     private static final Path HOST = Path.of("/proc/sys/kernel/hostname");
 
     private HostName() {}
 
-    /** Returns the name of this host. On Linux it asks no name service, which could take seconds. */
+    /** Returns the name of this host. On Linux it avoids a DNS lookup, which could take seconds. */
     public static String local() {
         try {
             return Files.readString(HOST).strip();
@@ -25,7 +25,10 @@ public final class HostName {
         }
     }
 
-    /** Returns a text such as {@code worker w1 on host alpha}. The name of a machine begins with that of its host. */
+    /**
+     * Returns a text such as {@code worker w1 on host alpha}. {@code machine} is a host id, which starts with the host
+     * name.
+     */
     public static String ofWorker(String worker, String machine) {
         int end = machine.indexOf('/');
         return "worker " + worker + " on host " + (end < 0 ? machine : machine.substring(0, end));

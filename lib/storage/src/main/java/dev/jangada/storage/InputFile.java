@@ -3,13 +3,13 @@ package dev.jangada.storage;
 import java.util.List;
 
 /**
- * A file to be read by a job.
+ * A file that a job reads.
  *
- * @param path the absolute path, good for {@link Storage#open} on any worker that sees the same storage
- * @param displayName the file as the user would name it
- * @param length its length in bytes when it was listed
- * @param version what its content was then: {@link ReadableFile#isVersion} tells whether it is still the same
- * @param identity the same for all paths that lead to this file, by links or otherwise
+ * @param path the absolute path, valid for {@link Storage#open} on any worker that sees the same storage
+ * @param displayName the name to show to the user
+ * @param length the length in bytes when the file was listed
+ * @param version the version when the file was listed, for {@link ReadableFile#isVersion}
+ * @param identity a string that is equal for all paths to this file, including symbolic links
  */
 public record InputFile(String path, String displayName, long length, long version, String identity) {
 
@@ -20,12 +20,15 @@ public record InputFile(String path, String displayName, long length, long versi
         }
     }
 
-    /** A number for the names and versions of files; never 0. Compare two with {@link #isSameState}. */
+    /** Returns a nonzero hash of the names and versions of files. Compare two hashes with {@link #isSameState}. */
     public static long state(List<InputFile> files) {
         return FileVersion.ofAll(files);
     }
 
-    /** Whether two {@link #state states} may be of the same files, which nobody has changed, wherever they were listed. */
+    /**
+     * Returns whether two {@link #state states} can belong to the same unchanged files, even if different hosts listed
+     * them.
+     */
     public static boolean isSameState(long one, long other) {
         return FileVersion.isSame(one, other);
     }

@@ -4,14 +4,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies a job among those of all clusters, in all their lives: what a job writes carries it, so that nothing of
- * one job is ever taken for another's.
+ * Identifies a job uniquely across all clusters and their incarnations. A job stores its identity with the data that it
+ * writes, so one job's files are never mistaken for another's.
  *
- * @param cluster the cluster's id
- * @param incarnation the life of the cluster that the job belongs to, which never comes again; job ids are unique
- *     within it. Empty where a master of an earlier release leads, which does not know it
- * @param job the job's id; ids of one incarnation are given out in the order of their length and letters
- * @param principal the user on whose behalf it runs, who owns what it publishes
+ * @param cluster the cluster id
+ * @param incarnation the cluster's incarnation, which is never reused and within which job ids are unique; empty if the
+ *     leader runs a release that has no incarnations
+ * @param job the job id; within an incarnation, ids are assigned in order of length and then alphabetically
+ * @param principal the user for whom the job runs, and who owns its output
  */
 public record JobIdentity(String cluster, String incarnation, String job, Principal principal) {
 
@@ -20,7 +20,7 @@ public record JobIdentity(String cluster, String incarnation, String job, Princi
         this(cluster, incarnation, job, Principal.NONE);
     }
 
-    /** Returns whether both name the same job. The principal is ignored, because files do not keep all of it. */
+    /** Returns whether both identify the same job. The principal is ignored, because files store only part of it. */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof JobIdentity that && isSameIncarnation(that) && job.equals(that.job);
@@ -31,7 +31,7 @@ public record JobIdentity(String cluster, String incarnation, String job, Princi
         return Objects.hash(cluster, incarnation, job);
     }
 
-    /** What tells this job from all others, as a part of a file's name; throws if it could not be one. */
+    /** Returns a string that is unique to this job, for use in file names. Throws if it is not a safe file name. */
     public String tag() {
         return PartNames.check((incarnation.isEmpty() ? cluster : incarnation) + "-" + job);
     }
@@ -40,7 +40,7 @@ public record JobIdentity(String cluster, String incarnation, String job, Princi
         return cluster.equals(other.cluster) && incarnation.equals(other.incarnation);
     }
 
-    /** Whether a job of the same life of the same cluster was submitted before another. */
+    /** Returns whether this job was submitted before another job of the same cluster incarnation. */
     public boolean isBefore(JobIdentity other) {
         int byLength = Integer.compare(job.length(), other.job.length());
         return isSameIncarnation(other) && (byLength == 0 ? job.compareTo(other.job) : byLength) < 0;

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The committed list of the parts that are a job's output.
+ * The committed list of the parts that make up a job's output.
  *
- * @param owner the job that wrote them
+ * @param owner the job that wrote the parts
  * @param definition the name of the job's definition
- * @param parts the winning parts, in order
+ * @param parts the committed parts, in order
  */
 public record Manifest(JobIdentity owner, String definition, List<PartSummary> parts) {
 
-    /** Copies the parts and rejects a name that occurs twice. */
+    /** Copies the list and rejects duplicate names. */
     public Manifest {
         parts = List.copyOf(parts);
         Set<String> names = new HashSet<>();
@@ -24,12 +24,12 @@ public record Manifest(JobIdentity owner, String definition, List<PartSummary> p
         }
     }
 
-    /** The records of all parts. */
+    /** Returns the number of records in all parts. */
     public long records() {
         return parts.stream().mapToLong(PartSummary::records).sum();
     }
 
-    /** The bytes of all parts. */
+    /** Returns the size of all parts in bytes. */
     public long bytes() {
         return parts.stream().mapToLong(PartSummary::bytes).sum();
     }

@@ -4,19 +4,25 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps small files that are created once and never changed. Of several processes that create one, exactly one succeeds, so they can agree
- * by it without a lock. A failure is never taken for "is not there". Thread-safe.
+ * Stores small, immutable files. If several processes create the same file, exactly one succeeds, so they can reach
+ * agreement without a lock. An implementation must never report a failure as a missing file. Thread-safe.
  */
 public interface MetadataStore {
-    /** All bytes of a file; empty if there is none. */
+    /** Returns the content of a file, or empty if it does not exist. */
     Optional<byte[]> read(String path) throws StorageException;
 
-    /** Creates a file and the directories above it, unless there is one. It appears whole and is durable. Read it to learn who was first. */
+    /**
+     * Creates a file and its parent directories, unless the file exists. The file appears atomically and is durable.
+     * Read it back to learn which writer won.
+     */
     void create(String path, byte[] content) throws StorageException;
 
-    /** The names of the files and directories right in a directory, in no order; none if it is not there. */
+    /**
+     * Returns the names of a directory's direct children, in no particular order. The list is empty if the directory
+     * does not exist.
+     */
     List<String> names(String directory) throws StorageException;
 
-    /** Deletes a file, or a directory with all that is in it, if it is there. */
+    /** Deletes a file or a directory tree, if it exists. */
     void delete(String path) throws StorageException;
 }

@@ -4,14 +4,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Names what is mounted for this process. A sandbox has a namespace of its own with the files of its worker, and is told that one's name. */
+/**
+ * Identifies the mount namespace of this process. A sandbox has its own namespace but sees its worker's files, so it
+ * reports the worker's namespace.
+ */
 public final class MountNamespace {
-    /** The system property by which it is told. */
+    /** The system property through which a worker passes its namespace to a sandboxed executor. */
     public static final String PROPERTY = "jangada.mounts";
 
     private MountNamespace() {}
 
-    /** Empty where the system does not say. */
+    /** Returns the name of the namespace, or an empty string if the system has none. */
     public static String name() {
         try {
             return System.getProperty(

@@ -3,13 +3,13 @@ package dev.jangada.storage;
 import java.util.List;
 
 /**
- * Holds the result of reading every byte of a published output.
+ * The result of reading and checking every byte of a published output.
  *
- * @param job the job that made it
- * @param parts how many parts its manifest lists
- * @param records the records of all parts, as its manifest has them
- * @param bytes the bytes of all parts, as its manifest has them
- * @param damages what is wrong, a sentence each that names the file; empty if the output is what was published
+ * @param job the job that wrote the output
+ * @param parts the number of parts in the manifest
+ * @param records the total number of records, according to the manifest
+ * @param bytes the total size, according to the manifest
+ * @param damages one message per problem, each naming a file; empty if the output is intact
  */
 public record OutputVerification(String job, int parts, long records, long bytes, List<String> damages) {
 
@@ -18,7 +18,7 @@ public record OutputVerification(String job, int parts, long records, long bytes
         damages = List.copyOf(damages);
     }
 
-    /** Whether every byte is what was published. */
+    /** Returns whether the output is exactly as it was published. */
     public boolean isIntact() {
         return damages.isEmpty();
     }

@@ -4,34 +4,35 @@ import dev.jangada.api.internal.OutputNames;
 import java.io.Closeable;
 
 /**
- * Writes one attempt's version of a part that is several files, one in each output that the job names. Masters know it as one
- * part. Owned by one thread.
+ * Writes one attempt's files for a job with named outputs, one file per name. The masters record them as a single part.
+ * Owned by one thread.
  *
- * <p>Closing without a commit discards what was written; closing after a commit does nothing.
+ * <p>Closing without a commit discards the files. Closing after a commit keeps them.
  */
 public interface PartFiles extends Closeable {
 
-    /** The most files of an output whose parts have several: a publisher has them all in memory. */
+    /** The maximum number of such files in an output. A publisher holds the whole list in memory. */
     int MOST = 200_000;
 
     /**
-     * Appends records to the file in an output, which begins with the first call for it. They may go to the storage at once,
-     * so give many at a time.
+     * Appends records to the file of a named output, and creates the file on first use. Writes may be unbuffered, so
+     * pass many records at once.
      *
-     * @param output a name that {@link OutputNames} accepts; empty for the directory that holds all outputs
-     * @param records how many there are
-     * @param bytes begins with them
-     * @param length how many bytes they take
-     * @throws StorageException if the storage fails, or can't have this name beside the others; the writer can then only be
-     *     closed
+     * @param output a name that {@link OutputNames} accepts, or an empty string for the top-level output directory
+     * @param records the number of records
+     * @param bytes the encoded records, starting at index 0
+     * @param length their length in bytes
+     * @throws StorageException if the storage fails or cannot distinguish this name from another; the writer can then
+     *     only be closed
      */
     void append(String output, long records, byte[] bytes, int length) throws StorageException;
 
     /**
-     * Makes all files durable and ends writing. What it returns is what the attempt reports to the master: the sums of all
-     * files, and the checksum of their list.
+     * Makes all files durable and ends writing.
      *
-     * @throws StorageException if the part could not be made durable, or the job is over
+     * @return the summary that the attempt reports to the leader: the totals of all files, and the checksum of their
+     *     list
+     * @throws StorageException if the files could not be made durable, or the job has ended
      */
     PartSummary commit() throws StorageException;
 

@@ -9,16 +9,19 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Checks names that become part of a path: nothing that could leave its directory or pass for a file of ours. */
+/**
+ * Validates and builds the names of part files. A valid name cannot escape its directory or collide with Jangada's own
+ * files.
+ */
 public final class PartNames {
 
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,199}");
-    /** What follows the name of a part that is several files: its own file lists them. */
+    /** The suffix of a part that consists of several files. The part's own file is their list. */
     private static final String LIST = ".files";
 
     private PartNames() {}
 
-    /** Returns the name, or throws if it is not plain. */
+    /** Returns the name, or throws unless it consists of letters, digits, dots, dashes and underscores. */
     public static String check(String name) {
         if (!PLAIN.matcher(name).matches()) {
             throw new IllegalArgumentException(
@@ -27,7 +30,9 @@ public final class PartNames {
         return name;
     }
 
-    /** Returns the name, or throws if it is neither plain nor plain after the name of an output and a slash. */
+    /**
+     * Returns the name, or throws unless it is a valid part name, optionally preceded by an output name and a slash.
+     */
     public static String checkFile(String name) {
         int slash = name.indexOf('/');
         Optional<String> problem = slash < 0 ? Optional.empty() : OutputNames.problem(name.substring(0, slash));
@@ -39,12 +44,12 @@ public final class PartNames {
         return name;
     }
 
-    /** The output within the output that a file lies in; empty if in none. */
+    /** Returns the named output that a file belongs to, or an empty string for a top-level file. */
     public static String output(String fileName) {
         return fileName.substring(0, Math.max(0, fileName.indexOf('/')));
     }
 
-    /** The outputs within the output that files lie in. */
+    /** Returns the named outputs that the files belong to. */
     public static Set<String> outputs(List<PartSummary> files) {
         return files.stream()
                 .map(file -> output(file.name()))
@@ -52,17 +57,17 @@ public final class PartNames {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The name of a part's file in an output within the output, or in none. */
+    /** Returns the name of a part's file in a named output. {@code output} is empty for a top-level file. */
     public static String file(String output, String partName) {
         return output.isEmpty() ? partName : output + "/" + partName;
     }
 
-    /** The name of the list of a part's files. */
+    /** Returns the name of the file that lists a part's files. */
     public static String list(String partName) {
         return partName + LIST;
     }
 
-    /** Whether a part is a list of files. */
+    /** Returns whether a part is a list of files. */
     public static boolean isList(String name) {
         return name.endsWith(LIST);
     }

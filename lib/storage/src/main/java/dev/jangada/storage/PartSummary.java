@@ -6,19 +6,19 @@ import java.util.Comparator;
 /**
  * Describes a durable part, as an attempt reports it.
  *
- * @param name the part's final name; below the name of an output and a slash, if the job names its outputs
- * @param attempt the attempt that wrote it
- * @param records how many records it holds
- * @param bytes its length
- * @param crc32c the CRC32C of its bytes, or of the list of its files if it has several
+ * @param name the part's final name, preceded by the output name and a slash if the job has named outputs
+ * @param attempt the attempt that wrote the part
+ * @param records the number of records
+ * @param bytes the length in bytes
+ * @param crc32c the CRC32C of the part's bytes, or of its file list if it has several files
  */
 public record PartSummary(String name, int attempt, long records, long bytes, int crc32c) {
 
-    /** The order of a manifest: those of one output within the output stand together, and these by the bytes of their names. */
+    /** The order of a manifest: by named output, comparing the UTF-8 bytes of the names. */
     public static final Comparator<PartSummary> BY_OUTPUT =
             Comparator.comparing(file -> PartNames.output(file.name()), LocalPaths.BY_BYTES);
 
-    /** Rejects names that are not those of parts, and negative counts. */
+    /** Rejects an invalid name and negative counts. */
     public PartSummary {
         PartNames.checkFile(name);
         if (attempt < 0 || records < 0 || bytes < 0) {

@@ -5,27 +5,28 @@ import java.util.Optional;
 /**
  * The user on whose behalf a job changes the storage. Immutable.
  *
- * @param name {@code USER@CA}, as the masters authenticated it; empty if nobody was authenticated
- * @param isOperator whether the user may change what belongs to others; never stored, so false in what was read from a file
+ * @param name {@code USER@CA}, as authenticated by the masters; empty if the user was not authenticated
+ * @param isOperator whether the user may change other users' data; not stored, so it is false in a principal read from
+ *     a file
  */
 public record Principal(String name, boolean isOperator) {
 
     /**
-     * A writer that no cluster authenticated: an embedded cluster, a cluster without certificates, or a program that uses the
-     * storage directly. Only the permissions of the storage limit it, and what it creates has no owner.
+     * An unauthenticated writer: an embedded cluster, a cluster without certificates, or a program that uses the
+     * storage directly. Only the storage's own permissions restrict it, and its outputs have no owner.
      */
     public static final Principal NONE = new Principal("", false);
 
-    /** Whether this user may change only what belongs to them. */
+    /** Returns whether this user may change only their own data. */
     public boolean isRestricted() {
         return !name.isEmpty() && !isOperator;
     }
 
     /**
-     * Says why this user may not change something.
+     * Returns why this user may not change an output or data set.
      *
      * @param owner the name of its owner; empty if it has none
-     * @return the predicate of a sentence, such as "belongs to ana@blue, ..."; empty if the user may change it
+     * @return a verb phrase such as "belongs to ana@blue, ..."; empty if the change is allowed
      */
     public Optional<String> refusal(String owner) {
         if (!isRestricted() || name.equals(owner)) {
@@ -38,11 +39,11 @@ public record Principal(String name, boolean isOperator) {
     }
 
     /**
-     * Checks that this user may change something.
+     * Checks that this user may change an output or data set.
      *
-     * @param subject how a sentence about it begins, such as "The output /data/out"
+     * @param subject the start of the error message, such as "The output /data/out"
      * @param owner the name of its owner; empty if it has none
-     * @throws StorageException a permanent one, if the user may not
+     * @throws StorageException a permanent failure, if the change is not allowed
      */
     public void checkMayChange(String subject, String owner) throws StorageException {
         Optional<String> refusal = refusal(owner);

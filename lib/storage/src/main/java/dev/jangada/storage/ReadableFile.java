@@ -2,33 +2,32 @@ package dev.jangada.storage;
 
 import java.io.Closeable;
 
-/** An open file with reads at any position. Safe for use by several threads. */
+/** An open file that supports positional reads. Thread-safe. */
 public interface ReadableFile extends Closeable {
 
     /**
-     * Announces that bytes are about to be read one after the other, and perhaps a few behind them. A storage for which each
-     * request is a way over the network then makes one for all of them.
+     * Hints that the bytes from {@code from} to {@code to}, and perhaps a few more, will be read sequentially. A remote
+     * storage can then fetch them with one request.
      */
     default void expect(long from, long to) throws StorageException {}
 
-    /** The file's length in bytes now. */
+    /** Returns the file's current length in bytes. */
     long length() throws StorageException;
 
     /**
-     * Whether the file is the one that was listed, and nobody has written to it since. What was read before a true answer is
-     * what was listed.
+     * Returns whether the file is unchanged since it was listed. If so, all earlier reads returned the listed content.
      *
      * @param version an {@link InputFile#version}
-     * @throws StorageException if the storage does not say
+     * @throws StorageException if the storage fails
      */
     boolean isVersion(long version) throws StorageException;
 
     /**
-     * Reads bytes at a position. Like {@link java.io.InputStream#read(byte[], int, int)} it may return fewer bytes
-     * than asked for.
+     * Reads bytes at a position. Like {@link java.io.InputStream#read(byte[], int, int)}, it may return fewer bytes
+     * than requested.
      *
-     * @param position where to start, in bytes from the start of the file
-     * @return how many bytes were read, at least 1 if {@code length} is positive, or -1 at the end of the file
+     * @param position the offset in the file
+     * @return the number of bytes read, which is at least 1 if {@code length} is positive, or -1 at the end of the file
      * @throws StorageException if the file cannot be read
      */
     int read(long position, byte[] buffer, int offset, int length) throws StorageException;

@@ -4,38 +4,38 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One place where inputs are found and outputs are written, such as the local file system.
+ * A system that holds job inputs and outputs, such as a file system or an object store. To add one, see
+ * {@code docs/guides/add-a-storage.md}.
  *
- * <p>Implementations are immutable and safe for use by several threads.
+ * <p>Implementations are immutable and thread-safe.
  */
 public interface Storage {
 
     /**
-     * Lists the files that an input names. Equal to {@link #list(String, String)} with the pattern as its own display
-     * form.
+     * Lists the files of an input. Equivalent to {@link #list(String, String)} with the pattern as its own display
+     * name.
      *
      * @param pattern a file, a directory (read recursively), or a glob such as {@code logs/*.txt}
      * @return the files, sorted by the bytes of the path; none for an empty directory
-     * @throws StorageException if the input is missing or cannot be read, or the glob matches nothing
+     * @throws StorageException if the input is missing or unreadable, or the glob matches nothing
      */
     default List<InputFile> list(String pattern) throws StorageException {
         return list(pattern, pattern);
     }
 
     /**
-     * Lists the files that an input names, and shows them to people in terms of what the user typed. A client makes
-     * the pattern absolute before it hands it to a worker, whose working directory is another one; the display form
-     * keeps the user's words.
+     * Lists the files of an input. A client makes the pattern absolute, because workers have a different working
+     * directory. The display name keeps the form that the user typed.
      *
-     * <p>In a directory, regular files are found at any depth, and names that start with a dot or an underscore are
-     * left out below the given directory. A directory that a glob matches is read in the same way. A file that several paths
-     * lead to through symbolic links is listed once.
+     * <p>A directory is searched recursively for regular files, and so is a directory that a glob matches. Names below
+     * it that start with a dot or an underscore are skipped. A file that is reachable through several symbolic links is
+     * listed once.
      *
      * @param pattern a file, a directory, or a glob
-     * @param displayAs the same input as the user wrote it, the start of every {@link InputFile#displayName}
+     * @param displayAs the input as the user wrote it; every {@link InputFile#displayName} is based on it
      * @return the files, sorted by the bytes of the path; none for an empty directory
-     * @throws StorageException if the input is missing or cannot be read, a glob matches nothing, or all names of a directory
-     *     are left out and it is not the result of a job
+     * @throws StorageException if the input is missing or unreadable, a glob matches nothing, or a directory that is
+     *     not a job output contains only hidden names
      */
     List<InputFile> list(String pattern, String displayAs) throws StorageException;
 
@@ -48,59 +48,60 @@ public interface Storage {
     ReadableFile open(String path) throws StorageException;
 
     /**
-     * Opens a small file that will soon be read as a whole, and begins to fetch it. What goes wrong is told when it is read.
+     * Opens a small file that will soon be read completely, and starts to prefetch it. Errors are reported by the first
+     * read.
      *
-     * @return nothing if this storage gains nothing by that
+     * @return empty if this storage does not benefit from prefetching
      */
     default Optional<ReadableFile> openAhead(String path, long length) throws StorageException {
         return Optional.empty();
     }
 
     /**
-     * The area in which one job writes its output. Creating it touches nothing; see {@link OutputArea#prepare}.
+     * Returns the area in which a job writes its output. Creates no files; see {@link OutputArea#prepare}.
      *
-     * @param outputPath the directory that is to hold the published output
-     * @param job the job; every process that works on it gives the same identity
-     * @throws StorageException if the path cannot be an output at all
+     * @param outputPath the directory that will hold the published output
+     * @param job the job's identity, which is the same in every process that works on the job
+     * @throws StorageException if the path cannot be an output
      */
     OutputArea output(String outputPath, JobIdentity job) throws StorageException;
 
     /**
-     * Refuses an output that is one of the inputs, lies inside one, or holds one: such a job would read what it
-     * writes, or overwrite what it reads.
+     * Rejects an output that equals an input, is inside one, or contains one. Such a job would read its own output or
+     * overwrite its input.
      *
-     * @param inputs files, directories and globs as for {@link #list(String)}
-     * @param files what they name: a link may lead from an input into the output
+     * @param inputs files, directories and globs, as for {@link #list(String)}
+     * @param files the listed files, because a link in an input may point into the output
      * @param output the output path
-     * @throws StorageException naming the input that overlaps
+     * @throws StorageException if an input overlaps the output; the message names the input
      */
     void checkDisjoint(List<String> inputs, List<InputFile> files, String output) throws StorageException;
 
     /**
-     * Reads all of a published output and compares it with its manifest.
+     * Reads a whole published output and compares it with its manifest.
      *
-     * @param output the directory that was given to the job
-     * @throws StorageException if no job has published there, the manifest is damaged, the storage fails, or it has no
-     *     outputs that can be verified
+     * @param output the job's output path
+     * @throws StorageException if there is no output, the manifest is corrupt, the storage fails, or it does not
+     *     support verification
      */
     default OutputVerification verify(String output) throws StorageException {
         throw StorageException.permanent("Cannot verify " + output + ": its storage keeps no checksums of outputs.");
     }
 
     /**
-     * Lists a path and the directories above it, the path first, and says which of them are outputs. A manifest that this process
-     * has no permission to read is not reported.
+     * Returns a path followed by its ancestors, each with the job that published it, if any. A manifest that this
+     * process may not read is ignored.
      *
-     * @throws StorageException if the storage fails, or holds no outputs
+     * @throws StorageException if the storage fails or does not support outputs
      */
     default List<Ancestor> ancestors(String path) throws StorageException {
         throw StorageException.permanent("Cannot use " + path + ": its storage holds no outputs.");
     }
 
     /**
-     * Small files at and below a place.
+     * Returns a store for small files at and below a location. Named data sets require it.
      *
-     * @throws StorageException if files can't be created there so that only one of several writers succeeds
+     * @throws StorageException if the storage cannot create files exclusively there
      */
     default MetadataStore metadata(String place) throws StorageException {
         throw StorageException.permanent(

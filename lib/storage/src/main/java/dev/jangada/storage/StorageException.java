@@ -4,8 +4,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Storage could not do what was asked. The message is one sentence for people that names the thing and the remedy;
- * {@link #retryable()} says whether the same call may succeed later or elsewhere.
+ * A storage operation failed. The message is shown to users, and names the file and the remedy. {@link #retryable()}
+ * says whether the same call may succeed later or on another worker.
  */
 public final class StorageException extends IOException {
 
@@ -18,22 +18,22 @@ public final class StorageException extends IOException {
         this.retryable = retryable;
     }
 
-    /** A failure that stays until somebody changes something. */
+    /** Returns a failure that retrying will not fix. */
     public static StorageException permanent(String message) {
         return new StorageException(message, null, false);
     }
 
-    /** A failure that stays until somebody changes something, with what caused it. */
+    /** Returns a failure that retrying will not fix, with its cause. */
     public static StorageException permanent(String message, @Nullable Throwable cause) {
         return new StorageException(message, cause, false);
     }
 
-    /** A failure that another try, perhaps on another worker, may not meet. */
+    /** Returns a failure that may not recur on a retry, possibly on another worker. */
     public static StorageException temporary(String message, @Nullable Throwable cause) {
         return new StorageException(message, cause, true);
     }
 
-    /** Whether another try, perhaps on another worker, may succeed. */
+    /** Returns whether a retry, possibly on another worker, may succeed. */
     public boolean retryable() {
         return retryable;
     }

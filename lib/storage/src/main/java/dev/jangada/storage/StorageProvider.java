@@ -4,29 +4,29 @@ import dev.jangada.storage.routing.Storages;
 import java.util.Set;
 
 /**
- * Brings a storage for the schemes of paths. {@link Storages} finds providers with {@link java.util.ServiceLoader}, among the jars
- * that this module comes with, and never in those of a job.
+ * Provides the storage for one or more URI schemes. Providers are found with {@link java.util.ServiceLoader} on
+ * Jangada's own class path, never in a job's jars.
  */
 public interface StorageProvider {
 
-    /** The schemes that it serves, in small letters and without a colon. */
+    /** Returns the supported schemes, in lowercase and without a colon. */
     Set<String> schemes();
 
-    /** Whether it is asked for what has a scheme that no provider names, too. */
+    /** Returns whether this provider also handles schemes that no provider lists. */
     default boolean servesOtherSchemes() {
         return false;
     }
 
     /**
-     * The storage, which is one and the same each time. Sets it up with the first call.
+     * Returns the storage. Every call must return the same instance, which the first call may create.
      *
-     * @throws StorageException if it can't be used as this process is set up
+     * @throws StorageException if the storage is not configured correctly in this process
      */
     Storage storage() throws StorageException;
 
     /**
-     * Whether the storage is set up by this variable of the environment. Tasks run in processes of their own, which then get the
-     * worker's.
+     * Returns whether an environment variable configures this storage. A worker passes such variables to its executor
+     * processes.
      */
     default boolean isSetting(String variable) {
         return false;

@@ -4,26 +4,26 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 
 /**
- * Tells an attempt about operations that its storages complete or repeat. Storages and their clients are shared by all attempts of a process, so the
- * thread says whose request it is. Thread-safe.
+ * Reports the retries and the progress of storage operations to the attempt that caused them. All attempts in a process
+ * share the storage clients, so the listener is thread-local. Thread-safe.
  */
 public final class StorageRetries {
 
-    /** Says why a request is repeated. */
+    /** The reason for a retry. */
     public enum Cause {
-        /** The store has asked for fewer requests. */
+        /** The store asked the client to slow down. */
         THROTTLED,
-        /** The connection broke, or the store had an error of its own. */
+        /** The connection broke, or the store had an internal error. */
         FAILED
     }
 
-    /** Hears of each retry before its pause, from any thread. */
+    /** Receives retries and progress. May be called from any thread. */
     @FunctionalInterface
     public interface Listener {
-        /** A request will be repeated after a pause. */
+        /** Called before the pause that precedes a retry. */
         void retrying(Cause cause, Duration pause);
 
-        /** An operation is complete, so the storage does not hang. */
+        /** Called when an operation completes, which shows that the storage is not hung. */
         default void progressed() {}
     }
 
@@ -31,27 +31,30 @@ public final class StorageRetries {
 
     private StorageRetries() {}
 
-    /** Reports the retries of this thread to a listener, until {@link #end}. */
+    /** Sets the listener of the current thread, until {@link #end}. */
     public static void begin(Listener listener) {
         OF_THREAD.set(listener);
     }
 
-    /** Reports the retries of this thread to nobody. */
+    /** Removes the listener of the current thread. */
     public static void end() {
         OF_THREAD.remove();
     }
 
-    /** Reports a retry of this thread. */
+    /** Reports a retry to the current thread's listener. */
     public static void report(Cause cause, Duration pause) {
         OF_THREAD.get().retrying(cause, pause);
     }
 
-    /** Reports that an operation of this thread is complete. Long loops over files or bytes must call this. */
+    /**
+     * Reports a completed operation to the current thread's listener. Long loops over files or bytes must call this, or
+     * the attempt times out.
+     */
     public static void reportProgress() {
         OF_THREAD.get().progressed();
     }
 
-    /** Work for another thread, whose retries count as those of this one. */
+    /** Wraps work for another thread so that it reports to the current thread's listener. */
     public static <T> Callable<T> onBehalf(Callable<T> work) {
         Listener listener = OF_THREAD.get();
         return () -> {

@@ -1,18 +1,20 @@
 /**
- * Where a job's data lives: listing and reading inputs, writing the parts of an output, and making a finished
- * output visible all at once.
+ * The storage interfaces: listing and reading inputs, writing the parts of an output, and publishing the output
+ * atomically.
  *
- * <p>The interfaces ({@link dev.jangada.storage.Storage}, {@link dev.jangada.storage.ReadableFile}, {@link
- * dev.jangada.storage.OutputArea}, {@link dev.jangada.storage.PartWriter}) say what the engine may rely on; none of
- * them assumes that files can be renamed, so that object stores can stand behind them. {@link
- * dev.jangada.storage.routing.Storages} picks the implementation by the scheme of a path. The local implementation is
- * package-private.
+ * <p>{@link dev.jangada.storage.Storage}, {@link dev.jangada.storage.ReadableFile},
+ * {@link dev.jangada.storage.OutputArea} and {@link dev.jangada.storage.PartWriter} define what the engine may rely on.
+ * None of them requires renames, so object stores can implement them. {@code routing.Storages} selects an
+ * implementation by a path's scheme.
  *
- * <p>Invariants: an output is the set of parts in the committed manifest, never a directory listing; before {@link
- * dev.jangada.storage.OutputArea#publish} has succeeded nothing of a job is visible at its output path; every
- * operation of {@code publish} and {@code abort} may be repeated after a crash at any point.
+ * <p>Invariants:
+ * <ul>
+ * <li>The committed manifest, never a directory listing, defines an output.
+ * <li>Jangada reads no output of a job until {@link dev.jangada.storage.OutputArea#publish} has committed it.
+ * <li>{@code publish} and {@code abort} may be repeated after a crash at any point.
+ * </ul>
  *
- * <p>Does not belong here: record formats, splits, shuffle data, and any knowledge of the network.
+ * <p>Implementations, record formats, splits and shuffle data do not belong here.
  */
 @NullMarked
 package dev.jangada.storage;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** A storage for {@code fake:} that knows one file, and keeps what it was asked to compare. */
+/** A storage for {@code fake:} that has one file, and records the arguments of {@code checkDisjoint}. */
 public final class FakeStorage implements StorageProvider, Storage {
 
     public static final FakeStorage INSTANCE = new FakeStorage();

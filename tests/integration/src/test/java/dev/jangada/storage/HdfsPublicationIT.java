@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Publishers on HDFS, held against all that holds for those on a disk. */
+/** Runs the file system publication tests against HDFS. */
 @Tag("nightly")
 class HdfsPublicationIT extends LocalPublicationTest {
 

@@ -16,24 +16,27 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Stands before a server on the loopback address, counts requests and disturbs them. Each connection carries one. Thread-safe. */
+/**
+ * A fault-injecting HTTP proxy for an S3 server on the loopback address. It also counts requests. Each connection
+ * carries one request. Thread-safe.
+ */
 public final class S3Gateway implements Closeable {
 
     private static final Pattern LENGTH = Pattern.compile("(?im)^content-length: *([0-9]+)");
     private static final String CLOSE = "Connection: close\r\n\r\n";
     private static final int LONGEST_HEAD = 64 << 10;
 
-    /** Decides what a client gets. */
+    /** Decides the response to each request. */
     @FunctionalInterface
     public interface Rule {
-        /** The server's own answer. */
+        /** Returns the server's response unchanged. */
         Rule PASS = (request, server) -> server.call();
 
         /**
-         * The bytes that are sent before the connection is closed.
+         * Returns the bytes to send to the client before the connection is closed.
          *
-         * @param request its first line, such as {@code GET /bucket/key HTTP/1.1}
-         * @param server passes the request on, and returns the answer
+         * @param request the request line, such as {@code GET /bucket/key HTTP/1.1}
+         * @param server forwards the request and returns the server's response
          */
         byte[] answer(String request, Callable<byte[]> server) throws Exception;
     }
@@ -44,13 +47,13 @@ public final class S3Gateway implements Closeable {
     private final int serverPort;
     private volatile Rule rule = Rule.PASS;
 
-    /** Listens at a free port. */
+    /** Starts listening on a free port. */
     public S3Gateway(int serverPort) throws IOException {
         this.serverPort = serverPort;
         threads.execute(this::accept);
     }
 
-    /** An error as S3 words it; each header ends with CR LF. */
+    /** Returns an S3 error response. Each header in {@code headers} must end with CR LF. */
     public static byte[] error(String request, int status, String code, String headers) {
         String body = request.startsWith("HEAD") ? "" : "<Error><Code>" + code + "</Code></Error>";
         return ("HTTP/1.1 " + status + " Error\r\n" + headers + "Content-Length: " + body.length() + "\r\n" + CLOSE
@@ -58,17 +61,17 @@ public final class S3Gateway implements Closeable {
                 .getBytes(UTF_8);
     }
 
-    /** Where it listens. */
+    /** Returns the port that the proxy listens on. */
     public int port() {
         return socket.getLocalPort();
     }
 
-    /** How many requests have come. */
+    /** Returns the number of requests received so far. */
     public int requests() {
         return requests.get();
     }
 
-    /** Answers by another rule from now on. */
+    /** Applies a rule to all later requests. */
     public void follow(Rule next) {
         rule = next;
     }
@@ -93,11 +96,11 @@ public final class S3Gateway implements Closeable {
             requests.incrementAndGet();
             client.getOutputStream().write(rule.answer(head.substring(0, head.indexOf('\r')), () -> pass(head, body)));
         } catch (Exception broken) {
-            // The client sees a connection that breaks.
+            // The client sees a broken connection.
         }
     }
 
-    /** The request line and the headers, without the empty line. */
+    /** Reads the request line and the headers, and returns them without the blank line. */
     private static String head(InputStream in) throws IOException {
         StringBuilder head = new StringBuilder();
         while (head.indexOf("\r\n\r\n", head.length() - 4) < 0) {

@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Runs S3Proxy over a directory, in which each bucket is a directory. */
+/** An S3-compatible server for tests. It runs S3Proxy in a child process and stores each bucket as a directory. */
 public final class S3Server implements Closeable {
 
-    /** The bucket that is there from the start. */
+    /** A bucket that exists from the start. */
     public static final String BUCKET = "bucket";
 
     private static final String USER = "test";
@@ -32,7 +32,7 @@ public final class S3Server implements Closeable {
         this.port = port;
     }
 
-    /** Starts a server and waits until it answers. */
+    /** Starts a server and waits until it accepts connections. */
     public static S3Server start(Path directory) throws IOException {
         Path data = Files.createDirectories(directory.resolve("data"));
         Files.createDirectories(data.resolve(BUCKET));
@@ -71,7 +71,9 @@ public final class S3Server implements Closeable {
         return server;
     }
 
-    /** Where the build has put the server, beside the classes of this module or its jar. */
+    /**
+     * Returns the directory into which the build copies the S3Proxy jars. It is next to this module's classes or jar.
+     */
     private static Path jars() {
         return Path.of(URI.create(S3Server.class
                         .getProtectionDomain()
@@ -102,17 +104,17 @@ public final class S3Server implements Closeable {
         }
     }
 
-    /** Where it listens. */
+    /** Returns the port that the server listens on. */
     public int port() {
         return port;
     }
 
-    /** The variables of the environment by which programs for S3 find it. */
+    /** Returns the environment variables that point an S3 client at this server. */
     public Map<String, String> environment() {
         return environment(port);
     }
 
-    /** The same for programs that come through another port, such as that of a proxy. */
+    /** Returns the environment variables for a client that connects to another port, such as a proxy's. */
     public static Map<String, String> environment(int port) {
         return Map.of(
                 "AWS_ENDPOINT_URL_S3",
@@ -125,7 +127,7 @@ public final class S3Server implements Closeable {
                 PASSWORD);
     }
 
-    /** Points this JVM to a server, before it first uses {@code s3:} paths. */
+    /** Points this JVM at a server. Call this before the first use of an {@code s3:} path. */
     public static void useInThisProcess(int port) {
         System.getProperties()
                 .putAll(Map.of(

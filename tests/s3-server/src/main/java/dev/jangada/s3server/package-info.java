@@ -1,4 +1,4 @@
-/** A server that speaks the protocol of S3, which tests start as a process of its own. */
+/** An S3-compatible server and a fault-injecting proxy, for tests. */
 @NullMarked
 package dev.jangada.s3server;
 

@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the jars that jobs need as files, each fetched once, and again when it is found damaged: every use begins with
- * its checksum. They stay for a while after their last use: people often
- * submit the same jar again, and a job may have asked for one just now. Thread-safe.
+ * Caches job jars on the worker's disk. Every use verifies the jar's checksum, and a corrupt jar is fetched again. An
+ * unused jar is kept for a while, because users often resubmit the same jar and a job may have just requested it.
+ * Thread-safe.
  */
 public final class ArtifactCache {
 
@@ -38,21 +38,21 @@ public final class ArtifactCache {
     private final ArtifactSource source;
     private final Map<String, Entry> entries = new HashMap<>();
 
-    /** One artifact; its lock is held while it is fetched or deleted. */
+    /** The state of one artifact. Its monitor is held while the artifact is verified, fetched or deleted. */
     private static final class Entry {
         private long usedNanos = System.nanoTime();
     }
 
-    /** Keeps them in a directory. */
+    /** Creates a cache in a directory. */
     public ArtifactCache(Path directory, ArtifactSource source) {
         this.directory = directory;
         this.source = source;
     }
 
     /**
-     * The files of artifacts, in the order given; fetches those that are missing.
+     * Returns the files of the artifacts in the given order, and fetches any that are missing.
      *
-     * @throws ArtifactException when one cannot be fetched
+     * @throws ArtifactException if an artifact cannot be fetched
      */
     public List<Path> paths(List<String> digests) throws ArtifactException {
         List<Path> paths = new ArrayList<>(digests.size());
@@ -80,7 +80,9 @@ public final class ArtifactCache {
         return file;
     }
 
-    /** Reads all of it: a class loader would not notice every damage, and damaged code gives wrong output. */
+    /**
+     * Verifies the whole file. A class loader would miss some corruption, and corrupt code can produce wrong output.
+     */
     private static boolean isIntact(String digest, Path file) throws ArtifactException {
         try (DigestInputStream in =
                 new DigestInputStream(Channels.newInputStream(UntrustedFiles.open(file)), sha256())) {
@@ -134,7 +136,7 @@ public final class ArtifactCache {
         }
     }
 
-    /** Deletes the artifacts that no job needs and that were last used some time ago. */
+    /** Deletes the artifacts that are not in {@code needed} and have been unused for at least the given time. */
     public void deleteUnused(Set<String> needed, Duration unused) throws IOException {
         Map<String, Entry> all;
         synchronized (entries) {

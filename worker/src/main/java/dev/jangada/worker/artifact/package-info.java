@@ -1,4 +1,4 @@
-/** The jars of jobs, fetched from masters by digest and kept while a job needs them. */
+/** The worker's cache of job jars, which are fetched from the masters by digest. */
 @NullMarked
 package dev.jangada.worker.artifact;
 

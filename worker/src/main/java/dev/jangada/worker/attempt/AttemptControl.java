@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * By which a running attempt is told to stop, and by which it shows that it lives: it asks whether to go on with every
- * record, group of values, or block of data, so an attempt that asks no more hangs, most likely in user code. Thread-safe.
+ * Cancels a running attempt and tracks its liveness. An attempt checks for cancellation at every record, group or
+ * block. One that stops checking is hung, most likely in user code. Thread-safe.
  */
 public final class AttemptControl implements CancellationCheck {
 
@@ -17,20 +17,20 @@ public final class AttemptControl implements CancellationCheck {
     private volatile boolean stopped;
     private volatile @Nullable Thread runner;
 
-    /** The calling thread runs the attempt from now on. */
+    /** Registers the calling thread as the attempt's thread. */
     public synchronized void enter() {
         runner = Thread.currentThread();
     }
 
-    /** The calling thread does something else from now on. */
+    /** Unregisters the calling thread. */
     public synchronized void leave() {
         runner = null;
-        boolean ignored = Thread.interrupted(); // a late interrupt was meant for this attempt, not for the next one
+        boolean ignored = Thread.interrupted(); // A late interrupt must not affect the next attempt.
     }
 
     /**
-     * Tells the attempt to stop, and wakes it if it waits. Never blocks. An interrupt closes the file that the attempt is
-     * using, which waits as long as its storage hangs, so another thread delivers it.
+     * Cancels the attempt and interrupts its thread. Never blocks. A separate thread delivers the interrupt, because an
+     * interrupt closes the file in use, and that blocks if the storage is hung.
      */
     public void stop() {
         stopped = true;
@@ -49,39 +49,40 @@ public final class AttemptControl implements CancellationCheck {
         isInterrupting.set(false);
     }
 
-    /** The storage has completed an operation for the attempt. Any thread may call this. */
+    /** Records that the storage has completed an operation for the attempt. Any thread may call this. */
     public void progressed() {
         asked.incrementAndGet();
     }
 
-    /** Whether a thread runs the attempt now. */
+    /** Returns whether the given thread is running the attempt. */
     public boolean isRunBy(Thread thread) {
         return thread.equals(runner);
     }
 
-    /** Whether it was told to stop. */
+    /** Returns whether the attempt has been cancelled. */
     public boolean isStopped() {
         return stopped;
     }
 
-    /** How often the attempt has asked whether to go on; a rough count. */
+    /** Returns an approximate count of cancellation checks. It keeps changing while the attempt is alive. */
     public long pulse() {
         return asked.getOpaque();
     }
 
     @Override
     public void check() throws TaskCancelledException {
-        asked.setOpaque(asked.getPlain() + 1); // by one thread, and as cheap as a plain write
-        // User code may have left the flag set, with which the next file would be closed under its reader. Whoever
-        // stops the
-        // attempt says so before it interrupts.
+        asked.setOpaque(asked.getPlain() + 1); // As cheap as a plain write; a lost update is harmless.
+        // Clear an interrupt that user code left behind, which would close the next file that is read. A real
+        // cancellation sets the stopped flag before it interrupts.
         boolean ignored = Thread.interrupted();
         if (stopped) {
             throw cancelled();
         }
     }
 
-    /** Apart, since the compiler takes {@link #check()} into the loops that ask it only if it has at most 35 bytes of bytecode. */
+    /**
+     * A separate method, because the JIT compiler inlines {@link #check()} only if it has at most 35 bytes of bytecode.
+     */
     private static TaskCancelledException cancelled() {
         return new TaskCancelledException("stopped as it was told to");
     }

@@ -5,27 +5,27 @@ import dev.jangada.protocol.v1.LostOutput;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.PlanChunk;
 
-/** Receives the events of attempts. Called from any thread; must not block. */
+/** Receives the events of attempts. Methods are called from any thread and must not block. */
 public interface AttemptListener {
 
-    /** The attempt runs now. */
+    /** Called when an attempt starts running. */
     void started(AttemptRef attempt);
 
-    /** The attempt is so far, from 0 to 1. */
+    /** Called with an attempt's progress, from 0 to 1. */
     void progress(AttemptRef attempt, double fraction);
 
-    /** The attempt does something, whether or not it is further than before; told every half second or so. */
+    /** Called about twice a second while an attempt is active, even if its progress has not changed. */
     void alive(AttemptRef attempt);
 
-    /** A running attempt has printed more; {@code tail} is the end of it all. Of interest to few. */
+    /** Called when a running attempt has printed more. {@code tail} is the end of its log. */
     default void logged(AttemptRef attempt, String tail) {}
 
-    /** A PLAN attempt found splits; called in order. */
+    /** Called with each chunk of splits from a PLAN attempt, in order. */
     void planned(PlanChunk chunk);
 
-    /** A reduce attempt could not read a map output. */
+    /** Called when an attempt cannot read a map output. */
     void lost(LostOutput lost);
 
-    /** The attempt has ended; the last call for it. */
+    /** Called last, when an attempt has finished. */
     void finished(Outcome outcome);
 }

@@ -5,21 +5,21 @@ import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.protocol.v1.TaskStage;
 import java.util.Locale;
 
-/** Attempts in words for people, and as parts of file names. */
+/** Validates attempt references, and formats them for messages and file names. */
 public final class AttemptNames {
 
     private AttemptNames() {}
 
-    /** For people and logs: {@code job-1/map/12/0}. */
+    /** Returns the form for messages and logs, such as {@code job-1/map/12/0}. */
     public static String text(AttemptRef attempt) {
         return attempt.getJob() + "/" + stage(attempt.getStage()) + "/" + attempt.getIndex() + "/"
                 + attempt.getNumber();
     }
 
     /**
-     * A file name within the job's directory: {@code map-12-0}.
+     * Returns a file name for use in the job's directory, such as {@code map-12-0}.
      *
-     * @throws IllegalArgumentException when the attempt is none that a master would name
+     * @throws IllegalArgumentException if the reference is invalid
      */
     public static String fileName(AttemptRef attempt) {
         check(attempt);
@@ -27,9 +27,9 @@ public final class AttemptNames {
     }
 
     /**
-     * Makes sure that an attempt from the network has a job and a stage that are safe in paths.
+     * Checks that an attempt reference from the network is safe to use in paths.
      *
-     * @throws IllegalArgumentException when it does not
+     * @throws IllegalArgumentException if it is not
      */
     public static AttemptRef check(AttemptRef attempt) {
         checkJob(attempt.getJob());
@@ -43,15 +43,15 @@ public final class AttemptNames {
     }
 
     /**
-     * Makes sure that a job's name from the network is safe in paths.
+     * Checks that a job id from the network is safe to use in paths.
      *
-     * @throws IllegalArgumentException when it is not
+     * @throws IllegalArgumentException if it is not
      */
     public static String checkJob(String job) {
         return new JobId(job).value();
     }
 
-    /** The reference to an attempt. */
+    /** Builds an attempt reference. */
     public static AttemptRef ref(String job, TaskStage stage, int index, int number) {
         return AttemptRef.newBuilder()
                 .setJob(job)

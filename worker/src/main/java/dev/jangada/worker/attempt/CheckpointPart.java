@@ -11,18 +11,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Names a part of a step's result in the checkpoints of its job. The name says all about the content: a result never changes, and no
- * id of a step is used twice. So it does not matter which attempt has written the file, or how late.
+ * Names one part of a step's result in a job's checkpoints. The name determines the content, because results are
+ * immutable and step ids are never reused. It therefore does not matter which attempt writes the file, or when.
  *
- * @param step the id of the step that has made it
- * @param part its index in the result
+ * @param step the id of the step that produced the result
+ * @param part the part's index in the result
  */
 public record CheckpointPart(String step, int part) {
 
-    /** The id of a step, with its number unless it is the first; a storage may add something while it writes. */
+    /**
+     * Matches a checkpoint file name: the step id (with a step number, except for the first step), a dot, and any
+     * suffix.
+     */
     private static final Pattern FILE = Pattern.compile("(job-[0-9]+(?:-([0-9]{1,9}))?)\\..*");
 
-    /** What a map of a step that writes a checkpoint copies. */
+    /** Returns the part that a map task of a checkpoint step copies. */
     public static CheckpointPart copiedBy(StepDescription step, int map) {
         Set<String> copies = new HashSet<>(step.getCopiesList());
         int part = map;
@@ -38,7 +41,10 @@ public record CheckpointPart(String step, int part) {
         throw new IllegalArgumentException("step " + step.getNumber() + " has no part for map " + map + " to copy");
     }
 
-    /** Tells which files the planner of a step deletes. It spares those of later steps, for it may run long after its time. */
+    /**
+     * Returns a predicate for the files that a step's planner deletes. It keeps the files of later steps, because the
+     * plan attempt may be stale.
+     */
     public static Predicate<String> superseded(StepDescription step) {
         Set<String> kept = new HashSet<>(step.getPruning().getKeptList());
         return file -> {
@@ -50,12 +56,12 @@ public record CheckpointPart(String step, int part) {
         };
     }
 
-    /** The name of its file. */
+    /** Returns the name of the part's file. */
     public String file() {
         return step + "." + part;
     }
 
-    /** By which masters are told that it can't be read. */
+    /** Returns the reference under which the part is reported as unreadable. */
     public AttemptRef reference() {
         return AttemptRef.newBuilder()
                 .setJob(step)

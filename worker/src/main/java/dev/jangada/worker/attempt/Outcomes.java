@@ -8,27 +8,29 @@ import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.PoisonRecord;
 
-/** Makes outcomes, within the bounds that the masters set for their texts. */
+/** Builds attempt outcomes, and truncates their texts to the lengths that the masters accept. */
 public final class Outcomes {
 
-    /** The most characters of a failure's message. */
+    /** The maximum length of a failure message, in characters. */
     public static final int MESSAGE_LENGTH = 2_000;
-    /** The most characters of a failure's log tail. */
+    /** The maximum length of a failure's log tail, in characters. */
     public static final int LOG_TAIL_LENGTH = 8_000;
-    /** The most characters of a reason or a cause. */
+    /** The maximum length of a reason or cause, in characters. */
     public static final int REASON_LENGTH = 500;
 
-    /** The most characters that say where a record is. */
+    /** The maximum length of a record's location, in characters. */
     public static final int WHERE_LENGTH = 300;
 
     private Outcomes() {}
 
-    /** The attempt succeeded. */
+    /** Returns the outcome of a successful attempt. */
     public static Outcome committed(AttemptRef attempt, AttemptOutcome result) {
         return Outcome.newBuilder().setAttempt(attempt).setCommitted(result).build();
     }
 
-    /** The attempt failed; control characters of the message, which may hold data, are shown. */
+    /**
+     * Returns the outcome of a failed attempt. Escapes control characters in the message, which may contain user data.
+     */
     public static Outcome failed(AttemptRef attempt, FailureKind kind, String message, String logTail) {
         return failed(
                 attempt,
@@ -39,19 +41,19 @@ public final class Outcomes {
                         .build());
     }
 
-    /** The attempt failed. */
+    /** Returns the outcome of a failed attempt. */
     public static Outcome failed(AttemptRef attempt, AttemptFailure failure) {
         return Outcome.newBuilder().setAttempt(attempt).setFailed(failure).build();
     }
 
-    /** The same failure, with the record that it was at. */
+    /** Returns a copy of a failure that names the record being processed. */
     public static Outcome at(Outcome failed, PoisonRecord record) {
         return failed.toBuilder()
                 .setFailed(failed.getFailed().toBuilder().setRecord(record))
                 .build();
     }
 
-    /** The attempt was stopped without a result. */
+    /** Returns the outcome of an attempt that stopped without a result. It does not count as a failure. */
     public static Outcome released(AttemptRef attempt, String reason) {
         return Outcome.newBuilder()
                 .setAttempt(attempt)
@@ -59,7 +61,7 @@ public final class Outcomes {
                 .build();
     }
 
-    /** The beginning of a text, never half a code point. */
+    /** Returns at most {@code length} leading characters, without splitting a surrogate pair. */
     public static String head(String text, int length) {
         if (text.length() <= length) {
             return text;
@@ -67,7 +69,7 @@ public final class Outcomes {
         return text.substring(0, Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length);
     }
 
-    /** The end of a text, never half a code point. */
+    /** Returns at most {@code length} trailing characters, without splitting a surrogate pair. */
     public static String tail(String text, int length) {
         if (text.length() <= length) {
             return text;

@@ -9,16 +9,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Remembers which tasks of a job the static state of its classes has met. A task that comes again, after a failure, because
- * its output was lost or because the job went back, must not find what it left there: its output would lack it.
+ * Records which tasks have run in a class loader, so that a retry gets fresh static state. A task runs again after a
+ * failure, a lost output or a job restart. Static state from its first run, such as a set of keys already seen, could
+ * otherwise change its output. Not thread-safe.
  */
 public final class TaskHistory {
-    /** By the id of the job, or of the step. */
+    /** The tasks that have started, by job or step id. */
     private final Map<String, Set<Task>> tasks = new HashMap<>();
 
     private final Set<String> sampled = new HashSet<>();
 
-    /** How often the job had gone back when the earliest attempt began. */
+    /** The job's restart count when the earliest recorded attempt started. */
     private int restarts = Integer.MAX_VALUE;
 
     private record Task(TaskStage stage, int index) {
@@ -27,31 +28,31 @@ public final class TaskHistory {
         }
     }
 
-    /** An attempt of a step begins. */
+    /** Records that an attempt is starting. */
     public void add(AttemptRef attempt, JobDescription step) {
         restarts = Math.min(restarts, step.getStep().getRestarts());
         tasks.computeIfAbsent(attempt.getJob(), job -> new HashSet<>()).add(Task.of(attempt));
     }
 
-    /** The planner of a job, or of a step, has given records of all tasks to user code. */
+    /** Records that the planner of a job or step has passed sample records of all tasks to user code. */
     public void addSample(String job) {
         sampled.add(job);
     }
 
-    /** Whether an attempt at the same task has begun before, or the task's records may have been seen. */
+    /** Returns whether user code may already have seen the records of an attempt's task. */
     public boolean hasSeen(AttemptRef attempt, JobDescription step) {
         return restarts < step.getStep().getRestarts()
                 || sampled.contains(attempt.getJob())
                 || tasks.getOrDefault(attempt.getJob(), Set.of()).contains(Task.of(attempt));
     }
 
-    /** A step is over, and none of its tasks comes again. */
+    /** Forgets a finished step, whose tasks will not run again. */
     public void forget(String job) {
         tasks.remove(job);
         sampled.remove(job);
     }
 
-    /** The classes are loaded anew. */
+    /** Forgets everything, because the classes are being reloaded. */
     public void clear() {
         tasks.clear();
         sampled.clear();

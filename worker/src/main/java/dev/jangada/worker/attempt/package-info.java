@@ -1,4 +1,7 @@
-/** Attempts and their outcomes in words: names for people and files, messages within the bounds of the masters. */
+/**
+ * Small types about attempts that the other worker packages share: names, outcomes, cancellation and the event
+ * listener. This package depends on no other worker package.
+ */
 @NullMarked
 package dev.jangada.worker.attempt;
 

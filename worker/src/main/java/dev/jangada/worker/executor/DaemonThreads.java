@@ -3,7 +3,7 @@ package dev.jangada.worker.executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Threads that do not keep a JVM alive. */
+/** Creates factories for named daemon threads. */
 public final class DaemonThreads {
 
     private DaemonThreads() {}

@@ -7,34 +7,36 @@ import dev.jangada.protocol.v1.MapOutputs;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Runs attempts, as many at once as it has slots; others wait in order. Reports to an {@link
- * dev.jangada.worker.attempt.AttemptListener}. None of the methods blocks. Thread-safe.
+ * Runs one attempt per slot and queues the rest in order. Reports to an
+ * {@link dev.jangada.worker.attempt.AttemptListener}. Only {@link #close} blocks. Thread-safe.
  */
 public interface Executor extends AutoCloseable {
 
-    /** How long an attempt that was told to stop may take, in milliseconds, before it is stopped the hard way. */
+    /** The time in milliseconds that an attempt has to stop before it is stopped by force. */
     long STOP_GRACE_MILLIS = 2_000;
 
-    /** Tells of a job before its first attempt, or gives a newer description of it. */
+    /** Registers a job before its first attempt, or updates its description. */
     void describe(JobDescription job);
 
-    /** Tells what changed in the map outputs of a job that was described. */
+    /** Applies changes to the map outputs of a registered job. */
     void mapOutputs(MapOutputs changes);
 
-    /** Starts an attempt of a job that was described. */
+    /** Starts an attempt of a registered job. */
     void start(Assignment assignment);
 
-    /** Stops an attempt; it finishes soon, most likely as released. Does nothing when it is not running. */
+    /** Stops an attempt, which then finishes soon, usually as released. Does nothing if the attempt is not running. */
     void stop(AttemptRef attempt);
 
     /**
-     * Stops all attempts of a job and lets go of it.
+     * Stops all attempts of a job and releases its resources.
      *
-     * @return completes when nothing of the job runs any more
+     * @return a future that completes when no attempt of the job is running
      */
     CompletableFuture<Void> closeJob(String job);
 
-    /** Closes all jobs, as {@link #closeJob} does; returns when nothing runs any more, or will be ended the hard way. */
+    /**
+     * Closes all jobs, like {@link #closeJob}. Returns when all attempts have stopped or the grace period has ended.
+     */
     @Override
     void close();
 }

@@ -6,12 +6,12 @@ import dev.jangada.protocol.v1.Outcome;
 import dev.jangada.protocol.v1.PlanChunk;
 import dev.jangada.worker.attempt.AttemptListener;
 
-/** Tells another listener everything. */
+/** A listener that forwards events to another listener. Subclasses override the events that they intercept. */
 public abstract class ForwardingListener implements AttemptListener {
 
     private final AttemptListener delegate;
 
-    /** Tells {@code to}. */
+    /** Creates a listener that forwards to the given one. */
     protected ForwardingListener(AttemptListener delegate) {
         this.delegate = delegate;
     }

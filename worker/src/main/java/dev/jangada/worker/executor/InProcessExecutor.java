@@ -28,18 +28,18 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Runs attempts in threads of this JVM. An attempt that does not stop when told is given up after a grace: its thread is
- * left to itself and another one takes its slot.
+ * Runs attempts in threads of this JVM. If a cancelled attempt does not stop within the grace period, its thread is
+ * abandoned and a new thread takes its slot.
  */
 public final class InProcessExecutor implements Executor {
 
-    /** Twice in the shortest heartbeat that is usual. */
+    /** Half of the shortest common heartbeat interval. */
     private static final long LIVENESS_INTERVAL_MILLIS = 500;
 
-    /** How long a slot's thread waits for an attempt before it ends, and the engine's buffers with it. */
+    /** How long a slot's thread stays idle before it exits and frees the engine's thread-local buffers. */
     public static final long SLOT_REST_MILLIS = 30_000;
 
-    /** Threads that are given up and replaced. Beyond this number, a thread that hangs keeps its slot. */
+    /** The limit on abandoned threads. Beyond it, a hung thread keeps its slot. */
     private static final int MAX_ABANDONED_THREADS = 1_000;
 
     private final AttemptListener listener;
@@ -52,14 +52,14 @@ public final class InProcessExecutor implements Executor {
 
     private final Map<AttemptRef, Running> running = new ConcurrentHashMap<>();
 
-    /** Handles an attempt that exhausts the heap of the JVM that all share. */
+    /** Handles an attempt that exhausts the shared heap. */
     @FunctionalInterface
     public interface OutOfMemoryPolicy {
 
-        /** What becomes of the attempt; may also end the JVM. */
+        /** Returns the attempt's outcome, or halts the JVM. */
         Outcome outOfMemory(AttemptRef attempt, OutOfMemoryError error);
 
-        /** Fails the attempt and hopes for the rest. */
+        /** Fails the attempt and lets the JVM continue. */
         static Outcome failAttempt(AttemptRef attempt, OutOfMemoryError error) {
             return Outcomes.failed(
                     attempt,
@@ -71,7 +71,7 @@ public final class InProcessExecutor implements Executor {
         }
     }
 
-    /** An executor with the slots of its site. */
+    /** Creates an executor with one thread per slot. */
     public InProcessExecutor(
             JobRuntime.SharedResources sharedResources, AttemptListener listener, OutOfMemoryPolicy outOfMemory) {
         this.jobs = new JobRuntimes(sharedResources);
@@ -144,14 +144,15 @@ public final class InProcessExecutor implements Executor {
             if (closed.isPresent()) {
                 if (!closed.get().isBuiltIn()) {
                     slots.setKeepAliveTime(
-                            1, TimeUnit.NANOSECONDS); // ends threads, and what user code has left to them
+                            // Ends idle threads, and with them the thread-locals of user code.
+                            1, TimeUnit.NANOSECONDS);
                 }
                 jobs.close(closed.get());
             }
         });
     }
 
-    /** Whose attempt a thread runs. */
+    /** Returns the attempt that a thread is running, if any. */
     public Optional<AttemptRef> attemptOf(Thread thread) {
         return running.values().stream()
                 .filter(attempt -> attempt.control.isRunBy(thread))
@@ -167,15 +168,15 @@ public final class InProcessExecutor implements Executor {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            // what still runs are daemon threads, left to themselves
+            // The remaining attempts run in daemon threads, which are abandoned.
         }
         jobs.closeAll();
-        slots.shutdown(); // all attempts were interrupted; doing it again here would wait for storage that hangs
+        slots.shutdown(); // All attempts were interrupted. Interrupting again here could block on hung storage.
         ClassLoaderHandoff.clear();
         timer.shutdownNow();
     }
 
-    /** Adds a thread in place of one that hangs; false if too many hang already. */
+    /** Adds a thread to replace a hung one. Returns false if too many threads are already hung. */
     private boolean addThread() {
         synchronized (slots) {
             if (abandonedThreads == MAX_ABANDONED_THREADS) {
@@ -188,7 +189,7 @@ public final class InProcessExecutor implements Executor {
         }
     }
 
-    /** A thread that was replaced has returned. */
+    /** Shrinks the pool after an abandoned thread has returned. */
     private void removeThread() {
         synchronized (slots) {
             abandonedThreads--;
@@ -197,7 +198,7 @@ public final class InProcessExecutor implements Executor {
         }
     }
 
-    /** An attempt that waits for a slot or has one. Ends once: by itself, or by being given up. */
+    /** An attempt that is queued or running. It finishes exactly once, either by returning or by being abandoned. */
     private final class Running implements Runnable {
 
         private final JobRuntime job;
@@ -207,8 +208,8 @@ public final class InProcessExecutor implements Executor {
         private final AtomicBoolean begun = new AtomicBoolean();
         private final AtomicBoolean ended = new AtomicBoolean();
         private final CompletableFuture<Void> end = new CompletableFuture<>();
-        private long pulse; // of the timer's thread
-        private boolean isReplaced; // guarded by this
+        private long pulse; // Owned by the timer thread.
+        private boolean isReplaced; // Guarded by this.
 
         Running(JobRuntime job, Assignment assignment) {
             this.job = job;
@@ -219,7 +220,7 @@ public final class InProcessExecutor implements Executor {
         @Override
         public void run() {
             if (!begun.compareAndSet(false, true)) {
-                return; // stopped while it waited
+                return; // The attempt was stopped while it was queued.
             }
             Outcome outcome;
             try {
@@ -245,7 +246,7 @@ public final class InProcessExecutor implements Executor {
             }
         }
 
-        /** Stops it; the future completes when it has ended. */
+        /** Stops the attempt, and returns a future that completes when it has finished. */
         CompletableFuture<Void> end() {
             stop();
             return end;

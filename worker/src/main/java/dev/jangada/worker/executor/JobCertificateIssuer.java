@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Gives each job a pass for other workers' data ports with its description, and describes it again with a new one each hour and
- * whenever the worker's own files change. Thread-safe.
+ * An executor decorator that adds a job certificate to each job description. Attempts present that certificate to other
+ * workers' data ports. It is renewed every hour, and whenever the worker's own credentials change. Thread-safe.
  */
 public final class JobCertificateIssuer implements Executor {
     private static final long RENEWED_NANOS = TimeUnit.HOURS.toNanos(1);

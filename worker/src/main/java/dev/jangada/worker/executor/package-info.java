@@ -1,9 +1,13 @@
 /**
- * Where attempts run: in threads of the worker's process, or in a child JVM per job, so that user code which crashes, runs
- * out of memory or exits takes nothing with it but its own job's attempts on this worker.
+ * The {@link dev.jangada.worker.executor.Executor} interface, and the executor that runs attempts in threads of the
+ * current JVM. The subpackage {@code process} runs them in one child JVM per job instead, so that user code that
+ * crashes, exits or runs out of memory affects only its own job.
  *
- * <p>Invariants: every attempt that was started is told to be finished exactly once; an executor belongs to one epoch of
- * the worker; a child never outlives its worker by more than seconds.
+ * <p>Invariants:
+ * <ul>
+ * <li>Every started attempt is reported as finished exactly once.
+ * <li>An executor belongs to one epoch of the worker.
+ * </ul>
  */
 @NullMarked
 package dev.jangada.worker.executor;

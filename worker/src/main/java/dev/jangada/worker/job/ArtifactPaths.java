@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Locates the files of artifacts; may fetch them first. */
+/** Resolves artifact digests to local files, and may fetch them first. */
 @FunctionalInterface
 public interface ArtifactPaths {
 
-    /** The files of artifacts with these digests, in this order. */
+    /** Returns the files of the artifacts, in the order of the digests. */
     List<Path> paths(List<String> digests) throws IOException;
 }

@@ -8,15 +8,15 @@ import dev.jangada.worker.local.WorkerDirectory;
 import java.nio.file.Path;
 
 /**
- * Provides attempts with the place where they run.
+ * The identity and settings of the worker in which an executor runs attempts.
  *
- * @param worker the worker in its present epoch
- * @param machine the name of the machine, as workers compare it
+ * @param worker the worker's id and current epoch
+ * @param machine the host id
  * @param directory the worker's directory
- * @param slots how many attempts run at once
- * @param attemptMemoryBytes about how much heap the buffers of an attempt may take
- * @param memory what finished map outputs may take of the machine's memory
- * @param cacheBytes what copies of named data sets may take of the disk
+ * @param slots the number of attempts that run concurrently
+ * @param attemptMemoryBytes the approximate heap that one attempt's buffers may use
+ * @param memory the memory directory for finished map outputs
+ * @param cacheBytes the disk space for caching named data sets
  */
 public record ExecutorContext(
         WorkerToken worker,
@@ -27,17 +27,17 @@ public record ExecutorContext(
         MapOutputMemory memory,
         long cacheBytes) {
 
-    /** Keeps map outputs in the worker's directory. */
+    /** Creates a context with all map outputs on disk and no data set cache. */
     public ExecutorContext(WorkerToken worker, String machine, Path directory, int slots, long attemptMemoryBytes) {
         this(worker, machine, directory, slots, attemptMemoryBytes, MapOutputMemory.NONE, 0);
     }
 
-    /** Where attempts log. */
+    /** Returns the log directory. */
     public LogDirectory logs() {
         return new LogDirectory(directory.resolve("logs"));
     }
 
-    /** Where parts of named data sets are kept. */
+    /** Returns the cache for parts of named data sets. */
     public PartCache cache() {
         return new PartCache(directory.resolve(WorkerDirectory.CACHE), cacheBytes);
     }

@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads the classes of one job. Attempts share them, and so their static state, until a task comes again or planning has shown
- * them records: what they remember of those must not change the output, so they are loaded anew. Thread-safe.
+ * Loads the classes of one job. Attempts share the classes and their static state. The classes are reloaded when a task
+ * runs again or after the planner has sampled records, so that records seen earlier cannot affect the output.
+ * Thread-safe.
  */
 public final class JobClasses implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(JobClasses.class);
@@ -34,20 +35,20 @@ public final class JobClasses implements Closeable {
     private final TaskHistory seen = new TaskHistory();
     private final StartedProcesses processes = new StartedProcesses();
     private @Nullable Class<?> definition;
-    /** The first, if the job was planned in this JVM. */
+    /** The first class loader, if the client defined the job in this JVM. */
     private @Nullable UserClassLoader planned;
-    /** The last; those between are closed by the garbage collector, when their attempts have ended. */
+    /** The current class loader. Earlier ones are garbage collected after their attempts finish. */
     private @Nullable UserClassLoader loader;
 
     private volatile boolean isReloaded;
-    /** Of the graph that the definition described last; 0 before that. */
+    /** The fingerprint of the last graph that the definition built, or 0 before the first. */
     private volatile int fingerprint;
 
     JobClasses(ArtifactPaths artifacts) {
         this.artifacts = artifacts;
     }
 
-    /** The class of the job's definition, for an attempt that begins now. */
+    /** Returns the job's definition class for an attempt that is starting. Reloads it if necessary. */
     public synchronized Class<?> definition(JobDescription step, AttemptRef attempt) throws IOException {
         JobRequest request = step.getRequest();
         Class<?> known = definition;
@@ -78,7 +79,7 @@ public final class JobClasses implements Closeable {
         return loader;
     }
 
-    /** A JVM looks for drivers of databases by itself, but only once, which may have been for another job. */
+    /** Registers the job's JDBC drivers. The JDK searches for drivers only once, possibly during another job. */
     private static void loadDrivers(ClassLoader loader) {
         try {
             for (Driver driver : ServiceLoader.load(Driver.class, loader)) {
@@ -89,22 +90,22 @@ public final class JobClasses implements Closeable {
         }
     }
 
-    /** The processes that these classes have started. They end when the classes are closed, with the job. */
+    /** Returns the processes that the job has started. They are killed when this object is closed. */
     public StartedProcesses processes() {
         return processes;
     }
 
-    /** The planner has given records to user code. */
+    /** Records that the planner has passed sample records to user code. */
     public synchronized void sampled(String job) {
         seen.addSample(job);
     }
 
-    /** A step of the job is over. */
+    /** Forgets a finished step. */
     synchronized void forget(String step) {
         seen.forget(step);
     }
 
-    /** The graph of the job for one attempt, made anew: user functions need not be thread-safe. */
+    /** Builds a new job graph. Each attempt gets its own, so user functions need not be thread-safe. */
     public JobGraph graph(Class<?> definition, JobRequest request) {
         Map<String, String> arguments = new HashMap<>();
         for (Argument argument : request.getArgumentsList()) {

@@ -19,13 +19,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Holds the inputs of a job, and sees to it that all its steps read the same: a named data set in one version, and files that nobody has
- * changed in between. Within a step, splits say which version of a file is meant.
+ * The inputs of a job. Ensures that all steps read the same data: one version of each named data set, and files that
+ * have not changed. Within a step, each split records the version of its file.
  *
- * @param patterns by the names that the definition has for them
+ * @param patterns the inputs, with the names that the job's definition uses for them
+ * @param storage the storage to read them from
  */
 public record JobInputs(List<InputPattern> patterns, Storage storage) {
-    /** Those of a job at a position, which says the versions of data sets once the job has begun. */
+    /** Returns the inputs of a job. Once the job has started, {@code at} holds the versions of its data sets. */
     public static JobInputs of(JobRequest request, InputNames names, PlanCursor at, Storage storage) {
         List<InputPath> given = request.getInputsList();
         names.check("the job", given.stream().map(InputPath::getDisplayName).toList());
@@ -41,12 +42,13 @@ public record JobInputs(List<InputPattern> patterns, Storage storage) {
     }
 
     /**
-     * Lists what is there.
+     * The result of listing the inputs.
      *
-     * @param dataSets by their names
+     * @param files the input files
+     * @param dataSets the version of each input data set, by name
      */
     public record Listing(List<InputFile> files, Map<String, Version> dataSets) {
-        /** How many files, those of data sets included. */
+        /** Returns the number of files, including the parts of data sets. */
         public int count() {
             return files.size()
                     + dataSets.values().stream().mapToInt(Version::parts).sum();
@@ -57,14 +59,14 @@ public record JobInputs(List<InputPattern> patterns, Storage storage) {
                     + dataSets.values().stream().mapToLong(Version::bytes).sum();
         }
 
-        /** The same with each file once, however many inputs lead to it. */
+        /** Returns a copy in which each file occurs once, even if several inputs include it. */
         public Listing distinct() {
             Map<String, InputFile> once = new TreeMap<>();
             files.forEach(file -> once.putIfAbsent(file.identity(), file));
             return new Listing(List.copyOf(once.values()), dataSets);
         }
 
-        /** Where a job begins that reads all this. */
+        /** Returns the initial plan cursor of a job with these inputs. */
         public PlanCursor start(int reduces, JobGraph graph) {
             SortedMap<String, Long> versions = new TreeMap<>();
             dataSets.forEach((name, version) -> versions.put(name, version.id()));
@@ -78,7 +80,7 @@ public record JobInputs(List<InputPattern> patterns, Storage storage) {
         return new Listing(files(), dataSets());
     }
 
-    /** The patterns that name files. */
+    /** Returns the inputs that name files rather than data sets. */
     List<InputPattern> ofFiles() {
         return patterns.stream().filter(input -> input.dataSet().isEmpty()).toList();
     }
@@ -102,7 +104,7 @@ public record JobInputs(List<InputPattern> patterns, Storage storage) {
         return versions;
     }
 
-    /** Fails if the files are others than those with which the job began. */
+    /** Throws if the input files have changed since the job started. */
     public void checkUnchanged(PlanCursor at) throws StorageException {
         if (!InputFile.isSameState(at.inputFingerprint(), InputFile.state(files()))) {
             throw StorageException.permanent(

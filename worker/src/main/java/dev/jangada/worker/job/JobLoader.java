@@ -14,28 +14,30 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the class of a job's definition, with one clear sentence when it cannot. */
+/** Finds the class of a job's definition, and explains any failure to load it. */
 public final class JobLoader {
 
-    /** How a request names a job that comes with Jangada. */
+    /** The prefix of a built-in job's definition. */
     private static final String BUILT_IN = "builtin:";
 
     private static final String REGISTRY = "META-INF/jangada/jobs.properties";
     private static final Pattern CLASS_FILE_VERSION = Pattern.compile("class file version (\\d+)");
-    /** Java 17 has class files of version 61, and so on. */
+    /** A class file version minus this is the Java version: 61 is Java 17. */
     private static final int VERSION_BEFORE_JAVA_1 = 44;
 
     private JobLoader() {}
 
-    /** Whether a job runs nothing but a program of ours, which leaves nothing in a JVM that another job could meet. */
+    /**
+     * Returns whether a job runs only built-in code, which leaves no state in the JVM that could affect another job.
+     */
     public static boolean isBuiltIn(JobRequest request) {
         return request.getDefinition().startsWith(BUILT_IN) && request.getArtifactsCount() == 0;
     }
 
     /**
-     * The class of a definition, not yet initialised.
+     * Loads a job's definition class without initializing it.
      *
-     * @throws JobDefinitionException when it cannot be had
+     * @throws JobDefinitionException if it cannot be loaded
      */
     static Class<?> load(JobRequest request, ClassLoader loader) {
         String definition = request.getDefinition();
@@ -76,7 +78,7 @@ public final class JobLoader {
         return className;
     }
 
-    /** The sentence for a class that was compiled for a newer Java; null when that is not the cause. */
+    /** Returns a message if an exception was caused by a class compiled for a newer Java, and otherwise null. */
     public static @Nullable String newerJava(Throwable thrown) {
         int depth = 0;
         for (Throwable t = thrown; t != null && depth < 20; t = t.getCause(), depth++) {

@@ -21,7 +21,9 @@ import dev.jangada.storage.upload.UploadedFiles;
 import java.util.List;
 import java.util.Optional;
 
-/** Prepares, publishes and aborts the output of a job, be that a directory or a named data set. Holds nothing but names. */
+/**
+ * Prepares, publishes and aborts a job's output, which is a directory or a named data set. All state is in the storage.
+ */
 public record JobOutput(JobRequest request, JobIdentity job) {
     private Optional<DataSetAddress> dataSet() {
         return DataSetAddress.parse(request.getOutput());
@@ -31,12 +33,12 @@ public record JobOutput(JobRequest request, JobIdentity job) {
         return new Transaction(dataSet().orElseThrow().open(Storages.byPath()), job);
     }
 
-    /** The output as people read it. */
+    /** Returns the output's name for messages. */
     String displayName() {
         return DataSetAddress.displayName(request.getOutput());
     }
 
-    /** Where tasks write. */
+    /** Returns the area to which tasks write. */
     public OutputArea area() throws StorageException {
         if (!request.hasOutput()) {
             return new NoOutput();
@@ -44,7 +46,7 @@ public record JobOutput(JobRequest request, JobIdentity job) {
         return dataSet().isPresent() ? transaction().area() : Storages.byPath().output(request.getOutput(), job);
     }
 
-    /** Makes it ready for parts, once for all steps of the job. */
+    /** Validates and prepares the output. Called once for all steps of the job. */
     public void prepare(JobGraph graph, JobInputs inputs, JobInputs.Listing listing) throws StorageException {
         if (graph.writes() && !request.hasOutput()) {
             throw new JobDefinitionException("the job writes output, but was given no place for it: give --output DIR");
@@ -56,7 +58,7 @@ public record JobOutput(JobRequest request, JobIdentity job) {
         if (request.hasOutput()) {
             OutputNesting.check(request.getOutput(), job.principal(), Storages.byPath());
         }
-        // Uploaded inputs lie in no storage, so they cannot overlap the output.
+        // Uploaded inputs are not in any storage, so they cannot overlap the output.
         List<String> places = inputs.ofFiles().stream()
                 .map(InputPattern::pattern)
                 .filter(pattern -> !UploadedFiles.isUploaded(pattern))
@@ -92,12 +94,12 @@ public record JobOutput(JobRequest request, JobIdentity job) {
         }
     }
 
-    /** Whether the job runs no program, and removes its output. */
+    /** Returns whether the job only removes its output and runs no program. */
     public boolean isRemoval() {
         return request.getDefinition().equals(RemovalJob.DEFINITION);
     }
 
-    /** Checks that there is something to remove, and that the job's user may do so. Deletes nothing. */
+    /** Checks that the output exists and that the job's user may remove it. Deletes nothing. */
     public void prepareRemoval() throws StorageException {
         if (!request.hasOutput()) {
             throw new JobDefinitionException("nothing was named to remove: use jangada output rm or jangada data rm");
@@ -134,8 +136,9 @@ public record JobOutput(JobRequest request, JobIdentity job) {
     }
 
     /**
-     * Discards what was not published, and returns whether the output had been published. For a removal it returns false
-     * if the output is still there, and otherwise nothing: a worker that does not see the storage would miss it, too.
+     * Discards unpublished data, and returns whether the output had been published. For a removal, returns false if the
+     * output still exists. Otherwise it returns empty, because a worker that cannot see the storage would not find the
+     * output either.
      */
     public Optional<Boolean> abort() throws StorageException {
         boolean isPublished = dataSet().isPresent() ? transaction().abort() : area().abort();

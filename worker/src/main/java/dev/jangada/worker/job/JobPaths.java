@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Gives the attempts of one step their storage, and checks that its paths mean here what they meant to the planner. A check that
- * has passed is not repeated in the step. Thread-safe.
+ * Provides the storage for one step's attempts, and checks that this worker sees the same files at the job's paths as
+ * the planner did. A successful check is not repeated within the step. Thread-safe.
  */
 public final class JobPaths {
     private final Storage storage;
@@ -43,7 +43,7 @@ public final class JobPaths {
         return storage;
     }
 
-    /** Fails if this worker does not share the job's output with the planner. */
+    /** Throws if this worker does not share the job's output directory with the planner. */
     public void checkOutput(JobRuntime job) throws StorageException {
         Optional<PathFingerprints> planner = isOutputChecked ? Optional.empty() : elsewhere(job);
         if (planner.isPresent()) {
@@ -52,10 +52,13 @@ public final class JobPaths {
         }
     }
 
-    /** Fails if this worker does not share the job's inputs with the planner. For steps that read them. */
+    /**
+     * Throws if this worker does not share the job's inputs with the planner. Called for steps that read the inputs.
+     */
     public void checkInputs(JobRuntime job, JobGraph graph, TaskStage stage) throws StorageException {
         Optional<PathFingerprints> planner = areInputsChecked ? Optional.empty() : elsewhere(job);
-        // A reduce does not need the inputs any more. But if the planner found no files, there is no map to check them.
+        // A reduce task does not need the inputs. But if the planner found no files, there is no map task to check
+        // them.
         if (planner.isPresent()
                 && (stage != TaskStage.REDUCE
                         || planner.get().hasNoFiles()

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Holds the resources that the attempts of one job share in one JVM: its description, its classes, its map outputs.
+ * The state that the attempts of one job or step share in one JVM: its description, classes and map output locations.
  * Thread-safe.
  */
 public final class JobRuntime implements Closeable {
@@ -43,20 +43,20 @@ public final class JobRuntime implements Closeable {
     private final JobPaths paths;
 
     /**
-     * Provides a job with the resources of the place where it runs.
+     * The resources that all jobs in an executor share.
      *
-     * @param context the worker
-     * @param artifacts where jars are
-     * @param files run files of this machine
+     * @param context the worker's identity and settings
+     * @param artifacts the source of job jars
+     * @param files the cache of local run file footers
      */
     public record SharedResources(ExecutorContext context, ArtifactPaths artifacts, RunFileCache files) {}
 
-    /** A job as described. */
+    /** Creates the runtime of a job, with its own classes. */
     public JobRuntime(JobDescription description, SharedResources shared) {
         this(description, shared, new JobClasses(shared.artifacts()));
     }
 
-    /** A step of a job whose classes are there already; who has made them closes them. */
+    /** Creates the runtime of a step that shares the classes of its job. The caller closes the classes. */
     JobRuntime(JobDescription description, SharedResources shared, JobClasses classes) {
         this.job = description.getJob();
         this.description = description;
@@ -71,7 +71,7 @@ public final class JobRuntime implements Closeable {
         describe(description);
     }
 
-    /** Takes a newer description, such as one with a plan. */
+    /** Applies a newer description, such as one that includes the plan. */
     public void describe(JobDescription newer) {
         if (newer.hasPlan() && !newer.getPlan().getShared().isEmpty()) {
             stepPlan = StepPlan.decode(newer.getPlan().getShared().toByteArray());
@@ -79,7 +79,7 @@ public final class JobRuntime implements Closeable {
         description = newer;
     }
 
-    /** The job's id. */
+    /** Returns the job's id. */
     public String job() {
         return job;
     }
@@ -96,7 +96,7 @@ public final class JobRuntime implements Closeable {
         return description.getPlan();
     }
 
-    /** What the planner has told the tasks. */
+    /** Returns the information that the planner passed to the tasks. */
     public StepPlan stepPlan() {
         return stepPlan;
     }
@@ -109,7 +109,7 @@ public final class JobRuntime implements Closeable {
         return directory;
     }
 
-    /** Where the job's map outputs lie. */
+    /** Returns the locations of the job's map outputs. */
     public MapOutputTracker outputs() {
         return outputs;
     }
@@ -119,14 +119,14 @@ public final class JobRuntime implements Closeable {
     }
 
     /**
-     * Locates what an earlier step has left.
+     * The result of an earlier step.
      *
-     * @param segments the ways to its parts
-     * @param parts how many it has
+     * @param segments the means of fetching its parts
+     * @param parts the number of parts
      */
     public record Result(SegmentFetcher.Access segments, int parts) {}
 
-    /** What an earlier step has left, which stays where it is as long as this one lives. */
+    /** Returns the result of an earlier step. Its location does not change while this step runs. */
     public Result result(String step) {
         return results.computeIfAbsent(step, this::findResult);
     }
@@ -142,7 +142,7 @@ public final class JobRuntime implements Closeable {
         throw new IllegalStateException(job + " was not told of what " + step + " has left");
     }
 
-    /** Keeps a run file of a finished attempt for others to read. */
+    /** Stores a finished attempt's run file, on disk or in memory, for other tasks to read. */
     public void keep(Path run, AttemptRef attempt, JobTraits traits) throws IOException {
         Optional<Path> inMemory = context().memory().isForAll() || traits.inMemory()
                 ? context().memory().take(run, context().worker(), attempt)
@@ -154,37 +154,40 @@ public final class JobRuntime implements Closeable {
         }
     }
 
-    /** By which number the storage knows an attempt: tasks of several steps write parts of the same name. */
+    /**
+     * Returns an attempt's number in the staging area. It includes the step, because several steps write parts with the
+     * same name.
+     */
     public int privateNumber(int attempt) {
         return StagingAttemptNumbers.of(description.getStep().getNumber(), attempt);
     }
 
-    /** Whether it runs nothing but a program of ours. */
+    /** Returns whether the job runs only built-in code. */
     public boolean isBuiltIn() {
         return JobLoader.isBuiltIn(request());
     }
 
-    /** The job's classes. */
+    /** Returns the job's classes. */
     public JobClasses classes() {
         return classes;
     }
 
-    /** The job's storage, and the checks that it is shared. */
+    /** Returns the job's storage, and the checks that it is shared. */
     public JobPaths paths() {
         return paths;
     }
 
-    /** Where the job's output goes. */
+    /** Returns the job's output. */
     public JobOutput output() {
         return new JobOutput(request(), identity());
     }
 
-    /** The id of the job that a client has submitted, whichever of its steps is described. */
+    /** Returns the id of the submitted job, given the description of any of its steps. */
     public static String owner(JobDescription description) {
         return description.hasStep() ? description.getStep().getFirstJob() : description.getJob();
     }
 
-    /** What the job is known by in all that it writes. */
+    /** Returns the identity that the job stores with its output. */
     public JobIdentity identity() {
         return new JobIdentity(
                 description.getClusterId(),

@@ -9,21 +9,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Holds the jobs of one executor. The steps of a job share its classes. Thread-safe. */
+/** The jobs and steps that are open in one executor. The steps of a job share its classes. Thread-safe. */
 public final class JobRuntimes {
     private final JobRuntime.SharedResources shared;
     private final Map<String, JobRuntime> known = new HashMap<>();
-    /** Those known, and those that were closed while an attempt does not end. */
+    /** The known runtimes, plus the removed ones whose attempts have not finished. */
     private final Set<JobRuntime> open = new HashSet<>();
-    /** By the id of the job that a client has submitted. */
+    /** The classes by the id of the submitted job. */
     private final Map<String, JobClasses> classes = new HashMap<>();
 
-    /** None yet. */
+    /** Creates an empty registry. */
     public JobRuntimes(JobRuntime.SharedResources shared) {
         this.shared = shared;
     }
 
-    /** Adds a job or a step, or takes a newer description of it. */
+    /** Adds a job or step, or updates its description. */
     public synchronized void describe(JobDescription job) {
         JobRuntime runtime = known.get(job.getJob());
         if (runtime == null) {
@@ -37,22 +37,22 @@ public final class JobRuntimes {
         }
     }
 
-    /** A job by its id, or that of the step. */
+    /** Returns the runtime with the given job or step id. */
     public synchronized Optional<JobRuntime> find(String job) {
         return Optional.ofNullable(known.get(job));
     }
 
-    /** The ids of all that are known. */
+    /** Returns the ids of all known jobs and steps. */
     public synchronized List<String> names() {
         return List.copyOf(known.keySet());
     }
 
-    /** Lets no attempt of a job or step begin any more. */
+    /** Removes a job or step, so that no more of its attempts can start. */
     public synchronized Optional<JobRuntime> remove(String job) {
         return Optional.ofNullable(known.remove(job));
     }
 
-    /** Closes a job of which nothing runs any more. */
+    /** Closes a runtime that has no running attempts. Closes the job's classes if no other step uses them. */
     public synchronized void close(JobRuntime job) {
         open.remove(job);
         job.classes().forget(job.job());
@@ -65,12 +65,12 @@ public final class JobRuntimes {
                     last.close();
                 }
             } catch (IOException e) {
-                // its jars stay open until the JVM ends, which harms nobody
+                // The jars stay open until the JVM exits, which is harmless.
             }
         }
     }
 
-    /** Closes all, whatever still runs. */
+    /** Closes all runtimes, even if attempts are still running. */
     public synchronized void closeAll() {
         Set.copyOf(open).forEach(this::close);
     }

@@ -8,12 +8,12 @@ import dev.jangada.storage.PartWriter;
 import dev.jangada.storage.StorageException;
 import java.util.Optional;
 
-/** The output of a job that has none. */
+/** The output area of a job that writes no output. Any attempt to write fails. */
 public final class NoOutput implements OutputArea {
 
     @Override
     public void prepare(boolean overwrite) {
-        // there is nothing to prepare
+        // There is nothing to prepare.
     }
 
     @Override
@@ -47,7 +47,7 @@ public final class NoOutput implements OutputArea {
 
     @Override
     public void publish(Manifest manifest) {
-        // there is nothing to publish
+        // There is nothing to publish.
     }
 
     @Override
@@ -57,6 +57,6 @@ public final class NoOutput implements OutputArea {
 
     @Override
     public boolean abort() {
-        return false; // there is nothing to discard
+        return false; // There is nothing to discard.
     }
 }

@@ -18,25 +18,31 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Holds what the worker that planned a job saw at the job's paths. A worker on another machine compares that with what it sees
- * itself before it works for the job, so no result mixes the files of two hosts. Immutable.
+ * The fingerprints of a job's paths, as the planning worker saw them. A worker on another host compares them with its
+ * own before it runs the job's tasks, so that no result mixes the files of two hosts. Immutable.
  *
- * <p>The view travels in front of the bytes that a planner passes to its tasks and to the next step.
+ * <p>The encoded fingerprints are prepended to the bytes that a planner passes to its tasks and to the next step.
  */
 public record PathFingerprints(PlannerPaths paths) {
-    /** Begins bytes that have a view. Its length and the view follow. No {@link StepPlan} or position begins like this. */
+    /**
+     * The first byte of encoded fingerprints, followed by their length and content. No {@link StepPlan} or plan cursor
+     * starts with it.
+     */
     private static final byte MARK = 'V';
 
     private static final int HEADER = 1 + Integer.BYTES;
 
-    /** Bounds the view's size. A task that misses the version of a further data set fails too, but names no hosts. */
+    /**
+     * Bounds the encoded size. A task that cannot find a further data set's version still fails, but its message names
+     * no hosts.
+     */
     private static final int MAX_DATA_SETS = 64;
 
     private static final int MAX_NAMED_INPUTS = 3;
     private static final String REMEDY =
             " Mount one shared file system at the same path on all workers, or drain the worker that lacks it.";
 
-    /** Records what this worker has just listed. */
+    /** Computes the fingerprints of inputs that this worker has just listed. */
     public static PathFingerprints of(ExecutorContext context, JobInputs inputs, JobInputs.Listing listing)
             throws StorageException {
         List<InputFile> local = listing.files().stream()
@@ -58,7 +64,10 @@ public record PathFingerprints(PlannerPaths paths) {
         return new PathFingerprints(paths.build());
     }
 
-    /** Returns the view that came with a step; empty before the job is planned, and for jobs without paths. */
+    /**
+     * Returns the fingerprints in a step's description. They are absent before the job is planned, and for jobs without
+     * paths.
+     */
     public static Optional<PathFingerprints> in(JobDescription step) {
         ByteString bytes = step.getPlan().getShared().isEmpty()
                 ? step.getStep().getFrom()
@@ -73,7 +82,7 @@ public record PathFingerprints(PlannerPaths paths) {
         }
     }
 
-    /** Returns the bytes with this view in front of them. */
+    /** Returns the bytes with these fingerprints prepended. */
     public byte[] before(byte[] bytes) {
         return ByteBuffer.allocate(HEADER + paths.getSerializedSize() + bytes.length)
                 .put(MARK)
@@ -83,7 +92,7 @@ public record PathFingerprints(PlannerPaths paths) {
                 .array();
     }
 
-    /** Returns the bytes without the view in front of them, if they have one. */
+    /** Returns the bytes without their leading fingerprints, if they have any. */
     public static byte[] skip(byte[] bytes) {
         int end = end(bytes, bytes.length);
         return end == 0 ? bytes : Arrays.copyOfRange(bytes, end, bytes.length);
@@ -115,7 +124,10 @@ public record PathFingerprints(PlannerPaths paths) {
         return InputFingerprint.decode(paths.getInputs().toByteArray());
     }
 
-    /** Fails unless this worker sees the staging directory that the planner made. Parts and checkpoints are written there. */
+    /**
+     * Throws unless this worker sees the staging directory that the planner created. Parts and checkpoints are written
+     * there.
+     */
     void checkOutput(ExecutorContext context, JobOutput output) throws StorageException {
         if (!output.area().isPrepared()) {
             throw StorageException.permanent("The output " + output.displayName() + " is not shared: " + planner()
@@ -124,7 +136,7 @@ public record PathFingerprints(PlannerPaths paths) {
         }
     }
 
-    /** Fails unless this worker sees the files and the versions of data sets that the planner saw. */
+    /** Throws unless this worker sees the same files and data set versions as the planner. */
     void checkInputs(ExecutorContext context, JobInputs inputs) throws StorageException {
         List<InputPattern> local = inputs.ofFiles().stream()
                 .filter(input -> Storages.isLocal(input.pattern()))

@@ -2,19 +2,21 @@ package dev.jangada.worker.job;
 
 import dev.jangada.protocol.v1.WinningPart;
 
-/** Numbers the attempts of a job's steps for the storage, where all write to the same staging directory. */
+/**
+ * Computes attempt numbers that are unique across a job's steps, because all steps write to the same staging directory.
+ */
 public final class StagingAttemptNumbers {
-    /** More than any task has attempts; with 10,000 steps a number still fits. */
+    /** More attempts than any task has, and small enough that 10,000 steps fit in an int. */
     private static final int ATTEMPTS_PER_STEP = 100_000;
 
     private StagingAttemptNumbers() {}
 
-    /** The number of an attempt in a step; the first one, of a job that has no others, is 0 here. */
+    /** Returns the number of an attempt in a step. The first step is step 0. */
     static int of(int step, int attempt) {
         return Math.addExact(Math.multiplyExact(step, ATTEMPTS_PER_STEP), attempt);
     }
 
-    /** The number of the attempt that wrote a part. */
+    /** Returns the number of the attempt that wrote a committed part. */
     public static int of(WinningPart winner) {
         String step = winner.getStep();
         int number = step.isEmpty() ? 0 : Integer.parseInt(step.substring(step.lastIndexOf('-') + 1));

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Ends the processes that the attempts of one job have started, with their descendants. An embedded cluster shares its JVM with a
- * program whose own processes must stay, so they are told apart by the thread that started them. Only Linux lists that; elsewhere
- * nothing is found. Thread-safe.
+ * Kills the processes that one job's attempts have started, and their descendants. An embedded cluster shares its JVM
+ * with a program whose own processes must survive, so processes are attributed by the thread that started them. Works
+ * only on Linux. Thread-safe.
  */
 public final class StartedProcesses {
     private static final Path THIS_THREAD = Path.of("/proc/thread-self");
@@ -19,7 +19,7 @@ public final class StartedProcesses {
     private final Set<ProcessHandle> started = new HashSet<>();
     private boolean ended;
 
-    /** Attributes to the job what the calling thread starts until the result is closed. */
+    /** Attributes the processes that the calling thread starts to the job, until the result is closed. */
     public Watch watchThisThread() {
         Watch watch = new Watch();
         synchronized (this) {
@@ -33,7 +33,7 @@ public final class StartedProcesses {
         ended = true;
         running.forEach(watch -> started.addAll(watch.newChildren()));
         for (ProcessHandle process : started) {
-            // Once the parent is dead, nothing leads to its children.
+            // List the descendants first, because they cannot be found once the parent is dead.
             List<ProcessHandle> descendants = process.descendants().toList();
             process.destroyForcibly();
             descendants.forEach(ProcessHandle::destroyForcibly);
@@ -75,7 +75,7 @@ public final class StartedProcesses {
                     }
                 }
             } catch (IOException e) {
-                // This system does not list them.
+                // This system does not list a thread's children.
             }
             return children;
         }
@@ -86,7 +86,7 @@ public final class StartedProcesses {
             return children;
         }
 
-        /** The attempt has ended. Its processes may run until the job ends. */
+        /** Ends the observation. The attempt's processes may run until the job ends. */
         public void close() {
             finished(this, newChildren());
         }

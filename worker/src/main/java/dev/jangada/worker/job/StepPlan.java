@@ -8,38 +8,38 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Holds what the planner of a step tells its tasks: masters pass it on and don't look into it.
+ * The information that a step's planner passes to its tasks. The masters forward it as opaque bytes.
  *
- * @param ranges the ranges of keys
- * @param position where in the job the step is
- * @param isWhole whether its only task runs the whole job
+ * @param ranges the key ranges for range partitioning
+ * @param position the step's position in the job's plan
+ * @param isWhole whether the step's only task runs the whole job
  */
 public record StepPlan(KeyRanges ranges, PlanCursor position, boolean isWhole) {
 
-    /** Behind it come the length of the ranges, the ranges and the position. Ranges alone begin with another byte. */
+    /** Followed by the length of the ranges, the ranges, and the position. Ranges alone start with a different byte. */
     private static final byte WITH_POSITION = 'P';
 
     private static final byte ALL_STEPS = 'A';
 
     private static final int HEADER = 1 + Integer.BYTES;
 
-    /** One task runs all steps of a {@code SingleTaskJob}. */
+    /** Returns the plan of a {@code SingleTaskJob}, in which one task runs all steps. */
     public static StepPlan whole(PlanCursor start) {
         return new StepPlan(KeyRanges.NONE, start, true);
     }
 
-    /** Of one step. */
+    /** Creates the plan of an ordinary step. */
     public StepPlan(KeyRanges ranges, PlanCursor position) {
         this(ranges, position, false);
     }
 
-    /** Whether the planner of a step has shown records to user code, to find ranges of keys. */
+    /** Returns whether a step's planner passed sample records to user code in order to find key ranges. */
     public static boolean isSampled(AttemptOutcome outcome) {
         Plan plan = outcome.hasPlannedStep() ? outcome.getPlannedStep().getPlan() : outcome.getPlanned();
         return decode(plan.getShared().toByteArray()).ranges().partitions() > 1;
     }
 
-    /** As bytes; those of a job with one step are its ranges alone, as before there were others. */
+    /** Encodes the plan. A single-step job has only its ranges, for compatibility with earlier releases. */
     public byte[] encode() {
         byte[] keys = ranges.encode();
         if (position.equals(PlanCursor.START)) {
@@ -55,9 +55,9 @@ public record StepPlan(KeyRanges ranges, PlanCursor position, boolean isWhole) {
     }
 
     /**
-     * What bytes hold.
+     * Decodes a plan.
      *
-     * @throws IllegalArgumentException when they are of no known form
+     * @throws IllegalArgumentException if the bytes are malformed
      */
     static StepPlan decode(byte[] shared) {
         byte[] bytes = PathFingerprints.skip(shared);

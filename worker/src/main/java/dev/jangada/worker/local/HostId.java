@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Names the machine, or rather the view of its files: processes with the same name see the same files. */
+/** Identifies a host's view of the file system. Processes with the same host id see the same files. */
 public final class HostId {
 
     private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
@@ -14,9 +14,9 @@ public final class HostId {
     private HostId() {}
 
     /**
-     * The name. On Linux it is made of the host, the boot, the mount namespace (so that containers differ) and the root
-     * directory (so that a chroot differs). Elsewhere it is the host's name; a fetcher checks the holder's marker before
-     * it trusts that.
+     * Returns the host id. On Linux it combines the host name, the boot id, the mount namespace (to distinguish
+     * containers) and the root inode (to distinguish chroots). Elsewhere it is based on the host name alone, so a
+     * reader also checks the other worker's marker file.
      */
     public static String name() {
         StringBuilder name = new StringBuilder(HostName.local());
@@ -25,7 +25,7 @@ public final class HostId {
             name.append('/').append(MountNamespace.name());
             name.append('/').append(Files.getAttribute(Path.of("/"), "unix:ino"));
         } catch (IOException | UnsupportedOperationException | IllegalArgumentException e) {
-            name.append("/?"); // not Linux, or /proc is hidden
+            name.append("/?"); // Not Linux, or /proc is hidden.
         }
         return name.toString();
     }

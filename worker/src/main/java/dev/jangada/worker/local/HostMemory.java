@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The memory of this machine, as Linux counts it.
+ * The memory of this host, as Linux reports it.
  *
- * @param totalBytes all of it
- * @param availableBytes what programs could still have, the page cache included
+ * @param totalBytes the physical memory
+ * @param availableBytes the memory available to programs, including reclaimable page cache
  */
 record HostMemory(long totalBytes, long availableBytes) {
 
     private static final Path MEMINFO = Path.of("/proc/meminfo");
 
-    /** As it is now. */
+    /** Reads the current values. */
     static HostMemory now() throws IOException {
         return parse(Files.readAllLines(MEMINFO));
     }

@@ -8,23 +8,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Lays out the files of one job on a worker, in one epoch.
+ * The layout of one job's files on a worker, in one epoch.
  *
- * @param path the directory
+ * @param path the job's directory
  */
 public record JobDirectory(Path path) {
 
     /**
-     * The directory of a job on a worker.
+     * Returns the directory of a job on a worker.
      *
-     * @param worker the worker's directory, possibly that of another worker
-     * @throws IllegalArgumentException when the job's name is not safe in a path
+     * @param worker the directory of this or another worker
+     * @throws IllegalArgumentException if the job id is not safe in a path
      */
     public static JobDirectory of(Path worker, long epoch, String job) {
         return new JobDirectory(epoch(worker, epoch).resolve(AttemptNames.checkJob(job)));
     }
 
-    /** Where a map attempt's output lies on the worker that holds it. */
+    /** Returns the path of a map attempt's output on the worker that holds it. */
     public static Path mapOutput(Path worker, WorkerToken holder, AttemptRef map) {
         return of(worker, holder.getEpoch(), map.getJob()).mapOutput(map);
     }
@@ -33,35 +33,35 @@ public record JobDirectory(Path path) {
         return worker.resolve(WorkerDirectory.EPOCHS).resolve(Long.toUnsignedString(epoch));
     }
 
-    /** Where a map attempt's finished output lies. */
+    /** Returns the path of a map attempt's finished output. */
     public Path mapOutput(AttemptRef map) {
         return path.resolve("out").resolve(AttemptNames.fileName(map) + ".run");
     }
 
-    /** A directory for one attempt alone, made now. */
+    /** Creates a scratch directory for one attempt. */
     public Path makeWork(AttemptRef attempt) throws IOException {
         return Files.createDirectories(path.resolve("work").resolve(AttemptNames.fileName(attempt)));
     }
 
-    /** Where an attempt notes which record user code was given last. */
+    /** Returns the file in which an attempt stores its current record. */
     public Path mark(AttemptRef attempt) {
         return path.resolve("marks").resolve(AttemptNames.fileName(attempt));
     }
 
-    /** A directory for attempts that keep nothing on this disk. */
+    /** Creates a shared scratch directory for attempts that write no local files. */
     public Path makeIdleWork() throws IOException {
         Path idle = path.resolve("work").resolve("none");
         return Files.isDirectory(idle) ? idle : Files.createDirectories(idle);
     }
 
-    /** Gives a finished map output its name. */
+    /** Moves a finished map output to its final path. */
     public Path keep(Path runFile, AttemptRef map) throws IOException {
         Path kept = mapOutput(map);
         Files.createDirectories(path.resolve("out"));
         return Files.move(runFile, kept);
     }
 
-    /** Lets the place of a finished map output lead to where it is in memory. */
+    /** Creates a link from a map output's final path to its file in memory. */
     public void link(Path runFile, AttemptRef map) throws IOException {
         Files.createDirectories(path.resolve("out"));
         Files.createSymbolicLink(mapOutput(map), runFile);

@@ -16,7 +16,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The logs of attempts and executors, one directory per job. They outlive their jobs and are bounded in age and size.
+ * The logs of attempts and executors, with one subdirectory per job. Logs outlive their jobs, up to an age and size
+ * limit.
  *
  * @param path the directory
  */
@@ -27,17 +28,20 @@ public record LogDirectory(Path path) {
 
     private record Log(Path file, long bytes, Instant changed) {}
 
-    /** The log of an attempt; the file is made when something is printed. */
+    /** Returns the log of an attempt. The file is created on the first write. */
     public Path attempt(AttemptRef attempt) {
         return path.resolve(attempt.getJob()).resolve(AttemptNames.fileName(attempt) + ".log");
     }
 
-    /** The name that a log gets when it is full and a new one begins. */
+    /** Returns the path to which a full log is rotated. */
     public static Path olderHalf(Path log) {
         return log.resolveSibling(log.getFileName() + ".old");
     }
 
-    /** Where a job's attempts log while they run: in the job's sandbox if it has one, and otherwise here. */
+    /**
+     * Returns the log directory of a job's running attempts: the one in the job's sandbox if it has one, and otherwise
+     * this one.
+     */
     public LogDirectory whileRunning(String job) {
         return SandboxDirectory.rootsOf(
                         Objects.requireNonNull(path.toAbsolutePath().getParent()), job)
@@ -47,17 +51,19 @@ public record LogDirectory(Path path) {
                 .orElse(this);
     }
 
-    /** The log of a child JVM: what it says outside of attempts. */
+    /** Returns the log of a child JVM, which holds its output outside of attempts. */
     public Path executor(String job, int number) {
         return path.resolve(AttemptNames.checkJob(job)).resolve("executor-" + number + ".log");
     }
 
-    /** The log of a child JVM that has no job yet; it gets the name of {@link #executor} with its job. */
+    /**
+     * Returns the log of a child JVM that has no job yet. It is renamed to {@link #executor} when the child gets one.
+     */
     public Path spare(int number) {
         return path.resolve("spare").resolve("executor-" + number + ".log");
     }
 
-    /** Deletes logs that are too old, and the oldest ones while all of them are too large. */
+    /** Deletes expired logs, and then the oldest logs until the total size is within the limit. */
     public void prune(Instant now) throws IOException {
         List<Log> logs = list();
         long bytes = logs.stream().mapToLong(Log::bytes).sum();

@@ -24,24 +24,27 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads the ends of attempts' logs for the leader. Only regular files that are named like such logs are read. Thread-safe. */
+/**
+ * Reads the tails of attempt logs for the leader. Reads only regular files that are named like attempt logs.
+ * Thread-safe.
+ */
 public final class LogReader {
     private static final Pattern NAME =
             Pattern.compile("(plan|map|reduce|publish|abort)-([0-9]{1,9})-([0-9]{1,9})\\.log");
     private static final int MAX_BYTES = 1 << 20;
     private static final int MIN_BYTES_EACH = 2_048;
 
-    /** For the time that the query was on its way, and for file systems with coarse times. */
+    /** Allows for the query's transit time, and for file systems with coarse timestamps. */
     private static final long SLACK_MILLIS = 2_000;
 
     private record Found(AttemptRef attempt, Path file, long changedMillis) {}
 
     private LogReader() {}
 
-    /** Answers {@code query}; a log that is deleted meanwhile is left out. */
+    /** Answers a query. Omits logs that are deleted meanwhile. */
     public static LogAnswer answer(LogDirectory logs, LogQuery query) throws IOException {
         Map<AttemptRef, Found> byAttempt = new LinkedHashMap<>();
-        // In the order in which a log moves, so that it is not missed.
+        // Search in the order in which a log moves, so that a moving log is not missed.
         for (LogDirectory each :
                 Stream.of(logs.whileRunning(query.getJob()), logs).distinct().toList()) {
             find(each, query).forEach(log -> byAttempt.put(log.attempt(), log));
@@ -55,7 +58,7 @@ public final class LogReader {
             try {
                 answer.addLogs(end(log, bytes / count));
             } catch (NoSuchFileException e) {
-                // pruned, or begun anew this moment
+                // The log was just pruned or rotated.
             }
         }
         return answer.build();
@@ -89,7 +92,7 @@ public final class LogReader {
         return found;
     }
 
-    /** The directories in {@code logs} that belong to a job or its steps. */
+    /** Returns the names of the directories in {@code logs} that belong to a job or its steps. */
     static List<String> stepsOf(String job, Path logs) {
         return names(logs).stream()
                 .filter(step -> (step + "-").startsWith(job + "-") && !Files.isSymbolicLink(logs.resolve(step)))

@@ -9,25 +9,25 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Memory for finished map outputs: a directory of the worker in a memory file system, which all its JVMs fill. The file
- * system counts what is in it, so nobody else has to. What does not fit stays on disk.
+ * A worker's directory for finished map outputs in a memory file system. All of the worker's JVMs share it, and the
+ * file system does the accounting. Outputs that do not fit stay on disk.
  *
- * @param directory the directory's absolute path; empty if outputs stay on disk
- * @param isForAll whether all jobs use it, or only those that ask
+ * @param directory the absolute path; empty if all outputs stay on disk
+ * @param isForAll whether all jobs use it, or only jobs that request it
  */
 public record MapOutputMemory(String directory, boolean isForAll) {
 
-    /** None. */
+    /** Keeps all outputs on disk. */
     public static final MapOutputMemory NONE = new MapOutputMemory("", false);
 
-    /** Of the file system and of the machine's memory, one part in so many is left to others. */
+    /** 1/N of the file system, and 1/N of the host's memory, are kept free. */
     private static final int RESERVED_SHARE = 4;
 
     /**
-     * Moves a finished run file into memory.
+     * Moves a finished run file into memory if there is space.
      *
      * @param holder this worker
-     * @return where it is now; empty if it stays where it was
+     * @return the file's new path; empty if it stays on disk
      */
     public Optional<Path> take(Path runFile, WorkerToken holder, AttemptRef map) {
         if (directory.isEmpty()) {
@@ -40,7 +40,7 @@ public record MapOutputMemory(String directory, boolean isForAll) {
             JobDirectory job = JobDirectory.of(Path.of(directory), holder.getEpoch(), map.getJob());
             return Optional.of(job.keep(runFile, map));
         } catch (IOException e) {
-            return Optional.empty(); // a move that fails leaves the file where it was, and there it is as good
+            return Optional.empty(); // A failed move leaves the file on disk, where it is still usable.
         }
     }
 
@@ -50,7 +50,7 @@ public record MapOutputMemory(String directory, boolean isForAll) {
                 && leavesPart(machine.availableBytes(), machine.totalBytes(), bytes);
     }
 
-    /** Whether others still have their part of the total when so many of the free bytes are taken. */
+    /** Returns whether the reserved share of {@code total} stays free after using {@code taken} bytes. */
     static boolean leavesPart(long free, long total, long taken) {
         return free - total / RESERVED_SHARE >= taken;
     }

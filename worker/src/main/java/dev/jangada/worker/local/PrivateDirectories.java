@@ -6,11 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** Creates directories that no other user of the machine can look into, where the system knows users. */
+/** Creates directories that only their owner can access, on systems with POSIX permissions. */
 public final class PrivateDirectories {
     private PrivateDirectories() {}
 
-    /** Creates {@code directory} and what is missing above it; one that is there stays as it is. */
+    /** Creates a directory and its missing parents. Existing directories keep their permissions. */
     public static void create(Path directory) throws IOException {
         if (FileSystems.getDefault().supportedFileAttributeViews().contains("posix")) {
             Files.createDirectories(

@@ -18,22 +18,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A temporary directory that lives as long as its process: a worker's in a memory file system, or an embedded cluster's. Beside it lies a
- * file that is locked meanwhile. The lock ends with the process, however that ends, and whoever finds such a file without a lock deletes
- * both: the room is given back although nobody was left to do it. Thread-safe.
+ * A temporary directory that lives as long as its process. Workers use one in a memory file system, and embedded
+ * clusters use one on disk. Thread-safe.
+ *
+ * <p>The process holds a lock on a sibling file. If the process is killed, the lock is released. Any other process that
+ * finds the file unlocked then deletes both the file and the directory.
  */
 public final class ProcessDirectory implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProcessDirectory.class);
     private static final String PREFIX = "jangada-";
     private static final String LOCK = ".lock";
-    /** So that nothing is deleted that people have named. */
+    /** Only names with a random UUID match, so files that users have named are never deleted. */
     private static final String ANY_UUID = "????????-????-4???-????-????????????";
 
     private static final int TRIES = 10;
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
 
-    /** Locks of this process: to open and close such a file once more would release its lock. */
+    /** The lock files of this process. Opening and closing one again would release its lock. */
     private static final Set<Path> OWN_LOCKS = new HashSet<>();
 
     private final Path parent;
@@ -48,7 +50,9 @@ public final class ProcessDirectory implements Closeable {
         this.channel = channel;
     }
 
-    /** Makes one in a directory that others may share, after what dead processes have left there was deleted. */
+    /**
+     * Creates a directory in a parent that other processes may share. First deletes the directories of dead processes.
+     */
     public static ProcessDirectory take(Path parent) throws IOException {
         deleteLeftovers(parent);
         synchronized (OWN_LOCKS) {
@@ -57,7 +61,7 @@ public final class ProcessDirectory implements Closeable {
                 Path lock = parent.resolve(name + LOCK);
                 FileChannel channel =
                         UntrustedFiles.open(lock, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-                // Somebody who looks for leftovers may have found the file before it was locked.
+                // Another process may have found the file before it was locked, and deleted it.
                 if (channel.tryLock() != null && Files.exists(lock)) {
                     ProcessDirectory made = new ProcessDirectory(parent, name, channel);
                     Files.createDirectory(made.path, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
@@ -94,7 +98,7 @@ public final class ProcessDirectory implements Closeable {
                 delete(left, lock);
             }
         } catch (NoSuchFileException e) {
-            // its process has ended in peace
+            // Its process has exited normally.
         } catch (IOException | OverlappingFileLockException e) {
             LOG.debug("left {} alone, which may be another user's: {}", lock, e.toString());
         }
@@ -105,18 +109,18 @@ public final class ProcessDirectory implements Closeable {
         return lock.resolveSibling(name.substring(0, name.length() - LOCK.length()));
     }
 
-    /** The file last: as long as it is there, somebody will try again. */
+    /** Deletes the lock file last, so that an interrupted deletion is retried. */
     private static void delete(Path path, Path lock) throws IOException {
         Trees.delete(path);
         Files.deleteIfExists(lock);
     }
 
-    /** Deletes what other processes have left that are dead by now. */
+    /** Deletes the sibling directories of dead processes. */
     void deleteLeftovers() throws IOException {
         deleteLeftovers(parent);
     }
 
-    /** The directory, which only its owner may enter. */
+    /** Returns the directory, which only its owner can access. */
     public Path path() {
         return path;
     }

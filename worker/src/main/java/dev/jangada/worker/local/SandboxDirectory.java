@@ -16,17 +16,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The only part of a worker's directory that the sandboxed executors of one job see. It exists before the job is known, because a spare
- * executor's mounts are fixed when it starts.
+ * The only part of a worker's directory that the sandboxed executors of one job can see. It is created before the job
+ * is known, because a spare executor's mounts are fixed when it starts.
  *
  * <pre>
- * sandboxes/ID/job.writable   what the executors take for the worker's directory: epochs, logs
+ * sandboxes/ID/job.writable   acts as the worker's directory for the executors: epochs, logs
  * sandboxes/ID/jars           the job's artifacts, read-only
  * sandboxes/ID/memory         a link to a directory in memory with another job.writable, for map outputs
- * jobs/JOB                    a link to sandboxes/ID while that belongs to the job; the worker finds the job's files by it
+ * jobs/JOB                    a link to sandboxes/ID, through which the worker finds the job's files
  * </pre>
  *
- * <p>It is deleted when the last reference is {@link #release released}. Thread-safe.
+ * <p>The directory is deleted when the last reference is {@link #release released}. Thread-safe.
  */
 public final class SandboxDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(SandboxDirectory.class);
@@ -36,7 +36,7 @@ public final class SandboxDirectory {
     private static final String MEMORY = "memory";
     private static final String LOGS = "logs";
 
-    /** Guards the links in {@code jobs}: the executors of two epochs can overlap, and have the same job. */
+    /** Guards the links in {@code jobs}. Executors of two epochs can overlap in time and run the same job. */
     private static final Object LINKS = new Object();
 
     private final Path worker;
@@ -50,7 +50,7 @@ public final class SandboxDirectory {
         this.memory = memory;
     }
 
-    /** Creates an empty one in a worker's directory. The caller holds one reference. */
+    /** Creates an empty sandbox directory in a worker's directory. The caller holds one reference. */
     public static SandboxDirectory create(Path workerDirectory, MapOutputMemory outputs) throws IOException {
         Path worker = workerDirectory.toRealPath();
         String id = UUID.randomUUID().toString();
@@ -84,16 +84,17 @@ public final class SandboxDirectory {
         }
     }
 
-    /** Whether a path is, or lies in, a directory that a sandboxed job can write to. */
+    /** Returns whether a path is, or is inside, a directory that a sandboxed job can write to. */
     public static boolean contains(Path path) {
         return SandboxFiles.covers(path);
     }
 
     /**
-     * The directories, on disk and in memory, that hold the files of a job or of one of its steps. Each is laid out like a worker's
-     * directory, and the second need not exist. Empty if the job has no sandbox on this worker.
+     * Returns the directories, on disk and in memory, that hold the files of a job or one of its steps. Each has the
+     * layout of a worker's directory, and the second need not exist. The list is empty if the job has no sandbox on
+     * this worker.
      *
-     * @param step an id that the masters gave out, or that {@link AttemptNames#checkJob} has accepted
+     * @param step an id from the masters, or one that {@link AttemptNames#checkJob} has accepted
      */
     public static List<Path> rootsOf(Path worker, String step) {
         Path link = worker.resolve(JOBS).resolve(step);
@@ -107,7 +108,10 @@ public final class SandboxDirectory {
                 : List.of();
     }
 
-    /** Keeps the logs of attempts that were running when the worker died, and deletes all sandboxes. For the start of a worker. */
+    /**
+     * Saves the logs of attempts that were running when the worker died, and deletes all sandboxes. Called when a
+     * worker starts.
+     */
     static void deleteAll(Path worker) throws IOException {
         for (String job : LogReader.names(worker.resolve(JOBS))) {
             Path logs = worker.resolve(JOBS)
@@ -128,42 +132,45 @@ public final class SandboxDirectory {
         }
     }
 
-    /** The worker's directory, without symbolic links. */
+    /** Returns the worker's directory, with symbolic links resolved. */
     public Path worker() {
         return worker;
     }
 
-    /** What the executors take for the worker's directory. */
+    /** Returns the directory that acts as the worker's directory for the executors. */
     public Path writable() {
         return path.resolve(SandboxFiles.WRITABLE);
     }
 
-    /** Where the executors may keep map outputs in memory; empty if they stay on disk. */
+    /** Returns the directory for map outputs in memory, or empty if they stay on disk. */
     public Optional<Path> writableMemory() {
         return Optional.ofNullable(memory).map(directory -> directory.resolve(SandboxFiles.WRITABLE));
     }
 
-    /** The directory that holds the memory of all workers of this operating system user; empty if this worker has none. */
+    /**
+     * Returns the memory directory that all workers of this operating system user share, or empty if this worker uses
+     * none.
+     */
     public Optional<Path> memoryOfAllWorkers() {
         return Optional.ofNullable(memory).map(Path::getParent).map(Path::getParent);
     }
 
-    /** Where the job's artifacts are; executors must not be able to write there. */
+    /** Returns the directory of the job's artifacts. Executors must not be able to write to it. */
     public Path jars() {
         return path.resolve("jars");
     }
 
-    /** The worker's copies of data sets, which all jobs share. */
+    /** Returns the worker's data set cache, which all jobs share. */
     public Path sharedCache() {
         return worker.resolve(WorkerDirectory.CACHE);
     }
 
-    /** Where the worker tells spare executors to pause. It holds nothing of any job. */
+    /** Returns the directory in which the worker creates the file that pauses warm-up. It holds no job data. */
     public Path warmUpSignals() {
         return worker.resolve(WorkerDirectory.WARM_UP);
     }
 
-    /** Where a JVM writes its report if it crashes. */
+    /** Returns the file to which a JVM writes its crash report. */
     public Path crashReport() {
         return logs().resolve("hs_err.log");
     }
@@ -172,7 +179,7 @@ public final class SandboxDirectory {
         return writable().resolve(LOGS);
     }
 
-    /** Makes this the directory in which the worker looks for the files of a job. */
+    /** Assigns this directory to a job, so that the worker looks for the job's files here. */
     public void assign(String job) throws IOException {
         Path link = Files.createDirectories(worker.resolve(JOBS)).resolve(AttemptNames.checkJob(job));
         synchronized (LINKS) {
@@ -185,7 +192,7 @@ public final class SandboxDirectory {
         return worker.resolve(JOBS).relativize(path);
     }
 
-    /** Undoes {@link #assign}, unless the job has another directory by now. */
+    /** Undoes {@link #assign}, unless the job has since been assigned another directory. */
     public void unassign(String job) throws IOException {
         Path link = worker.resolve(JOBS).resolve(job);
         synchronized (LINKS) {
@@ -195,7 +202,7 @@ public final class SandboxDirectory {
         }
     }
 
-    /** Deletes what a built-in job has left, so that its executor can serve another one. */
+    /** Deletes the files of a built-in job, so that its executor can run another job. */
     public void clear() throws IOException {
         Trees.delete(writable().resolve(WorkerDirectory.EPOCHS));
         Trees.delete(logs());
@@ -205,7 +212,10 @@ public final class SandboxDirectory {
         }
     }
 
-    /** Makes cached artifacts visible to the executors, by hard links where the file system has them, and returns their paths there. */
+    /**
+     * Makes cached artifacts visible to the executors, and returns their new paths. Uses hard links if possible, and
+     * copies otherwise.
+     */
     public synchronized List<Path> addJars(List<Path> cached) throws IOException {
         List<Path> visible = new ArrayList<>();
         for (Path jar : cached) {
@@ -225,7 +235,7 @@ public final class SandboxDirectory {
         return visible;
     }
 
-    /** Moves the log of an attempt that has ended to the worker's logs, where it outlives the job. */
+    /** Moves the log of a finished attempt to the worker's logs, where it outlives the job. */
     public void keepLog(AttemptRef attempt) {
         Path from = new LogDirectory(logs()).attempt(attempt);
         Path to = new LogDirectory(worker.resolve(LOGS)).attempt(attempt);
@@ -233,7 +243,7 @@ public final class SandboxDirectory {
         keep(from, to);
     }
 
-    /** Moves the report of a JVM that has crashed, if there is one, beside the log of that executor. */
+    /** Moves a JVM crash report, if there is one, next to the executor's log. */
     public void keepCrashReport(Path executorLog) {
         keep(crashReport(), executorLog.resolveSibling("hs_err_" + executorLog.getFileName()));
     }
@@ -246,7 +256,7 @@ public final class SandboxDirectory {
         }
     }
 
-    /** Adds a reference; returns false if the directory is deleted already. */
+    /** Adds a reference. Returns false if the directory has already been deleted. */
     public synchronized boolean retain() {
         if (references == 0) {
             return false;
@@ -268,7 +278,10 @@ public final class SandboxDirectory {
         delete(path);
     }
 
-    /** A job can make its files hard to delete. That must not keep the worker from running. */
+    /**
+     * Deletes a sandbox. A failure is only logged, because a job can make its files hard to delete and must not stop
+     * the worker.
+     */
     private static void delete(Path sandbox) {
         try {
             Trees.delete(sandbox.resolve(SandboxFiles.WRITABLE));

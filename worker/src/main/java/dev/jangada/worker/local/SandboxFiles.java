@@ -16,20 +16,21 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Opens, moves and deletes files below a directory named {@value #WRITABLE}, which a sandboxed job can write to. The job can replace any
- * name there with a symbolic link to the files of another job at any moment. So each operation descends one directory at a time, by file
- * descriptor, and follows no link. {@link UntrustedFiles} and {@link Trees} come here for every such path. Thread-safe.
+ * Opens, moves and deletes files below a directory named {@value #WRITABLE}, which a sandboxed job can write to. At any
+ * moment, the job can replace any name there with a symbolic link to another job's files. Each operation therefore
+ * descends one directory at a time, by file descriptor, and follows no link. {@link UntrustedFiles} uses this class for
+ * every such path. Thread-safe.
  */
 final class SandboxFiles {
     /** The name of each directory that a sandboxed job can write to. The job cannot replace that directory itself. */
     static final String WRITABLE = "job.writable";
 
-    /** Bounds the stack and the open descriptors of a deletion. */
+    /** Bounds the stack depth and the open descriptors of a deletion. */
     private static final int MAX_DEPTH = 100;
 
     private SandboxFiles() {}
 
-    /** Whether a path is a writable directory of a sandbox, or lies in one. */
+    /** Returns whether a path is, or is inside, the writable directory of a sandbox. */
     static boolean covers(Path path) {
         return boundary(path) >= 0;
     }
@@ -50,7 +51,7 @@ final class SandboxFiles {
         }
     }
 
-    /** Moves a regular file to a place that no job can write to. Does nothing if there is no such file. */
+    /** Moves a regular file to a directory that no job can write to. Does nothing if there is no such file. */
     static void moveOut(Path file, Path target) throws IOException {
         if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             return;
@@ -59,7 +60,7 @@ final class SandboxFiles {
         try (SecureDirectoryStream<Path> from = parentOf(file);
                 SecureDirectoryStream<Path> to = trusted(directory)) {
             from.move(file.getFileName(), to, target.getFileName());
-            if (!attributes(to, target.getFileName()).isRegularFile()) { // The job has replaced it meanwhile.
+            if (!attributes(to, target.getFileName()).isRegularFile()) { // The job replaced it after the check.
                 delete(to, target.getFileName(), 0);
             }
         }
@@ -70,7 +71,7 @@ final class SandboxFiles {
         try (SecureDirectoryStream<Path> parent = parentOf(path)) {
             delete(parent, path.getFileName(), 0);
         } catch (NoSuchFileException e) {
-            // A directory above it is gone already.
+            // A parent directory has already been deleted.
         }
     }
 
@@ -90,7 +91,7 @@ final class SandboxFiles {
             }
             parent.deleteDirectory(name);
         } catch (NoSuchFileException e) {
-            // Somebody else has deleted it.
+            // Another thread or process has deleted it.
         } catch (DirectoryIteratorException e) {
             throw e.getCause();
         }
@@ -103,7 +104,7 @@ final class SandboxFiles {
         SecureDirectoryStream<Path> current = trusted(absolute.getRoot().resolve(absolute.subpath(0, trustedNames)));
         for (int i = trustedNames; i < last; i++) {
             try (SecureDirectoryStream<Path> above = current) {
-                // Opening a named pipe would block. The option below is what holds against a race.
+                // Check first, because opening a named pipe would block. NOFOLLOW_LINKS protects against a race.
                 if (!attributes(above, absolute.getName(i)).isDirectory()) {
                     throw new IOException("a job has replaced a directory above " + path + " with a link or a file");
                 }

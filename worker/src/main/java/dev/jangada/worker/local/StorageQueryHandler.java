@@ -21,13 +21,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Answers a client's questions about storage. Thread-safe.
+ * Answers the storage queries that clients send through the leader. Thread-safe.
  *
- * <p>This runs in the worker, outside the sandbox of jobs, for anybody who may submit jobs. So it writes nothing, and returns
- * content only of files that are named like the versions and tables of a data set. It never follows a link by such a name.
+ * <p>This code runs in the worker, outside the job sandbox, for any user who may submit jobs. It therefore writes
+ * nothing, and returns the content only of files that are named like a data set's versions and tables. It never follows
+ * a link with such a name.
  */
 public final class StorageQueryHandler {
-    /** Keeps an answer from delaying the heartbeats behind it. */
+    /** Keeps a response small enough not to delay the heartbeats behind it. */
     static final int MAX_READ_BYTES = 256 << 10;
 
     private static final int MAX_NAME_BYTES = 1 << 20;
@@ -37,7 +38,7 @@ public final class StorageQueryHandler {
 
     private StorageQueryHandler() {}
 
-    /** Answers a query. A failure becomes the answer's error. May block for as long as the storage does. */
+    /** Answers a query, and reports any failure in the answer. May block for as long as the storage does. */
     public static StorageAnswer answer(StorageQuery query) {
         StorageAnswer.Builder answer = StorageAnswer.newBuilder();
         try {
@@ -104,7 +105,7 @@ public final class StorageQueryHandler {
         }
     }
 
-    /** Returns only the names of versions and of data sets. */
+    /** Lists a directory. On a local file system, returns only the names of versions and data sets. */
     private static List<String> list(String directory) throws StorageException {
         List<String> names = Storages.byPath().metadata(directory).names(directory);
         if (Storages.isLocal(directory)) {

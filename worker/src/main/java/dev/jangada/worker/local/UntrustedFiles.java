@@ -15,27 +15,27 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Opens files where jobs can write. A job may have put a link there, to what only its worker can reach: keys, or the worker's own memory
- * in /proc. Within the directory of a sandbox, no link among the directories above is followed either: it could lead to another job's file
- * of the same name. Thread-safe.
+ * Opens and deletes files in directories that jobs can write to. A job may have planted a link there to a file that
+ * only the worker can read, such as a key or the worker's memory in /proc. Inside a sandbox directory, links in parent
+ * directories are not followed either, because they could lead to another job's files. Thread-safe.
  */
 public final class UntrustedFiles {
     private UntrustedFiles() {}
 
     /**
-     * As {@link FileChannel#open}.
+     * Like {@link FileChannel#open}, but does not follow links.
      *
-     * @throws IOException also if there is something else than a regular file
+     * @throws IOException if the path is not a regular file, or cannot be opened
      */
     public static FileChannel open(Path file, OpenOption... options) throws IOException {
-        // For the sentence, and for pipes, whose opening would wait. What is safe against a race is the option below.
+        // This check gives a clear message and avoids blocking on a pipe. NOFOLLOW_LINKS protects against a race.
         check(file);
         Set<OpenOption> all = new HashSet<>(List.of(options));
         all.add(LinkOption.NOFOLLOW_LINKS);
         return SandboxFiles.covers(file) ? SandboxFiles.open(file, all) : FileChannel.open(file, all);
     }
 
-    /** Throws if something other than a regular file is there. A missing file passes. */
+    /** Throws if the path exists and is not a regular file. */
     public static void check(Path file) throws IOException {
         if (isIrregular(file)) {
             throw new IOException(file + " is a link or no regular file, perhaps of a job's making: delete it");
@@ -51,7 +51,7 @@ public final class UntrustedFiles {
         }
     }
 
-    /** The first bytes of a file, {@code most} at most; fails as {@link #open} does. */
+    /** Reads the start of a file, up to the given number of bytes. Fails in the same cases as {@link #open}. */
     public static byte[] read(Path file, int maxCount) throws IOException {
         try (InputStream in = Channels.newInputStream(open(file))) {
             return in.readNBytes(maxCount);

@@ -15,16 +15,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory of a running worker, held by a file lock until it is closed. Everything of former incarnations but their
- * logs is deleted when it is opened. Thread-safe.
+ * The directory of a running worker, which holds a file lock on it until it is closed. Opening it deletes the map
+ * outputs, scratch files and jars of earlier runs. Thread-safe.
  */
 public final class WorkerDirectory implements Closeable {
 
     static final String EPOCHS = "epochs";
 
-    /** Copies of the parts of data sets. */
+    /** The subdirectory for cached parts of data sets. */
     public static final String CACHE = "cache";
-    /** What executors write while they warm up, a directory each. */
+    /** The subdirectory in which executors write scratch files while they warm up. */
     public static final String WARM_UP = "warm";
 
     private static final String LOCK = "worker.lock";
@@ -44,9 +44,9 @@ public final class WorkerDirectory implements Closeable {
     }
 
     /**
-     * Opens the directory of a worker, or makes it.
+     * Opens a worker's directory, and creates it if necessary.
      *
-     * @throws WorkerDirectoryException when it is in use, belongs to another worker, or cannot be used
+     * @throws WorkerDirectoryException if it is in use, belongs to another worker, or cannot be accessed
      */
     public static WorkerDirectory open(Path directory, String worker) throws WorkerDirectoryException {
         Path path = directory.toAbsolutePath().normalize();
@@ -86,9 +86,9 @@ public final class WorkerDirectory implements Closeable {
     }
 
     /**
-     * Lets finished map outputs be in a memory file system, too.
+     * Enables storing finished map outputs in a memory file system.
      *
-     * @throws WorkerDirectoryException when it is none, or cannot be used
+     * @throws WorkerDirectoryException if the path is not a usable memory file system
      */
     public synchronized void useMemory(Path fileSystem, boolean forAllJobs) throws WorkerDirectoryException {
         try {
@@ -105,7 +105,10 @@ public final class WorkerDirectory implements Closeable {
         }
     }
 
-    /** All workers of an operating system user keep their memory in one directory, so that a sandbox can hide those that start later, too. */
+    /**
+     * Returns the parent directory that all workers of an operating system user share. A sandbox hides it, and so also
+     * hides workers that start later.
+     */
     private Path memoryOfThisUser(Path fileSystem) throws IOException {
         UserPrincipal self = Files.getOwner(artifacts()); // This process has just created it.
         Path directory = fileSystem.resolve("jangada-workers-" + self.getName());
@@ -123,7 +126,7 @@ public final class WorkerDirectory implements Closeable {
         try {
             held = channel.tryLock();
         } catch (OverlappingFileLockException e) {
-            held = null; // by another worker in this very process
+            held = null; // Another worker in this process holds it.
         } catch (IOException e) {
             channel.close();
             throw e;
@@ -136,7 +139,7 @@ public final class WorkerDirectory implements Closeable {
         return channel;
     }
 
-    /** A directory with other things in it is somebody's: deleting and writing there could do harm. */
+    /** Rejects a non-empty directory that no worker created, because the worker could delete the user's files. */
     private static void refuseForeignFiles(Path path) throws IOException, WorkerDirectoryException {
         try (var entries = Files.newDirectoryStream(path)) {
             for (Path entry : entries) {
@@ -154,22 +157,22 @@ public final class WorkerDirectory implements Closeable {
             try {
                 channel.close();
             } catch (IOException e) {
-                // the lock goes with the process at the latest
+                // The lock is released when the process exits.
             }
         }
     }
 
-    /** The directory's absolute path. */
+    /** Returns the directory's absolute path. */
     public Path path() {
         return path;
     }
 
-    /** The cluster that the worker belongs to; empty until it has joined one. */
+    /** Returns the id of the worker's cluster, or an empty string if it has not joined one. */
     public synchronized String clusterId() {
         return clusterId;
     }
 
-    /** Remembers the cluster for good. */
+    /** Durably records the cluster that the worker has joined. */
     public synchronized void join(String cluster) throws IOException {
         if (!clusterId.equals(cluster)) {
             new WorkerMarker(worker, cluster).write(path);
@@ -177,27 +180,27 @@ public final class WorkerDirectory implements Closeable {
         }
     }
 
-    /** The directory of a job in an epoch. */
+    /** Returns the directory of a job in an epoch. */
     public JobDirectory job(long epoch, String job) {
         return JobDirectory.of(path, epoch, job);
     }
 
-    /** The memory that finished map outputs may take. */
+    /** Returns the memory directory for finished map outputs. */
     public synchronized MapOutputMemory memory() {
         return memory;
     }
 
-    /** Where the jars are kept. */
+    /** Returns the directory of the cached jars. */
     public Path artifacts() {
         return path.resolve("artifacts");
     }
 
-    /** Where attempts log. */
+    /** Returns the log directory. */
     public LogDirectory logs() {
         return new LogDirectory(path.resolve("logs"));
     }
 
-    /** Deletes all that was kept for a job in an epoch, except logs. */
+    /** Deletes a job's files in an epoch, except for its logs. */
     public void forgetJob(long epoch, String job) throws IOException {
         for (Path root : roots()) {
             Trees.delete(JobDirectory.of(root, epoch, job).path());
@@ -207,7 +210,7 @@ public final class WorkerDirectory implements Closeable {
         }
     }
 
-    /** Deletes all that was kept in an epoch, except logs. */
+    /** Deletes all files of an epoch, except for logs. */
     public void forgetEpoch(long epoch) throws IOException {
         for (Path root : roots()) {
             Trees.delete(JobDirectory.epoch(root, epoch));
@@ -218,7 +221,7 @@ public final class WorkerDirectory implements Closeable {
         return share == null ? List.of(path) : List.of(path, share.path());
     }
 
-    /** Gives back memory that workers took which are dead. */
+    /** Deletes the memory directories of dead workers. */
     public synchronized void deleteLeftMemory() throws IOException {
         if (share != null) {
             share.deleteLeftovers();

@@ -2,17 +2,17 @@ package dev.jangada.worker.local;
 
 import org.jspecify.annotations.Nullable;
 
-/** A directory cannot be a worker's. The message is a sentence for people, with the remedy. */
+/** A worker cannot use its directory. The message is shown to the user and includes the remedy. */
 public final class WorkerDirectoryException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    /** With a sentence. */
+    /** Creates an exception with a user-facing message. */
     public WorkerDirectoryException(String message) {
         this(message, null);
     }
 
-    /** With a sentence and what caused it. */
+    /** Creates an exception with a user-facing message and a cause. */
     public WorkerDirectoryException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

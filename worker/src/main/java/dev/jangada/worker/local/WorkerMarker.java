@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Identifies the owner of a worker's directory: the content of {@code worker.marker}.
+ * The content of {@code worker.marker}, which names the worker that a directory belongs to.
  *
  * @param worker the worker's id
- * @param clusterId the cluster that it belongs to; empty until it has joined one
+ * @param clusterId the id of its cluster; empty until it has joined one
  */
 public record WorkerMarker(String worker, String clusterId) {
 
@@ -29,9 +29,9 @@ public record WorkerMarker(String worker, String clusterId) {
     private static final int MAX_BYTES = 4096;
 
     /**
-     * Reads the marker of a worker's directory; empty when there is none.
+     * Reads the marker of a worker's directory, or returns empty if there is none.
      *
-     * @throws IOException when it cannot be read or is no marker
+     * @throws IOException if the file is unreadable or invalid
      */
     public static Optional<WorkerMarker> read(Path directory) throws IOException {
         Path file = directory.resolve(FILE);
@@ -60,7 +60,7 @@ public record WorkerMarker(String worker, String clusterId) {
         }
     }
 
-    /** Writes it durably. */
+    /** Writes the marker atomically and durably. */
     void write(Path directory) throws IOException {
         Path draft = directory.resolve(FILE + ".new");
         String text = "version=" + VERSION + "\nworker=" + worker + "\ncluster=" + clusterId + "\n";

@@ -1,10 +1,9 @@
 /**
- * What a worker keeps on its own disk, and which machine it is on.
+ * The worker's local resources: its directory, logs, memory file system, sandbox directories and host id. This package
+ * also has the file operations that are safe in directories that jobs can write to.
  *
- * <p>Layout below the worker's directory (see {@code docs/internals/worker.md}): {@code worker.marker} says whose directory it is,
- * {@code worker.lock} is held by the running process, {@code epochs/EPOCH/JOB} holds the run files and the work in
- * progress of one job in one epoch, {@code artifacts} the jars, {@code logs} what attempts printed. Invariant: nothing
- * under {@code epochs} outlives the epoch, so a path with an epoch in it never leads to the output of another one.
+ * <p>{@code docs/internals/worker.md} describes the directory layout. Invariant: files under {@code epochs} do not
+ * outlive their epoch, so a path that contains an epoch never leads to the output of another epoch.
  */
 @NullMarked
 package dev.jangada.worker.local;

@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An attempt that the leader gave to this worker and has not settled. Owned by the {@link WorkerCore}. */
+/**
+ * An attempt that the leader has assigned to this worker and whose outcome it has not yet acknowledged. Tracks which
+ * events have been reported on the current stream. Owned by the {@link WorkerCore}.
+ */
 final class HeldAttempt {
 
     final AttemptRef attempt;
@@ -18,7 +21,7 @@ final class HeldAttempt {
     double progressTold;
     boolean isAlive;
     int chunksTold;
-    /** What it printed last; empty if nothing. */
+    /** The tail of the attempt's log; empty if it has printed nothing. */
     String log = "";
 
     boolean isLogTold = true;
@@ -32,7 +35,7 @@ final class HeldAttempt {
         this.attempt = attempt;
     }
 
-    /** Everything is to be told again, to another stream. */
+    /** Marks all events as unreported, so that they are sent again on a new stream. */
     void markUnreported() {
         isStartTold = false;
         progressTold = 0;
@@ -41,7 +44,7 @@ final class HeldAttempt {
         isOutcomeTold = false;
     }
 
-    /** Whether it takes a slot. */
+    /** Returns whether the attempt is still running or queued. */
     boolean isRunning() {
         return outcome == null;
     }

@@ -9,7 +9,7 @@ import dev.jangada.worker.attempt.AttemptListener;
 import java.util.Queue;
 import java.util.function.Consumer;
 
-/** Brings what executors say to the session's thread. Thread-safe, if the inbox is. */
+/** Passes executor events to the session's thread through its inbox. Thread-safe if the inbox is. */
 final class InboxReporter implements AttemptListener {
 
     private final WorkerCore core;
@@ -18,9 +18,10 @@ final class InboxReporter implements AttemptListener {
     private final Consumer<Assignment> starter;
 
     /**
-     * A reporter.
+     * Creates a reporter.
      *
-     * @param starter starts what waited for another attempt to end; called by the session's thread
+     * @param starter starts an assignment that was waiting for another attempt to finish; called on the session's
+     *     thread
      */
     InboxReporter(WorkerCore core, Queue<Runnable> inbox, Consumer<Outcome> observer, Consumer<Assignment> starter) {
         this.core = core;

@@ -7,17 +7,17 @@ import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.MapOutputs;
 import dev.jangada.protocol.v1.Welcome;
 
-/** Describes an action that the core requests, in the order given. */
+/** An action that {@link WorkerCore} asks its caller to perform. Instructions must be performed in order. */
 public sealed interface Instruction {
 
-    /** Calls the method of a visitor for this kind of instruction. */
+    /** Calls the visitor's method for this kind of instruction. */
     void accept(Visitor visitor);
 
     /**
-     * The leader took the worker in.
+     * The leader has accepted the worker.
      *
-     * @param welcome what it said
-     * @param isNewEpoch whether the worker begins anew, with nothing running and nothing kept
+     * @param welcome the leader's response
+     * @param isNewEpoch whether the worker starts a new epoch, with no attempts and no outputs
      */
     record Attach(Welcome welcome, boolean isNewEpoch) implements Instruction {
         @Override
@@ -26,7 +26,7 @@ public sealed interface Instruction {
         }
     }
 
-    /** A job is new, or better described than before. */
+    /** Register a job with the executor, or update its description. */
     record Describe(JobDescription job) implements Instruction {
         @Override
         public void accept(Visitor visitor) {
@@ -34,7 +34,7 @@ public sealed interface Instruction {
         }
     }
 
-    /** Map outputs changed; every holder among them comes with its location. */
+    /** Apply changes to a job's map outputs. The changes include the location of each worker that they name. */
     record UpdateMapOutputs(MapOutputs changes) implements Instruction {
         @Override
         public void accept(Visitor visitor) {
@@ -42,7 +42,7 @@ public sealed interface Instruction {
         }
     }
 
-    /** An attempt is to be started. */
+    /** Start an attempt. */
     record Start(Assignment assignment) implements Instruction {
         @Override
         public void accept(Visitor visitor) {
@@ -50,7 +50,7 @@ public sealed interface Instruction {
         }
     }
 
-    /** An attempt is to be stopped; what becomes of it is of no interest. */
+    /** Stop an attempt. Its outcome will not be reported. */
     record Stop(AttemptRef attempt) implements Instruction {
         @Override
         public void accept(Visitor visitor) {
@@ -58,7 +58,7 @@ public sealed interface Instruction {
         }
     }
 
-    /** All that is kept for a job is to be deleted. */
+    /** Delete a job's files. */
     record Forget(String job) implements Instruction {
         @Override
         public void accept(Visitor visitor) {
@@ -66,7 +66,7 @@ public sealed interface Instruction {
         }
     }
 
-    /** The epoch is void: everything is to be stopped and deleted. */
+    /** Stop all attempts and delete all files of an epoch that has ended. */
     record Abandon(long epoch) implements Instruction {
         @Override
         public void accept(Visitor visitor) {
@@ -75,10 +75,10 @@ public sealed interface Instruction {
     }
 
     /**
-     * The stream is of no use any more: another one is to be opened.
+     * Close the current stream and open another.
      *
-     * @param why why; may name the leader
-     * @param isSameMaster whether the same master is the one to ask again, at once
+     * @param why the reason, which may name the leader
+     * @param isSameMaster whether to reconnect to the same master immediately
      */
     record Reconnect(ErrorDetail why, boolean isSameMaster) implements Instruction {
         @Override
@@ -87,7 +87,7 @@ public sealed interface Instruction {
         }
     }
 
-    /** The worker has no place in this cluster, and never will. */
+    /** Shut down, because the cluster has permanently refused this worker. */
     record End(ErrorDetail why) implements Instruction {
         @Override
         public void accept(Visitor visitor) {
@@ -95,7 +95,7 @@ public sealed interface Instruction {
         }
     }
 
-    /** Carries out each kind of instruction, so that a new one does not compile until somebody does. */
+    /** Performs each kind of instruction. A new kind does not compile until every visitor handles it. */
     interface Visitor {
         void attach(Attach instruction);
 

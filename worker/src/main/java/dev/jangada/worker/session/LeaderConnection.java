@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * started. Not thread-safe.
  */
 public final class LeaderConnection {
-    /** A time that never comes. */
+    /** A deadline that is never reached. */
     public static final long NEVER = Long.MAX_VALUE / 2;
 
     private static final long PONG_TIMEOUT = MILLISECONDS.toNanos(1_000);
@@ -36,13 +36,13 @@ public final class LeaderConnection {
     /** A timer that fires this late shows that the worker itself was paused. The pong may be waiting in its socket. */
     private static final long OWN_PAUSE = MILLISECONDS.toNanos(200);
 
-    /** The start of an attempt is reported this late at most. A report of its own would cost a log entry. */
+    /** The maximum delay before the start of an attempt is reported. A separate report would cost a Raft log entry. */
     private static final long MAX_START_REPORT_DELAY = MILLISECONDS.toNanos(500);
 
     /** How often a worker whose session is relayed tries to reach the leader directly. */
     private static final long PROBE_INTERVAL = MILLISECONDS.toNanos(5_000);
 
-    /** How long the stream that was left stays open. A worker that is heard but hears nothing is fenced after that. */
+    /** How long the previous stream stays open. After that, a worker that can send but not receive is fenced. */
     private static final long MAX_LEFT_OPEN = MILLISECONDS.toNanos(30_000);
 
     private static final WorkerMessage EMPTY_REPORT =
@@ -53,7 +53,7 @@ public final class LeaderConnection {
     private final UnaryOperator<WorkerMessage> beforeSending;
     private final LeaderSearch search;
     private @Nullable MasterStream current;
-    /** The stream that the worker has left. Heartbeats go on during the search, in case its leader is alive. */
+    /** The previous stream. Heartbeats continue on it during the search, in case its leader is alive. */
     private @Nullable MasterStream left;
 
     private long leftAt;
@@ -68,13 +68,13 @@ public final class LeaderConnection {
     private long probeDue = NEVER;
 
     /**
-     * The pause after a round in which no master led.
+     * The pause after a search round that found no leader.
      *
-     * @param roundNanos its length, once an election should have ended
-     * @param jitterNanos gives a short random time to add, so that workers do not ask in step
+     * @param roundNanos the length of the pause, once an election should have finished
+     * @param jitterNanos supplies a short random addition, so that workers do not retry in lockstep
      */
     public record Backoff(long roundNanos, LongSupplier jitterNanos) {
-        /** Returns the pauses for a cluster with or without TLS. With TLS each Hello costs a master a handshake. */
+        /** Returns the backoff for a cluster with or without TLS. With TLS, each Hello costs a master a handshake. */
         public static Backoff of(boolean hasTls, LongSupplier jitterNanos) {
             return new Backoff(MILLISECONDS.toNanos(hasTls ? 500 : 100), jitterNanos);
         }
@@ -112,12 +112,12 @@ public final class LeaderConnection {
         return search.lastError();
     }
 
-    /** Returns whether messages from {@code stream} still count. */
+    /** Returns whether messages from {@code stream} are still processed. */
     public boolean listensTo(MasterStream stream) {
         return stream == current || search.waitsFor(stream);
     }
 
-    /** Takes a message from a master, and returns what the worker must do. */
+    /** Handles a message from a master, and returns the resulting instructions. */
     public List<Instruction> received(MasterStream from, LeaderMessage message, long now) {
         if (!listensTo(from)) {
             return List.of();
@@ -141,7 +141,7 @@ public final class LeaderConnection {
 
     private void heard(boolean isPong, long now) {
         if (!isPong) {
-            pongDue = Math.max(pongDue, now + pongTimeout); // the pong may be queued behind other messages
+            pongDue = Math.max(pongDue, now + pongTimeout); // The pong may be queued behind other messages.
             return;
         }
         pongDue = NEVER;
@@ -188,7 +188,7 @@ public final class LeaderConnection {
         }
     }
 
-    /** Takes the end of a stream, and returns what the worker must do. */
+    /** Handles the end of a stream, and returns the resulting instructions. */
     public List<Instruction> closed(MasterStream from, ErrorDetail reason, long now) {
         if (search.waitsFor(from)) {
             search.failed(from, reason.getMessage(), now);
@@ -197,7 +197,7 @@ public final class LeaderConnection {
         return received(from, LeaderMessage.newBuilder().setRefused(reason).build(), now);
     }
 
-    /** Gives up {@code stream} because it brought a message that makes no sense. */
+    /** Abandons {@code stream} because it delivered an invalid message. */
     public void reject(MasterStream stream, String reason, long now) {
         reconnect(
                 stream,
@@ -218,16 +218,16 @@ public final class LeaderConnection {
     }
 
     /**
-     * Does what is due. Call it after every event, and at {@link #dueAt}.
+     * Performs all actions that are due. Call it after every event, and at {@link #dueAt}.
      *
-     * @return whether it sent a report with news
+     * @return whether it sent a report with updates
      */
     public boolean act(long now) {
         MasterStream stream = current;
         if (stream != null && isSilent(now)) {
             suspectedTerm = core.term();
             leave(stream, "no answer within " + pongTimeout / 1_000_000 + " ms", now);
-            search.ask(stream.address(), now, 0); // only the connection may have failed
+            search.ask(stream.address(), now, 0); // The leader may be alive, with only the connection broken.
         } else if (stream != null) {
             probeLeader(stream, now);
         }

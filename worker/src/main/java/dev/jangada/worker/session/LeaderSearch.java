@@ -33,7 +33,10 @@ final class LeaderSearch {
     /** Gives more time to the first search, whose TLS handshakes are slow, and to a master whose last Hello has failed. */
     private static final int SLOW_FACTOR = 3;
 
-    /** An election takes about a second, so the rounds follow each other quickly for this long after a loss. */
+    /**
+     * For this long after losing the leader, rounds follow each other quickly, because an election takes about a
+     * second.
+     */
     private static final long EAGER = MILLISECONDS.toNanos(4_000);
 
     private static final long EAGER_PAUSE = MILLISECONDS.toNanos(50);
@@ -69,7 +72,10 @@ final class LeaderSearch {
         this.pauses = pauses;
     }
 
-    /** Takes the leader's list of masters. They are asked before the configured ones, which may all be gone. */
+    /**
+     * Records the leader's list of masters. They are asked before the configured ones, which may all have been
+     * replaced.
+     */
     void learn(List<String> addresses) {
         masters.clear();
         addresses.stream().filter(address -> !address.isEmpty()).forEach(masters::add);
@@ -110,7 +116,8 @@ final class LeaderSearch {
     void ask(String address, long now, long waitNanos) {
         WorkerMessage.Builder hello = newHello.get().toBuilder();
         if (answered.contains(address)) {
-            // Not the first time: the leader may also be reachable under another configured address.
+            // Request a relay only on the second try, because the leader may be reachable at another configured
+            // address.
             hello.getHelloBuilder().addAllUnreachableMasters(unreachable(now));
         }
         MasterStream stream = network.open(address);
@@ -144,14 +151,14 @@ final class LeaderSearch {
         return hello != null && hello.stream() == stream;
     }
 
-    /** Takes a master's answer that is not a Welcome. */
+    /** Handles a master's response that is not a Welcome. */
     void refused(MasterStream stream, String reason, long now) {
         answered.add(stream.address());
         failed.remove(stream.address());
         drop(stream, reason, now);
     }
 
-    /** Takes the end of a stream that brought no answer. */
+    /** Handles a stream that ended without a response. */
     void failed(MasterStream stream, String reason, long now) {
         failed.add(stream.address());
         drop(stream, reason, now);
@@ -181,7 +188,7 @@ final class LeaderSearch {
         slowness = 1;
     }
 
-    /** Gives up the Hellos that have timed out, and sends the next one if it is due. */
+    /** Abandons the Hellos that have timed out, and sends the next one if it is due. */
     void act(long now) {
         for (Hello hello : List.copyOf(open.values())) {
             if (now - hello.sentAt() >= hello.timeout()) {
@@ -227,7 +234,7 @@ final class LeaderSearch {
         return Optional.empty();
     }
 
-    /** Returns when {@link #act} has something to do. */
+    /** Returns the time at which {@link #act} must next be called. */
     long dueAt() {
         long due = askAt;
         for (Hello hello : open.values()) {

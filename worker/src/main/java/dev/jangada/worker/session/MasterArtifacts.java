@@ -20,27 +20,33 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Fetches artifacts from the masters: from the first that has it and answers. If that one stops, the next one continues. Thread-safe. */
+/**
+ * Downloads artifacts from the first master that responds with them. If that master stalls, the download resumes from
+ * the next one. Thread-safe.
+ */
 public final class MasterArtifacts implements ArtifactSource {
 
     /** A majority of the masters holds each artifact, so one of them usually starts to send at once. */
     private static final Duration SHORT_STALL = Duration.ofSeconds(2);
 
-    /** For the second try: the link may be slow, or the master may have to fetch the artifact from another one. */
+    /**
+     * The timeout of the second pass. The link may be slow, or the master may have to fetch the artifact from another
+     * master.
+     */
     private static final Duration LONG_STALL = Duration.ofSeconds(60);
 
     private volatile Supplier<List<String>> masters;
     private final Supplier<String> clusterId;
     private final Security security;
 
-    /** From some masters, in the cluster that is known at the time of asking. */
+    /** Creates a source that uses the configured masters. The cluster id is read for each request. */
     public MasterArtifacts(List<String> configured, Supplier<String> clusterId, Security security) {
         this.security = security;
         this.masters = () -> configured;
         this.clusterId = clusterId;
     }
 
-    /** From now on asks the masters that a session knows. */
+    /** Switches to the list of masters that a session maintains. */
     public void follow(Session session) {
         masters = session::masters;
     }
@@ -68,7 +74,10 @@ public final class MasterArtifacts implements ArtifactSource {
         throw new IOException("no master gives it (" + String.join("; ", answers.values()) + ")");
     }
 
-    /** One artifact on its way to {@code target}. All masters have the same bytes, and the caller verifies the digest. */
+    /**
+     * One download, which can resume from another master. All masters have the same bytes, and the caller verifies the
+     * digest.
+     */
     private final class Download {
         private final String digest;
         private final OutputStream target;

@@ -17,14 +17,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One stream to one master, over a connection of its own: a new try means a new connection, so that an old failure is
- * never repeated from memory. Used by the session's thread; the listener is called by gRPC's.
+ * A gRPC session stream to one master. Each link has its own channel, so a retry never inherits gRPC's cached failure
+ * and backoff. Used by the session's thread. The listener is called on gRPC's threads.
  */
 final class MasterLink implements MasterStream {
 
     /**
-     * Detects the silence of a leader that is too old to answer pings. gRPC raises any shorter interval to 10 s, so
-     * {@link LeaderConnection} does not rely on it.
+     * Detects an unresponsive leader of an older release that does not answer pings. gRPC raises any shorter interval
+     * to 10 s, so {@link LeaderConnection} does not rely on this.
      */
     private static final int KEEPALIVE_MILLIS = 10_000;
 
@@ -36,15 +36,15 @@ final class MasterLink implements MasterStream {
     private final ResponseObserver answers = new ResponseObserver();
     private @Nullable ClientCallStreamObserver<WorkerMessage> requests;
 
-    /** Receives the messages of a link; with the link, since an old one may still speak. */
+    /** Receives the events of links. Each call names its link, because an old link may still deliver events. */
     interface Listener {
 
         void message(MasterLink link, LeaderMessage message);
 
-        /** It can take more messages. */
+        /** Called when the link can accept more messages. */
         void ready(MasterLink link);
 
-        /** It has ended, and will say nothing more. */
+        /** Called last, when the link has closed. */
         void closed(MasterLink link, ErrorDetail reason);
     }
 
@@ -61,7 +61,7 @@ final class MasterLink implements MasterStream {
         return link;
     }
 
-    /** A connection to a master. */
+    /** Creates a channel to a master. */
     static ManagedChannel channel(String address, Security security) {
         return Transport.open(
                 NettyChannelBuilder.forTarget("dns:///" + address)
@@ -90,7 +90,7 @@ final class MasterLink implements MasterStream {
         }
     }
 
-    /** Sends what may be dropped: only if the stream is open and has room. */
+    /** Sends a message if the stream is open and has buffer space, and otherwise drops it. */
     void offer(WorkerMessage message) {
         if (isReady()) {
             send(message);

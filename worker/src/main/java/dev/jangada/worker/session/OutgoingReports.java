@@ -15,16 +15,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Collects what is to be told on the present stream, and cuts it into reports of bounded size. Owned by the
- * {@link WorkerCore}.
+ * Collects the updates that have not been sent on the current stream, and packs them into reports of bounded size.
+ * Owned by the {@link WorkerCore}.
  */
 final class OutgoingReports {
 
-    /** About the size at which a report is full; masters refuse messages that are much larger. */
+    /** The approximate size limit of a report. Masters reject much larger messages. */
     static final int REPORT_BYTES = 1 << 20;
 
     private static final int SMALL_ITEM_BYTES = 64;
-    /** Ends of logs in a heartbeat, of a few KB each; others wait for the next. */
+    /** The limit on log tails per heartbeat, each a few KB. The rest wait for the next heartbeat. */
     private static final int MAX_LOGS = 100;
 
     private final Map<AttemptRef, HeldAttempt> changed = new LinkedHashMap<>();
@@ -32,7 +32,7 @@ final class OutgoingReports {
     private boolean isSlotFreed;
     private boolean isUrgent;
 
-    /** A new stream: everything is news again. */
+    /** Starts a new stream, on which everything must be reported again. */
     void begin(Collection<HeldAttempt> held, Collection<LostOutput> lost) {
         clear();
         for (HeldAttempt attempt : held) {
@@ -42,7 +42,7 @@ final class OutgoingReports {
         }
         lost.forEach(loss -> losses.add(loss.getLost()));
         isUrgent = !changed.isEmpty();
-        isSlotFreed = true; // the first report says how many slots are free
+        isSlotFreed = true; // The first report gives the number of free slots.
     }
 
     void clear() {
@@ -73,7 +73,7 @@ final class OutgoingReports {
         return isSlotFreed || isUrgent || !losses.isEmpty();
     }
 
-    /** Of how many attempts there is something to tell. */
+    /** Returns the number of attempts with unreported updates. */
     int attempts() {
         return changed.size();
     }
@@ -82,7 +82,7 @@ final class OutgoingReports {
         return !changed.isEmpty();
     }
 
-    /** The next report, with as much of the news as fits. */
+    /** Returns the next report, with as many updates as fit. */
     Report.Builder next(Map<AttemptRef, LostOutput> lost) {
         Report.Builder report = Report.newBuilder();
         isSlotFreed = false;
@@ -106,12 +106,12 @@ final class OutgoingReports {
         return report;
     }
 
-    /** Tells of one attempt, chunks before the outcome that they belong to; returns about how many bytes it took. */
+    /** Adds one attempt's updates, with its plan chunks before its outcome. Returns their approximate size in bytes. */
     private static int add(HeldAttempt attempt, int room, Report.Builder report) {
         int bytes = 0;
         Outcome outcome = attempt.outcome;
         if (attempt.isStarted && !attempt.isStartTold && outcome == null) {
-            report.addStarted(attempt.attempt); // an outcome says it as well
+            report.addStarted(attempt.attempt); // An outcome would imply the start.
             bytes += SMALL_ITEM_BYTES;
         }
         attempt.isStartTold = true;
@@ -131,7 +131,7 @@ final class OutgoingReports {
         return bytes;
     }
 
-    /** Adds how far running attempts are, where that is news or they show at least that they live. */
+    /** Adds the progress of each running attempt that has advanced or shown that it is alive, and any new log tails. */
     static void addProgress(Collection<HeldAttempt> held, Report.Builder report) {
         for (HeldAttempt attempt : held) {
             if (attempt.isRunning() && (attempt.progress > attempt.progressTold || attempt.isAlive)) {

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the worker in touch with the leader. One thread owns the core and all that is here; everything else reaches it
- * through its inbox. It never gives up looking for a leader.
+ * Runs the worker's session with the leader. One thread owns the {@link WorkerCore} and all state in this class. Other
+ * threads submit events through its inbox. The session never stops searching for a leader.
  */
 public final class Session implements AutoCloseable {
 
@@ -33,7 +33,7 @@ public final class Session implements AutoCloseable {
     private static final long SILENCE_LOG_MILLIS = 10_000;
     private static final long ROUND_JITTER_MILLIS = 20;
 
-    /** How long a worker that drains stays, for what the leader may have sent before it knew. */
+    /** How long a draining worker waits for assignments that the leader sent before it learned of the drain. */
     private static final long LEAVE_MILLIS = 200;
 
     private static final int EVENTS_PER_ITERATION = 1_000;
@@ -62,7 +62,7 @@ public final class Session implements AutoCloseable {
     private long silenceLogDue;
     private String lastDataLoss = "";
 
-    /** A session that is not started. */
+    /** Creates a session. Call {@link #start} to run it. */
     public Session(WorkerCore core, WorkerEnvironment place, List<String> configuredMasters, Telemetry telemetry) {
         this.core = core;
         this.place = place;
@@ -80,25 +80,28 @@ public final class Session implements AutoCloseable {
         thread.setDaemon(true);
     }
 
-    /** Begins to look for the leader. */
+    /** Starts searching for the leader. */
     public void start() {
         thread.start();
     }
 
-    /** Completes when the session is closed; with a {@link WorkerRefusedException} when the masters refuse for good. */
+    /**
+     * Returns a future that completes when the session is closed. It fails with a {@link WorkerRefusedException} if the
+     * masters permanently refuse the worker.
+     */
     public CompletableFuture<Void> ended() {
         return ended;
     }
 
-    /** Addresses of all masters that are known. */
+    /** Returns the addresses of all known masters. */
     public List<String> masters() {
         return masters;
     }
 
     /**
-     * Asks to be given no more work.
+     * Asks the leader to assign no more tasks.
      *
-     * @return completes when nothing runs and nobody needs what the worker keeps
+     * @return a future that completes when no attempt is running and the worker's map outputs are no longer needed
      */
     public CompletableFuture<Void> drain() {
         inbox.add(() -> {
@@ -111,7 +114,7 @@ public final class Session implements AutoCloseable {
         return drained;
     }
 
-    /** Stops all attempts and gives them back to the leader. */
+    /** Stops all attempts and releases them to the leader. */
     public void releaseAll() {
         inbox.add(() -> {
             Executor current = executor;
@@ -121,7 +124,7 @@ public final class Session implements AutoCloseable {
         });
     }
 
-    /** Ends the session; attempts that run are stopped and not reported. */
+    /** Ends the session. Running attempts are stopped and not reported. */
     @Override
     public void close() {
         inbox.add(() -> isRunning = false);
@@ -264,7 +267,7 @@ public final class Session implements AutoCloseable {
         @Override
         public void ready(MasterLink from) {
             inbox.add(() -> {
-                // the next turn sees that it can send
+                // This only wakes the loop, which then sends.
             });
         }
 
@@ -275,7 +278,7 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    /** Carries out what the core says. */
+    /** Performs the core's instructions. */
     private final class InstructionRunner implements Instruction.Visitor {
 
         @Override

@@ -10,7 +10,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Answers the leader's questions about storage on threads of its own, so that storage that hangs holds up nothing else. Thread-safe. */
+/** Runs storage queries on their own threads, so that hung storage blocks nothing else. Thread-safe. */
 final class StorageQueryPool implements AutoCloseable {
     private static final int THREADS = 4;
     private static final int MAX_WAITING = 64;

@@ -35,15 +35,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds to a session what operators and the scheduler need: metrics in its reports, answers to queries for logs and links, a line of the log for each job
- * and failure, and the probes. No result depends on it. Disks are touched on threads of its own, so that a disk that hangs holds
- * up no heartbeat. Thread-safe.
+ * Adds observability to a session: metrics in its reports, responses to log, storage and link queries, a log line for
+ * each job and failure, and the health probes. No job result depends on it. Disk access runs on separate threads, so a
+ * hung disk does not delay heartbeats. Thread-safe.
  */
 public final class Telemetry implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Telemetry.class);
     private static final int WAITING_QUERIES = 16;
 
-    /** A session's loop turns every 10 seconds at least. */
+    /** A healthy session loop iterates at least every 10 seconds. */
     private static final Duration STALLED = Duration.ofSeconds(60);
 
     private final WorkerDirectory directory;
@@ -64,10 +64,13 @@ public final class Telemetry implements AutoCloseable {
     private volatile String probeAddress = "";
     private volatile SessionStatus status = new SessionStatus(false, false, "none was asked yet", System.nanoTime());
 
-    /** Holds the state of the session at the last turn of its loop. */
+    /** The state of the session after the last iteration of its loop. */
     record SessionStatus(boolean isAttached, boolean isDraining, String problem, long atNanos) {}
 
-    /** Measures {@code directory}, and counts in {@code registry}; {@code others} has what other parts of the worker measure. */
+    /**
+     * Creates telemetry that monitors {@code directory} and registers its counters in {@code registry}. {@code others}
+     * supplies the metrics of the worker's other components.
+     */
     public Telemetry(
             WorkerDirectory directory,
             MetricRegistry registry,
@@ -87,7 +90,7 @@ public final class Telemetry implements AutoCloseable {
         var unused = threads.scheduleWithFixedDelay(this::measure, 0, 1, TimeUnit.SECONDS);
     }
 
-    /** An embedded cluster has no operator who would make room, so its jobs fail on a full disk instead of waiting. */
+    /** An embedded cluster has no operator to free disk space, so its jobs fail on a full disk instead of waiting. */
     private Resources measureResources() {
         return isEmbedded ? ResourceUse.ofHeap() : ResourceUse.of(directory.path());
     }
@@ -106,12 +109,12 @@ public final class Telemetry implements AutoCloseable {
                 .build());
     }
 
-    /** Tells operators where the probes are served. */
+    /** Sets the address of the health probes, which is reported to the leader. */
     public void probedAt(String address) {
         probeAddress = address;
     }
 
-    /** Whether the process works at all; if not, only a restart helps. */
+    /** Returns the liveness probe. If it fails, the process must be restarted. */
     public HealthProbe liveness() {
         return new HealthProbe()
                 .check(
@@ -121,7 +124,7 @@ public final class Telemetry implements AutoCloseable {
                         "its loop has stood still for a minute");
     }
 
-    /** Whether it can run tasks. */
+    /** Returns the readiness probe, which passes if the worker can run tasks. */
     public HealthProbe readiness() {
         SessionStatus now = status;
         return liveness()
@@ -173,7 +176,7 @@ public final class Telemetry implements AutoCloseable {
         }
     }
 
-    /** Answers a query for logs or about storage, or a request for probes, later and on another thread. Returns false for any other message. */
+    /** Handles a log query, storage query or probe request asynchronously. Returns false for any other message. */
     boolean answer(LeaderMessage message, Consumer<WorkerMessage> reply) {
         if (message.hasLogQuery()) {
             answer(message.getLogQuery(), reply);
@@ -189,7 +192,10 @@ public final class Telemetry implements AutoCloseable {
         return message.hasLogQuery() || message.hasStorageQuery() || message.hasProbeRequest();
     }
 
-    /** Answers later, or not at all if too many wait: the leader then says that this worker did not answer. */
+    /**
+     * Answers asynchronously. Drops the query if too many are waiting; the leader then reports that this worker did not
+     * answer.
+     */
     private void answer(LogQuery query, Consumer<WorkerMessage> reply) {
         if (queries.tryAcquire()) {
             threads.execute(() -> {

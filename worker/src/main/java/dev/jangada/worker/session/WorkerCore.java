@@ -32,8 +32,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Tracks the attempts and outputs of a worker, and the reports that it owes to the leader: messages and events in,
- * instructions and reports out. Pure: no clock, no threads, no I/O. Not thread-safe.
+ * The worker's state machine. It tracks attempts, map outputs and pending reports. It takes messages and events, and
+ * returns instructions and reports. It has no clock, threads or I/O. Not thread-safe.
  */
 public final class WorkerCore {
 
@@ -46,11 +46,14 @@ public final class WorkerCore {
     private final OutgoingReports reports = new OutgoingReports();
     private final Map<AttemptRef, HeldAttempt> held = new LinkedHashMap<>();
     private final Set<AttemptRef> stopping = new LinkedHashSet<>();
-    /** ABORT attempts that wait for a PLAN attempt of their job to end, for that may still make what they are to remove. */
+    /**
+     * ABORT attempts that wait for a PLAN attempt of their job, which could otherwise recreate the files that they
+     * delete.
+     */
     private final Map<AttemptRef, Assignment> waiting = new LinkedHashMap<>();
 
     private final Map<AttemptRef, LostOutput> losses = new LinkedHashMap<>();
-    /** The map outputs version that is known of each job that is known. */
+    /** The version of the map output table for each known job. */
     private final Map<String, Long> jobs = new LinkedHashMap<>();
 
     private final Map<WorkerToken, WorkerLocation> locations = new LinkedHashMap<>();
@@ -60,56 +63,56 @@ public final class WorkerCore {
     private long seenIndex;
     private long seenTerm;
     private boolean isAttached;
-    /** Of those held, how many have no outcome yet. */
+    /** The number of held attempts that have no outcome yet. */
     private int unfinished;
 
     private boolean isDraining;
 
     /**
-     * Identifies the worker.
+     * Identifies a worker process.
      *
-     * @param worker its id
-     * @param incarnation drawn at random when the process started
-     * @param details what it offers
+     * @param worker the worker's id
+     * @param incarnation a random id chosen when the process started
+     * @param details the worker's address, slots and other properties
      */
     public record Identity(String worker, String incarnation, WorkerDetails details) {}
 
     /**
-     * A worker that begins anew.
+     * Creates the state of a newly started worker.
      *
-     * @param clusterId the cluster that it belongs to; empty if it has not joined one yet
+     * @param clusterId the id of its cluster; empty if it has not joined one
      */
     public WorkerCore(Identity self, String clusterId) {
         this.self = self;
         this.clusterId = clusterId;
     }
 
-    /** The cluster that it belongs to; empty if none yet. */
+    /** Returns the id of the worker's cluster, or an empty string if it has not joined one. */
     public String clusterId() {
         return clusterId;
     }
 
-    /** The worker in its present epoch; epoch 0 before the first Welcome. */
+    /** Returns the worker's id and current epoch. The epoch is 0 before the first Welcome. */
     public WorkerToken token() {
         return WorkerToken.newBuilder().setWorker(self.worker()).setEpoch(epoch).build();
     }
 
-    /** The highest term that was seen. */
+    /** Returns the highest term seen. */
     public long term() {
         return term;
     }
 
-    /** Whether a leader has taken the worker in on the present stream. */
+    /** Returns whether a leader has welcomed the worker on the current stream. */
     public boolean isAttached() {
         return isAttached;
     }
 
-    /** Whether nothing runs, nothing is owed, and nobody needs what the worker keeps. */
+    /** Returns whether the worker has no attempts, no unacknowledged reports and no open jobs. */
     public boolean isIdle() {
         return held.isEmpty() && stopping.isEmpty() && losses.isEmpty() && jobs.isEmpty();
     }
 
-    /** Attempts that are running, or wait for a slot. */
+    /** Returns the attempts that are running or queued. */
     public List<AttemptRef> running() {
         return held.values().stream()
                 .filter(HeldAttempt::isRunning)
@@ -117,7 +120,7 @@ public final class WorkerCore {
                 .toList();
     }
 
-    /** The first message of a new stream. */
+    /** Returns the first message of a new stream. */
     public WorkerMessage hello() {
         isAttached = false;
         Hello.Builder hello = Hello.newBuilder()
@@ -135,12 +138,12 @@ public final class WorkerCore {
         return WorkerMessage.newBuilder().setHello(hello).build();
     }
 
-    /** The stream is gone. Attempts run on. */
+    /** Records that the stream has closed. Attempts keep running. */
     public void streamLost() {
         isAttached = false;
     }
 
-    /** A message came on the present stream. */
+    /** Handles a message from the current stream, and returns the resulting instructions. */
     public List<Instruction> receive(LeaderMessage message) {
         List<Instruction> out = new ArrayList<>();
         switch (message.getMessageCase()) {
@@ -151,13 +154,13 @@ public final class WorkerCore {
                 }
             }
             case DIRECTIVE -> {
-                // Before the Welcome it is about another epoch, which the Welcome ends anyway.
+                // A directive before the Welcome concerns an older epoch, which the Welcome ends anyway.
                 if (isCurrent(message, out) && isAttached) {
                     directive(message.getDirective(), out);
                 }
             }
             case MESSAGE_NOT_SET -> {
-                // a message that this build does not know
+                // Ignore a message type that this release does not know.
             }
         }
         return out;
@@ -176,7 +179,8 @@ public final class WorkerCore {
             return false;
         }
         term = message.getTerm();
-        // A leader that welcomes us has what we have seen; or it has given that up, and begins a new generation.
+        // A leader that welcomes the worker either has every entry that the worker has seen, or has accepted their loss
+        // and started a new generation.
         if (message.getMessageCase() == LeaderMessage.MessageCase.WELCOME || message.getIndex() > seenIndex) {
             seenIndex = message.getIndex();
             seenTerm = message.getIndexTerm();
@@ -260,10 +264,13 @@ public final class WorkerCore {
         out.add(new Instruction.Describe(job));
     }
 
-    /** False if changes are missing: a new Hello says what is known, and the leader begins there. */
+    /**
+     * Applies map output changes. Returns false if there is a gap in the versions; the worker then reconnects, and its
+     * Hello tells the leader where to resume.
+     */
     private boolean learn(MapOutputs changes, List<Instruction> out) {
         for (WorkerLocation location : changes.getWorkersList()) {
-            locations.remove(location.getWorker()); // so that it becomes the newest
+            locations.remove(location.getWorker()); // Reinsert it as the newest entry.
             locations.put(location.getWorker(), location);
             if (locations.size() > MAX_LOCATIONS) {
                 locations.remove(locations.keySet().iterator().next());
@@ -289,7 +296,7 @@ public final class WorkerCore {
         return true;
     }
 
-    /** A location is told once a stream, for all jobs: here each change gets those that it refers to. */
+    /** Adds the locations of the workers that the changes name. The leader sends each location only once per stream. */
     private MapOutputs located(MapOutputs changes) {
         Set<WorkerLocation> holders = new LinkedHashSet<>();
         for (HeldOutputs held : changes.getHeldList()) {
@@ -333,7 +340,7 @@ public final class WorkerCore {
         reports.drop(attempt);
     }
 
-    /** Of an attempt that still runs, nothing more is wanted. */
+    /** Handles the leader's acknowledgment of an attempt. If the attempt is still running, it is stopped. */
     private void settle(AttemptRef attempt, List<Instruction> out) {
         stop(attempt, out);
     }
@@ -350,7 +357,7 @@ public final class WorkerCore {
         }
     }
 
-    /** An attempt runs now. */
+    /** Records that an attempt has started. */
     public void started(AttemptRef attempt) {
         HeldAttempt known = held.get(attempt);
         if (known != null) {
@@ -359,7 +366,7 @@ public final class WorkerCore {
         }
     }
 
-    /** An attempt is so far. */
+    /** Records an attempt's progress, from 0 to 1. */
     public void progress(AttemptRef attempt, double fraction) {
         HeldAttempt known = held.get(attempt);
         if (known != null) {
@@ -367,7 +374,7 @@ public final class WorkerCore {
         }
     }
 
-    /** An attempt does something. */
+    /** Records that an attempt is not hung. */
     public void alive(AttemptRef attempt) {
         HeldAttempt known = held.get(attempt);
         if (known != null) {
@@ -375,7 +382,7 @@ public final class WorkerCore {
         }
     }
 
-    /** A running attempt has printed more; told with the next heartbeat. */
+    /** Records the new log tail of a running attempt, for the next heartbeat. */
     public void logged(AttemptRef attempt, String tail) {
         HeldAttempt known = held.get(attempt);
         if (known != null && !known.log.equals(tail)) {
@@ -384,7 +391,7 @@ public final class WorkerCore {
         }
     }
 
-    /** A PLAN attempt found splits. */
+    /** Records a chunk of splits from a PLAN attempt. */
     public void planned(PlanChunk chunk) {
         HeldAttempt known = held.get(chunk.getAttempt());
         if (known != null) {
@@ -393,7 +400,7 @@ public final class WorkerCore {
         }
     }
 
-    /** A reduce attempt could not read a map output. */
+    /** Records that an attempt could not read a map output. */
     public void lost(LostOutput loss) {
         if (held.containsKey(loss.getReader()) && losses.putIfAbsent(loss.getLost(), loss) == null) {
             reports.add(loss);
@@ -401,9 +408,9 @@ public final class WorkerCore {
     }
 
     /**
-     * An attempt has ended.
+     * Records an attempt's outcome.
      *
-     * @return what waited for that, and is to be started now
+     * @return the assignments that were waiting for this attempt and must now be started
      */
     public List<Assignment> finished(Outcome outcome) {
         HeldAttempt known = held.get(outcome.getAttempt());
@@ -426,37 +433,40 @@ public final class WorkerCore {
         return ready;
     }
 
-    /** From now on the worker asks to be given no more work. */
+    /** Makes all later reports ask for no more tasks. */
     public void drain() {
         isDraining = true;
         reports.slotFreed();
     }
 
-    /** Whether there is something to report at once. */
+    /** Returns whether there are updates to report immediately. */
     public boolean hasUpdates() {
         return isAttached && reports.hasUpdates();
     }
 
-    /** Whether there is something to report soon: attempts that run now, and may be over in no time. */
+    /**
+     * Returns whether there are updates that can wait briefly. These are starts of attempts, which may finish at any
+     * moment.
+     */
     public boolean hasMinorUpdates() {
         return isAttached && reports.hasMinorUpdates();
     }
 
     /**
-     * How long after a report the next one leaves at the earliest, so that outcomes that come fast share one. They gather
-     * for longer while more attempts wait for a slot than have ended since: then no slot becomes free for want of the next
-     * assignment, and to the masters a small report costs about as much as a large one.
+     * Returns the minimum interval between reports, which batches outcomes that arrive quickly. The interval is longer
+     * while more attempts are queued than have unreported updates. No slot goes idle then, and a small report costs the
+     * masters about as much as a large one.
      */
     public long spacingMillis() {
         return unfinished - self.details().getSlots() > reports.attempts() ? BATCHING_MILLIS : SPACING_MILLIS;
     }
 
-    /** The next report; empty when there is nothing to tell, or no leader to tell. */
+    /** Returns the next report, or empty if there are no updates or no leader. */
     public Optional<WorkerMessage> nextReport() {
         return hasUpdates() || hasMinorUpdates() ? Optional.of(report(reports.next(losses))) : Optional.empty();
     }
 
-    /** A report to show that the worker lives, with how far its attempts are; empty when no leader is there. */
+    /** Returns a heartbeat with the progress of the attempts, or empty if there is no leader. */
     public Optional<WorkerMessage> heartbeat() {
         if (!isAttached) {
             return Optional.empty();

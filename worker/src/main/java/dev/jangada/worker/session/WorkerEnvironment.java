@@ -9,32 +9,29 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Provides the session with its collaborators: executors, and what lies on disk. Called by the session's thread; must
- * not block.
- */
+/** Gives the session access to executors and local files. Called on the session's thread, so methods must not block. */
 public interface WorkerEnvironment {
 
     /**
-     * An epoch begins: remembers the cluster, and makes the executor for the epoch.
+     * Starts an epoch: records the cluster id and creates the epoch's executor.
      *
-     * @throws IOException when the cluster cannot be remembered, without which the worker must not work
+     * @throws IOException if the cluster id cannot be recorded, in which case the worker must not run tasks
      */
     Executor begin(WorkerToken self, String clusterId, AttemptListener listener) throws IOException;
 
-    /** An epoch is over: closes its executor and deletes all that was kept in it. */
+    /** Ends an epoch: closes its executor and deletes its files. */
     void abandon(long epoch, Executor executor);
 
     /**
-     * A job is over: deletes what was kept for it.
+     * Deletes the files of a job that has ended.
      *
-     * @param closed completes when nothing of it runs any more
+     * @param closed completes when no attempt of the job is running
      */
     void forget(long epoch, String job, CompletableFuture<Void> closed);
 
-    /** These jobs are known now; the artifacts that only others needed may go. */
+    /** Sets the current jobs. Artifacts that none of them needs may be deleted. */
     void keepArtifactsOf(Collection<JobDescription> jobs);
 
-    /** How the worker shows masters who it is. */
+    /** Returns the credentials with which the worker authenticates to the masters. */
     Security security();
 }

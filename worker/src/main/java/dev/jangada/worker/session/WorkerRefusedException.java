@@ -4,8 +4,8 @@ import dev.jangada.protocol.v1.ErrorCode;
 import dev.jangada.protocol.v1.ErrorDetail;
 
 /**
- * The masters have no place for this worker, and trying again cannot help: it belongs to another cluster, or another
- * process runs under its id. The message is a sentence for people, with the remedy.
+ * The masters have permanently refused this worker, because it belongs to another cluster or another process has taken
+ * over its id. The message is shown to the user and includes the remedy.
  */
 public final class WorkerRefusedException extends Exception {
 
@@ -13,13 +13,13 @@ public final class WorkerRefusedException extends Exception {
 
     private final ErrorCode code;
 
-    /** With the masters' reason. */
+    /** Creates an exception with the masters' error code and a user-facing message. */
     public WorkerRefusedException(ErrorCode code, String message) {
         super(message);
         this.code = code;
     }
 
-    /** The masters' reason. */
+    /** Returns the masters' error code. */
     public ErrorCode code() {
         return code;
     }

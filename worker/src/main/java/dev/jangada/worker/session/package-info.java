@@ -1,12 +1,16 @@
 /**
  * The worker's side of the session with the leader.
  *
- * <p>{@link dev.jangada.worker.session.WorkerCore} decides: it is pure, without clock, threads or I/O, so that a simulator
- * can drive it. {@link dev.jangada.worker.session.Session} is the shell: one thread that owns the core, finds the leader
- * among the masters, and carries out what the core says.
+ * <p>{@link dev.jangada.worker.session.WorkerCore} makes the decisions. It has no clock, threads or I/O, so the
+ * simulator can run it. {@link dev.jangada.worker.session.Session} is the thread that owns the core, connects to the
+ * leader, and performs the core's instructions.
  *
- * <p>Invariants: nothing is believed from a lower term than the highest seen; an outcome is sent again after each Welcome
- * until it is settled; a lost leader stops no attempt; a fence stops and deletes everything.
+ * <p>Invariants:
+ * <ul>
+ * <li>Messages from a term lower than the highest one seen are ignored.
+ * <li>An outcome is sent again after each Welcome until the leader acknowledges it.
+ * <li>Losing the leader stops no attempt. Being fenced stops all attempts and deletes their files.
+ * </ul>
  */
 @NullMarked
 package dev.jangada.worker.session;

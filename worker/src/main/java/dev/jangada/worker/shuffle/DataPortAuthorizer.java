@@ -17,7 +17,10 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
-/** Secures the connections of a data port, and lets through only those who have the pass of the job that they ask for. Thread-safe. */
+/**
+ * Sets up TLS on a data port's connections, and serves a job's outputs only to clients that have its job certificate.
+ * Thread-safe.
+ */
 public final class DataPortAuthorizer {
     private static final AttributeKey<Identity> READER = AttributeKey.valueOf("reader");
 
@@ -25,7 +28,9 @@ public final class DataPortAuthorizer {
     private final RefusalCounter refusals;
     private final ConnectionCounter connections;
 
-    /** Sessions are resumed, for every reduce comes to every holder; each connection is verified all the same. */
+    /**
+     * Allows session resumption, because every reduce task connects to every worker. Each connection is still verified.
+     */
     private final Optional<SSLContext> tls;
 
     public DataPortAuthorizer(Security security, RefusalCounter refusals) {
@@ -39,7 +44,7 @@ public final class DataPortAuthorizer {
         return tls.isPresent();
     }
 
-    /** Returns whether {@code connection} is taken; if so, it is ready for the handlers of the protocol. */
+    /** Returns whether a connection is accepted. If so, it is ready for the protocol handlers to be added. */
     boolean accept(Channel connection) {
         InetAddress from = address(connection);
         if (connections.opened(from).isPresent()) {
@@ -70,7 +75,7 @@ public final class DataPortAuthorizer {
         return ((InetSocketAddress) connection.remoteAddress()).getAddress();
     }
 
-    /** Refuses unless the reader may have the outputs of {@code step}. */
+    /** Throws unless the client may read the outputs of {@code step}. */
     void admit(Channel connection, String step) throws FetchException {
         if (!security.secret().isEmpty()) {
             throw FetchException.gone("an embedded worker gives nothing out", null);

@@ -3,14 +3,14 @@ package dev.jangada.worker.shuffle;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Finds out whether the data port of a holder can be reached at all. */
+/** Tests whether a worker's data port accepts connections. */
 final class DataPortProbe {
 
     static final int TIMEOUT_MILLIS = 500;
 
     private DataPortProbe() {}
 
-    /** Why no connection can be made; empty if one can. */
+    /** Returns why connecting failed, or empty if it succeeded. */
     static Optional<String> failure(String address) {
         try {
             ShuffleConnection.open(address, TIMEOUT_MILLIS).close();

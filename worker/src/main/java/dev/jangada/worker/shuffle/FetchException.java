@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 
-/** A segment cannot be had from its holder. The message says from whom and why. */
+/** A segment cannot be fetched from the worker that holds it. The message gives the reason. */
 public final class FetchException extends IOException {
 
     private static final long serialVersionUID = 1L;
@@ -16,22 +16,22 @@ public final class FetchException extends IOException {
         this.isGone = isGone;
     }
 
-    /** Trying again cannot help: the holder says that it does not have it. */
+    /** Returns a permanent failure: the segment is missing, or the request was refused. */
     public static FetchException gone(String message, @Nullable Throwable cause) {
         return new FetchException(message, cause, true);
     }
 
-    /** The file that should hold it is not there. */
+    /** Returns a permanent failure for a missing file. */
     public static FetchException missing(NoSuchFileException cause) {
         return gone("there is no file " + cause.getFile(), cause);
     }
 
-    /** The way to the holder failed; another try may succeed. */
+    /** Returns a transport failure, after which a retry may succeed. */
     public static FetchException broken(String message, @Nullable Throwable cause) {
         return new FetchException(message, cause, false);
     }
 
-    /** Whether trying again cannot help. */
+    /** Returns whether the failure is permanent. */
     public boolean isGone() {
         return isGone;
     }

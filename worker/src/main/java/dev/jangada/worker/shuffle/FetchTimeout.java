@@ -7,18 +7,18 @@ import java.net.SocketTimeoutException;
 import java.util.function.BooleanSupplier;
 
 /**
- * Bounds how long a reader waits for a holder that sends nothing.
+ * Limits how long a fetch waits for a worker that sends nothing.
  *
- * <p>The wait ends after {@link #MAX_MILLIS}, or as soon as the leader has declared the output lost. A silent holder then
- * costs what a killed one costs, plus the time that the leader needs to fence it.
+ * <p>The wait ends after {@link #MAX_MILLIS}, or as soon as the leader declares the output lost. A hung worker
+ * therefore delays a job no more than a killed one does, plus the time that the leader needs to fence it.
  *
- * @param isLost tells whether the output that is being read has been declared lost
+ * @param isLost tests whether the output being read has been declared lost
  */
 record FetchTimeout(BooleanSupplier isLost) {
-    /** For connections that read no output. */
+    /** The policy for connections that fetch no output. */
     static final FetchTimeout TIMEOUT_ONLY = new FetchTimeout(() -> false);
 
-    /** The read timeout of the socket: how often {@link #isLost} is asked. */
+    /** The socket's read timeout, which is how often {@link #isLost} is checked. */
     static final int POLL_MILLIS = 500;
 
     static final int MAX_MILLIS = 10_000;

@@ -5,23 +5,23 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Encodes the header of each message of the data port (docs/internals/formats/data-port.md). The checksum is there because a
- * request with a flipped bit may ask for another partition, which no checksum of the answer would tell.
+ * The header of each data port message (see {@code docs/internals/formats/data-port.md}). It has a checksum because a
+ * request with a flipped bit could fetch the wrong partition, whose own checksums would be valid.
  *
- * @param length how many bytes the message has
- * @param crc32c its checksum
+ * @param length the length of the message in bytes
+ * @param crc32c the checksum of the message
  */
 record FrameHeader(int length, int crc32c) {
 
-    /** How many bytes it takes. */
+    /** The size of a header. */
     static final int BYTES = 12;
 
-    /** Far more than a message needs. */
+    /** The size limit of a message, far above any valid one. */
     static final int MAX_MESSAGE_BYTES = 4 << 10;
 
     private static final int MAGIC = 0x4a47_4631; // "JGF1"
 
-    /** A message with its header. */
+    /** Returns a message's bytes, preceded by its header. */
     static byte[] frame(MessageLite message) {
         byte[] content = message.toByteArray();
         return ByteBuffer.allocate(BYTES + content.length)
@@ -35,7 +35,7 @@ record FrameHeader(int length, int crc32c) {
     /**
      * Reads a header.
      *
-     * @throws FetchException when it is none
+     * @throws FetchException if the bytes are not a valid header
      */
     static FrameHeader decode(ByteBuffer bytes) throws FetchException {
         int magic = bytes.getInt();
@@ -47,9 +47,9 @@ record FrameHeader(int length, int crc32c) {
     }
 
     /**
-     * Makes sure that the message behind this header is what was sent.
+     * Verifies the checksum of the message that follows this header, and returns the message.
      *
-     * @throws FetchException when it is not
+     * @throws FetchException if the checksum does not match
      */
     byte[] verify(byte[] message) throws FetchException {
         if (checksum(message) != crc32c) {

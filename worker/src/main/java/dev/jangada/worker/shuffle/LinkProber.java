@@ -57,7 +57,7 @@ public final class LinkProber implements AutoCloseable {
                                     "no answer within " + TIMEOUT_SECONDS + " s", TIMEOUT_SECONDS, TimeUnit.SECONDS))
                     .toList();
         } catch (RejectedExecutionException e) {
-            return; // A lack of threads here is no evidence about a link.
+            return; // A local lack of threads says nothing about the links.
         }
         var unused = CompletableFuture.allOf(errors.toArray(CompletableFuture<?>[]::new))
                 .thenRun(() -> reply.accept(ProbeResults.newBuilder()

@@ -15,24 +15,29 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Finds map outputs that lie on this machine. Thread-safe. */
+/** Finds map outputs that can be read directly from this host's file system. Thread-safe. */
 public final class LocalSegments {
 
     private final String machine;
     private final String clusterId;
     private final RunFileCache files;
-    /** Whether the directory of a holder on this machine is what it seems to be. */
+    /** Caches whether the directory of each worker on this host has the expected marker file. */
     private final Map<WorkerLocation, Boolean> holders = new ConcurrentHashMap<>();
 
-    /** In a sandbox: the own worker, and the directory that stands for the worker's. The outputs of other workers are hidden there. */
+    /**
+     * In a sandbox, maps this worker to the sandbox directory. Other workers' outputs are hidden there. Otherwise
+     * empty.
+     */
     private final Map<WorkerToken, Path> sandbox;
 
-    /** For a process on a machine, in a cluster. */
+    /** Creates an instance for an unsandboxed process. */
     public LocalSegments(String machine, String clusterId, RunFileCache files) {
         this(machine, clusterId, files, Map.of());
     }
 
-    /** For an executor of the worker {@code self} that keeps its files in {@code directory}, which may be that of a sandbox. */
+    /**
+     * Creates an instance for an executor of the worker {@code self}. Its {@code directory} may be a sandbox directory.
+     */
     public LocalSegments(String machine, String clusterId, RunFileCache files, WorkerToken self, Path directory) {
         this(machine, clusterId, files, SandboxDirectory.contains(directory) ? Map.of(self, directory) : Map.of());
     }
@@ -45,8 +50,8 @@ public final class LocalSegments {
     }
 
     /**
-     * A segment as part of a file of this machine; empty when the holder is on another one, or the file cannot be read
-     * here, so that its holder has to be asked.
+     * Returns a segment as a range of a local file. Returns empty if the output is on another host or unreadable here,
+     * so that it must be fetched.
      */
     public Optional<Segment> find(Location place, int partition) {
         WorkerLocation holder = place.holder();
@@ -62,11 +67,11 @@ public final class LocalSegments {
             Extent extent = files.extent(file, partition);
             return Optional.of(new Segment.InFile(place.attempt().getIndex(), file, extent.offset(), extent.length()));
         } catch (IOException | IllegalArgumentException e) {
-            return Optional.empty(); // its holder tells better what is wrong
+            return Optional.empty(); // Fetch it instead; its worker gives a better error message.
         }
     }
 
-    /** Whether the files of a holder can be read here, without asking it. */
+    /** Returns whether a worker's files can be read directly. */
     boolean isHere(WorkerLocation holder) {
         if (!sandbox.isEmpty()) {
             return sandbox.containsKey(holder.getWorker());

@@ -16,56 +16,56 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Locates the outputs of a job's maps, at one version: a reference and a number for each. Grows by changes. Not
- * thread-safe.
+ * The locations of a job's map outputs at one version. For each map task it stores the worker and the attempt number.
+ * It is updated incrementally. Not thread-safe.
  */
 public final class MapOutputTable {
 
-    /** No job has more; a list that names more comes from no master. */
+    /** The maximum number of map tasks in a job. A larger index is invalid. */
     private static final int MAX_MAPS = 1_000_000;
 
     private final String job;
     private final TaskStage stage;
-    /** By map: who keeps its output; null while there is none. */
+    /** The worker that holds each map task's output, or null if there is no output. */
     private @Nullable WorkerToken[] holders = {};
 
-    /** By map: the number of the attempt that made the output. */
+    /** The number of the attempt that produced each map task's output. */
     private int[] attempts = {};
 
-    /** By map and attempt: the last version at which an output that is no longer current still was. */
+    /** For each lost or replaced output, the last version in which it was current. */
     private final Map<AttemptRef, Long> ended = new HashMap<>();
 
     private final Map<WorkerToken, WorkerLocation> workers = new LinkedHashMap<>();
     private long version;
 
-    /** An empty table of what the maps of a job have made. */
+    /** Creates an empty table for the map tasks of a job. */
     public MapOutputTable(String job) {
         this(job, TaskStage.MAP);
     }
 
-    /** An empty table of what tasks of a kind have made. */
+    /** Creates an empty table for the tasks of the given stage. */
     MapOutputTable(String job, TaskStage stage) {
         this.job = job;
         this.stage = stage;
     }
 
     /**
-     * An output and where its holder is.
+     * The location of one output.
      *
-     * @param attempt the map attempt
-     * @param holder the worker that keeps it
+     * @param attempt the attempt that produced it
+     * @param holder the worker that stores it
      */
     public record Location(AttemptRef attempt, WorkerLocation holder) {}
 
-    /** The version; 0 before the first change. */
+    /** Returns the version, which is 0 before the first change. */
     public long version() {
         return version;
     }
 
     /**
-     * Applies what changed since a version. Changes that are known already do nothing.
+     * Applies changes. Ignores changes that have already been applied.
      *
-     * @throws IllegalArgumentException when changes between are missing
+     * @throws IllegalArgumentException if earlier changes are missing
      */
     public void apply(MapOutputs changes) {
         if (changes.getFromVersion() > version) {
@@ -103,7 +103,7 @@ public final class MapOutputTable {
         attempts[map] = attempt;
     }
 
-    /** The current output of a map; empty while there is none. */
+    /** Returns the current output of a map task, or empty if it has none. */
     public Optional<Location> location(int map) {
         WorkerToken holder = map < holders.length ? holders[map] : null;
         WorkerLocation location = holder == null ? null : workers.get(holder);
@@ -111,14 +111,14 @@ public final class MapOutputTable {
     }
 
     /**
-     * The last version known at which an output was the current one: the table's version, unless it was lost or replaced
-     * since.
+     * Returns the last version in which an output was current. This is the table's version, unless the output has been
+     * lost or replaced.
      */
     public long lastVersionOf(AttemptRef map) {
         return ended.getOrDefault(map, version);
     }
 
-    /** All of it, as a change from version 0. */
+    /** Returns the whole table as a change from version 0. */
     public MapOutputs snapshot() {
         Map<WorkerToken, HeldOutputsCodec.Encoder> held = new LinkedHashMap<>();
         for (int map = 0; map < holders.length; map++) {

@@ -8,39 +8,39 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The map outputs of a job, for the reduce attempts that wait for them. Thread-safe. */
+/** Tracks the locations of a job's map outputs, and lets reduce attempts wait for changes. Thread-safe. */
 public final class MapOutputTracker {
 
     private final MapOutputTable table;
 
-    /** Knows of no outputs yet. */
+    /** Creates a tracker with no outputs. */
     public MapOutputTracker(String job) {
         this.table = new MapOutputTable(job);
     }
 
-    /** The parts of what a step of a job has left, which are there as long as it is told of them. */
+    /** Creates a tracker for the parts of an earlier step's result. */
     public MapOutputTracker(ResultDescription result) {
         this.table = new MapOutputTable(result.getParts().getJob(), result.getMadeBy());
         table.apply(result.getParts());
     }
 
-    /** Applies what changed, and wakes those who wait. */
+    /** Applies changes and wakes the waiting attempts. */
     public synchronized void apply(MapOutputs changes) {
         table.apply(changes);
         notifyAll();
     }
 
-    /** All that is known, as a change from version 0. */
+    /** Returns the whole table as a change from version 0. */
     public synchronized MapOutputs snapshot() {
         return table.snapshot();
     }
 
-    /** The version that is known. */
+    /** Returns the table's version. */
     public synchronized long version() {
         return table.version();
     }
 
-    /** The current output of a map; empty while there is none. */
+    /** Returns the current output of a map task, or empty if it has none. */
     public synchronized Optional<Location> location(int map) {
         return table.location(map);
     }
@@ -51,9 +51,9 @@ public final class MapOutputTracker {
     }
 
     /**
-     * Waits until a version is known that is later than another, or until the time is up.
+     * Waits until the table is newer than the given version, or the timeout expires.
      *
-     * @return the version that is known
+     * @return the table's version
      */
     public synchronized long awaitAfter(long version, long millis) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
@@ -67,7 +67,7 @@ public final class MapOutputTracker {
         return table.version();
     }
 
-    /** The latest version that held all of these outputs, as far as is known. */
+    /** Returns the latest known version in which all of the given outputs were current. */
     public synchronized long consumedVersion(Collection<AttemptRef> consumed) {
         long latest = table.version();
         for (AttemptRef map : consumed) {

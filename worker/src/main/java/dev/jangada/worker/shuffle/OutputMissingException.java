@@ -2,12 +2,12 @@ package dev.jangada.worker.shuffle;
 
 import dev.jangada.engine.task.TaskException;
 
-/** A map output that a reduce attempt needs is being made again. The attempt gives its slot back. */
+/** A map output that a reduce attempt needs is being recomputed. The attempt releases its slot. */
 public final class OutputMissingException extends TaskException {
 
     private static final long serialVersionUID = 1L;
 
-    /** With the map whose output is missing. */
+    /** Creates an exception for the given map task. */
     public OutputMissingException(int map) {
         super("the output of map task " + map + " is being made again", null);
     }

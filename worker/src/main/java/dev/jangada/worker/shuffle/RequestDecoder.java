@@ -7,7 +7,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.util.List;
 
-/** Finds requests in the bytes of a connection. */
+/** Decodes the request frames of a data port connection. */
 final class RequestDecoder extends ByteToMessageDecoder {
 
     @Override

@@ -21,19 +21,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers the requests of one connection in their order, as fast as the reader takes the answers: the kernel sends
- * what is large from the file, and a few files are open at a time. Used by the connection's event loop alone.
+ * Answers the requests of one data port connection in order, as fast as the client reads. Large unencrypted segments
+ * are sent with zero-copy transfers, and only a few files are open at a time. Used only by the connection's event loop.
  */
 final class RequestHandler extends SimpleChannelInboundHandler<FetchRequest> {
 
     private static final Logger LOG = LoggerFactory.getLogger(RequestHandler.class);
 
-    /** Twice what a reader asks for ahead. */
+    /** Twice the number of requests that a client pipelines. */
     private static final int MAX_WAITING = 2 * ShuffleClient.REQUESTS_AHEAD;
 
     private static final int MAX_CONCURRENT_RESPONSES = 8;
 
-    /** Up to here header and content leave together, for the price of a copy. */
+    /** Up to this size, the data is copied into one buffer with its header. */
     private static final int SMALL_BYTES = 64 << 10;
 
     private final ShuffleService service;
@@ -74,7 +74,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FetchRequest> {
 
     private ChannelFuture write(ChannelHandlerContext context, FetchRequest request) {
         if (request.getProbe()) {
-            // A probe needs no pass: it learns nothing about any job.
+            // A probe needs no job certificate, because it reveals nothing about any job.
             return context.write(Unpooled.wrappedBuffer(FrameHeader.frame(FetchAnswer.newBuilder()
                     .setRefusal(service.probeRefusal(request))
                     .build())));
@@ -88,7 +88,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FetchRequest> {
             if (found.length() <= SMALL_BYTES) {
                 return context.write(copy(context, header, found));
             }
-            // On its own, or the file would have to be copied. If this fails, so does what follows.
+            // Write the header separately to avoid copying the file. If this write fails, so does the next.
             ChannelFuture unused = context.write(Unpooled.wrappedBuffer(header));
             return context.write(
                     service.guard().encrypts()
@@ -141,7 +141,9 @@ final class RequestHandler extends SimpleChannelInboundHandler<FetchRequest> {
         ChannelFuture unused = context.close();
     }
 
-    /** Reads a segment in pieces for TLS, and fails if its file has become shorter, where Netty would wait for more. */
+    /**
+     * Reads a segment in chunks for TLS. Fails if the file has been truncated, where Netty would wait for more data.
+     */
     private static final class WholeChunks extends ChunkedNioFile {
         WholeChunks(ShuffleService.Found found) throws IOException {
             super(found.file(), found.position(), found.length(), SMALL_BYTES);

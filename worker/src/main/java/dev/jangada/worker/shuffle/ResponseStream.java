@@ -7,15 +7,18 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 
-/** Answers of a data port: each a message, then the bytes that it announces. Used by one thread. */
+/**
+ * Reads the responses of a data port. Each is a header message followed by the data that it announces. Used by one
+ * thread.
+ */
 final class ResponseStream {
 
     private static final int BUFFER_BYTES = 32 << 10;
-    /** What one call of the system takes at most; the JVM copies by way of a buffer of this size. */
+    /** The largest single socket read. The JVM copies through a direct buffer of this size. */
     private static final int MAX_AT_ONCE = 256 << 10;
 
     private final InputStream in;
-    /** What came together with a message; large reads go past it. */
+    /** Holds data that arrived with a header. Large reads bypass it. */
     private final byte[] buffer = new byte[BUFFER_BYTES];
 
     private int position;
@@ -25,7 +28,7 @@ final class ResponseStream {
         this.in = in;
     }
 
-    /** The next message; the bytes of the one before it were read. */
+    /** Reads the next header. The previous response's data must have been consumed. */
     FetchAnswer next() throws IOException {
         FrameHeader header = FrameHeader.decode(ByteBuffer.wrap(readFully(FrameHeader.BYTES)));
         FetchAnswer answer;
@@ -50,9 +53,9 @@ final class ResponseStream {
     }
 
     /**
-     * Reads some bytes, at least one.
+     * Reads at least one byte of data.
      *
-     * @throws EOFException when no more come
+     * @throws EOFException if the connection is closed
      */
     int read(byte[] target, int offset, int length) throws IOException {
         if (position == limit) {

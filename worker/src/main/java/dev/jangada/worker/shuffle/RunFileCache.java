@@ -12,27 +12,27 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Run files with their footers read, the last ones kept: each partition of a file is asked for in turn, and often those of
- * a thousand files one after the other. Thread-safe.
+ * A least-recently-used cache of run file footers. Each partition of a file is requested separately, often interleaved
+ * with a thousand other files. Thread-safe.
  */
 public final class RunFileCache {
 
-    /** Stands for a whole file where a partition is asked for: a checkpoint copies all of it. */
+    /** The partition number that means the whole file, which a checkpoint copies. */
     public static final int WHOLE = Integer.MAX_VALUE;
 
-    /** What the kept files have together; each takes about 50 bytes. */
+    /** The limit on the total number of cached partition entries, each about 50 bytes. */
     private static final int MAX_PARTITIONS_KEPT = 1 << 18;
 
-    /** The one used last at the end. */
+    /** The files in access order. */
     private final Map<Path, RunFile> cached = new LinkedHashMap<>(16, 0.75f, true);
 
     private long cachedPartitions;
 
     /**
-     * Where a partition lies in a file.
+     * Returns the position of a partition in a file.
      *
-     * @throws FetchException when the file is missing, corrupt or has no such partition
-     * @throws IOException when it cannot be read
+     * @throws FetchException if the file is missing or corrupt, or has no such partition
+     * @throws IOException if it cannot be read
      */
     public Extent extent(Path file, int partition) throws IOException {
         RunFile run = known(file);
@@ -64,7 +64,7 @@ public final class RunFileCache {
         }
     }
 
-    /** Forgets files below a directory that is about to go. */
+    /** Evicts the files below a directory that is about to be deleted. */
     public synchronized void forget(Path directory) {
         cached.keySet().removeIf(file -> file.startsWith(directory));
         cachedPartitions =

@@ -26,60 +26,61 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Supplies one attempt with its segments: files of this machine where they lie, others over the network from a few
- * holders in turn. Used by the attempt's thread.
+ * Supplies one attempt with its shuffle segments. Reads local files directly, and fetches the others from a few workers
+ * in turn. Used by the attempt's thread.
  */
 public final class SegmentFetcher implements SegmentSupplier {
 
-    /** Holders that are read from in turn: while one sends, what the others have sent waits in the sockets. */
+    /** The number of workers read round-robin. While one is read, the others fill their socket buffers. */
     private static final int HOLDERS_AT_ONCE = 4;
-    /** How many holders are tried when one cannot be reached. */
+    /** The number of other workers to probe when one is unreachable. */
     private static final int HOLDERS_TRIED = 4;
-    /** How long to wait for a map that runs again, before the slot is given back. */
+    /** How long to wait for a map output that is being recomputed, before releasing the slot. */
     private static final long OUTPUT_WAIT_MILLIS = 1_000;
 
     private final Request request;
     private final Access access;
     private final CancellationCheck cancellation;
-    /** By map: where the segments lie that were supplied, or asked for. */
+    /** The locations of the segments that have been supplied or requested, by map task. */
     private final Map<Integer, Location> consumed = new HashMap<>();
 
-    /** Where the others lie, as of the known version: on this machine, or with other workers. */
+    /** The remaining segments as of the known table version: local ones here, and remote ones in the next field. */
     private final Deque<Location> localSegments = new ArrayDeque<>();
 
     private final Map<WorkerLocation, Deque<Location>> remoteSegments = new LinkedHashMap<>();
     private long known = -1;
 
-    /** Those that were asked, the one that is read next first. */
+    /** The clients with outstanding requests, in round-robin order. */
     private final Map<WorkerLocation, ShuffleClient> readers = new LinkedHashMap<>();
 
     /**
-     * Names map outputs to fetch.
+     * The segments to fetch.
      *
-     * @param reader the attempt that reads
-     * @param partition which partition of each
-     * @param from the index of the first map
-     * @param maps how many map tasks there are from that on
-     * @param requiredVersion the version of the map outputs to wait for
+     * @param reader the attempt that reads them
+     * @param partition the partition to read from each output
+     * @param from the index of the first map task
+     * @param maps the number of map tasks
+     * @param requiredVersion the version of the map output table to wait for
      */
     public record Request(AttemptRef reader, int partition, int from, int maps, long requiredVersion) {
 
-        /** What a reduce attempt reads of all maps. */
+        /** Creates the request of a reduce attempt for its partition of all map outputs. */
         public Request(AttemptRef reader, int maps, long requiredVersion) {
             this(reader, reader.getIndex(), 0, maps, requiredVersion);
         }
     }
 
     /**
-     * The ways to segments.
+     * The means of locating and fetching segments.
      *
-     * @param clusterId the cluster
-     * @param outputs where the outputs of the job lie
-     * @param local those on this machine
+     * @param clusterId the cluster's id
+     * @param outputs the locations of the job's outputs
+     * @param local the outputs on this host
+     * @param tls the TLS setup for connections to other workers
      */
     public record Access(String clusterId, MapOutputTracker outputs, LocalSegments local, ShuffleClientTls tls) {}
 
-    /** A source for one attempt. */
+    /** Creates a fetcher for one attempt. */
     public SegmentFetcher(Request request, Access access, CancellationCheck cancellation) {
         this.request = request;
         this.access = access;
@@ -109,7 +110,7 @@ public final class SegmentFetcher implements SegmentSupplier {
         }
     }
 
-    /** Finds out where the wanted segments lie, as often as that changes. */
+    /** Looks up the locations of the remaining segments, if the table has changed. */
     private void locate() {
         long version = access.outputs().version();
         if (version == known) {
@@ -121,7 +122,7 @@ public final class SegmentFetcher implements SegmentSupplier {
         if (version < request.requiredVersion()) {
             return;
         }
-        // Reduces start at different maps, so that they do not all ask the same worker first.
+        // Reduce tasks start at different map tasks, so that they do not all contact the same worker first.
         int first = request.partition() % request.maps();
         for (int i = 0; i < request.maps(); i++) {
             int map = request.from() + (int) ((first + (long) i) % request.maps());
@@ -145,7 +146,7 @@ public final class SegmentFetcher implements SegmentSupplier {
                 .add(place);
     }
 
-    /** Sees to it that a few holders have something to send, and leaves those that have sent all. */
+    /** Keeps requests outstanding with a few workers, and disconnects from the workers that have sent everything. */
     private void prefetch() {
         readers.forEach(this::askMore);
         readers.values().stream().filter(reader -> reader.asked() == 0).forEach(ShuffleClient::close);
@@ -205,7 +206,7 @@ public final class SegmentFetcher implements SegmentSupplier {
         }
     }
 
-    /** The version of the map outputs that the segments belong to. */
+    /** Returns the version of the map output table that the supplied segments belong to. */
     public long consumedVersion() {
         return access.outputs()
                 .consumedVersion(
@@ -219,8 +220,8 @@ public final class SegmentFetcher implements SegmentSupplier {
     }
 
     /**
-     * Tries to connect to other holders than that of a map, and tells of an output of each that cannot be reached. Asks
-     * at most {@link #HOLDERS_TRIED}, which takes at most so many times {@link DataPortProbe#TIMEOUT_MILLIS}.
+     * Probes workers other than the holder of a map output, and returns one lost output for each that is unreachable.
+     * Probes at most {@link #HOLDERS_TRIED} workers, each for at most {@link DataPortProbe#TIMEOUT_MILLIS}.
      */
     @Override
     public List<LostOutput> unreachableOthers(int map) {

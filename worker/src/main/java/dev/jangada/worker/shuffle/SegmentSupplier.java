@@ -7,13 +7,15 @@ import java.io.Closeable;
 import java.util.List;
 import java.util.Optional;
 
-/** Supplies an attempt with segments from one kind of place, and knows whom to blame if one can't be read. */
+/**
+ * Supplies an attempt with segments from one kind of source, and identifies the lost output if a segment is unreadable.
+ */
 public interface SegmentSupplier extends SegmentSource, Closeable {
 
-    /** Says which output is lost when the segment of a task could not be read; empty when it was not asked for. */
+    /** Returns the report for a task's unreadable segment, or empty if that segment was never requested. */
     Optional<LostOutput> lost(int index, FetchErrorKind problem, String cause);
 
-    /** Tells of an output of each other holder that can't be reached either. */
+    /** Returns one lost output for each other worker that is also unreachable. */
     List<LostOutput> unreachableOthers(int index);
 
     @Override

@@ -18,16 +18,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads map outputs from one other worker for one reduce attempt. Segments are asked for ahead and come in that order,
- * so that small ones do not cost a round trip each. When the connection breaks, another one goes on where it broke.
- * Used by one thread.
+ * Fetches map outputs from one other worker for one attempt. Requests are pipelined and answered in order, so small
+ * segments do not cost a round trip each. If the connection breaks, the fetch resumes on a new one. Used by one thread.
  */
 final class ShuffleClient implements Closeable {
 
-    /** How many segments are asked for at once. */
+    /** The maximum number of outstanding requests. */
     static final int REQUESTS_AHEAD = 32;
 
-    /** How often a segment is tried. */
+    /** The number of tries per segment. */
     static final int MAX_TRIES = 3;
 
     private static final int CONNECT_MILLIS = 2_000;
@@ -36,36 +35,39 @@ final class ShuffleClient implements Closeable {
     private final String address;
     private final ShuffleClientTls tls;
     private final FetchTimeout timeout;
-    /** Not read to their end; the first is the present one, from where it is to go on. */
+    /**
+     * The requests whose segments are not completely read. The first is the current one, with the offset at which to
+     * resume.
+     */
     private final Deque<FetchRequest> asked = new ArrayDeque<>();
 
     private @Nullable ShuffleConnection connection;
     private int failures;
 
-    /** Of the present segment; -1 until the holder has said it. */
+    /** The length of the current segment, or -1 until its response header has arrived. */
     private long total = -1;
 
     private long delivered;
-    /** Whether the next bytes of the connection are those of the present segment. */
+    /** Whether the connection is positioned in the data of the current segment. */
     private boolean isAnswered;
 
     ShuffleClient(String address, ShuffleClientTls tls) {
         this(address, tls, output -> false);
     }
 
-    /** Creates a reader that stops waiting for an output once {@code isLost} says so. */
+    /** Creates a client that stops waiting for an output once {@code isLost} returns true for it. */
     ShuffleClient(String address, ShuffleClientTls tls, Predicate<AttemptRef> isLost) {
         this.timeout = new FetchTimeout(() -> isLost.test(asked.element().getMap()));
         this.tls = tls;
         this.address = address;
     }
 
-    /** How many segments are asked for and not read. */
+    /** Returns the number of outstanding requests. */
     int asked() {
         return asked.size();
     }
 
-    /** Asks for more segments, and does not wait for them. */
+    /** Requests more segments without waiting for them. */
     void ask(List<FetchRequest> requests) {
         asked.addAll(requests);
         try {
@@ -75,7 +77,7 @@ final class ShuffleClient implements Closeable {
                 send(connection, requests);
             }
         } catch (IOException e) {
-            disconnect(); // the next to read tries again
+            disconnect(); // The next read retries.
             failures++;
         }
     }
@@ -95,7 +97,10 @@ final class ShuffleClient implements Closeable {
         connection.flush();
     }
 
-    /** The first of the segments asked for; the one before it was read to its end. Waits until the holder answers. */
+    /**
+     * Returns the oldest outstanding segment, and blocks until its header arrives. The previous segment must have been
+     * closed.
+     */
     Segment.Streamed next() throws SegmentUnavailableException {
         int map = asked.element().getMap().getIndex();
         try {
@@ -116,7 +121,7 @@ final class ShuffleClient implements Closeable {
         }
     }
 
-    /** The connection, where the next bytes are those of the present segment. */
+    /** Returns a connection that is positioned in the data of the current segment. Connects if necessary. */
     private ShuffleConnection answered() throws IOException {
         if (connection == null && failures > 0 && timeout.isLost().getAsBoolean()) {
             throw FetchException.broken("it does not answer, and its output has been declared lost", null);
@@ -167,7 +172,7 @@ final class ShuffleClient implements Closeable {
         }
     }
 
-    /** Leaves the connection. The next one has to answer for all that was asked for, the present segment in part. */
+    /** Closes the connection. The next connection repeats all outstanding requests, and resumes the current segment. */
     private void disconnect() {
         close();
         connection = null;
@@ -177,7 +182,7 @@ final class ShuffleClient implements Closeable {
 
     private void finish() {
         if (delivered < total) {
-            disconnect(); // nobody wants what is still to come
+            disconnect(); // Discard the unread rest of the segment.
         }
         asked.remove();
         total = -1;
@@ -192,12 +197,12 @@ final class ShuffleClient implements Closeable {
             try {
                 connection.close();
             } catch (IOException e) {
-                // it was only read
+                // No data is lost if closing fails.
             }
         }
     }
 
-    /** The bytes of the present segment. */
+    /** The data of the current segment. */
     private final class Content extends InputStream {
 
         private boolean isClosed;

@@ -14,9 +14,9 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
-/** Encrypts a reader's connections with the pass that its job has at the moment, if it has one. Thread-safe. */
+/** Secures shuffle connections with the job's current certificate, if it has one. Thread-safe. */
 public final class ShuffleClientTls {
-    /** For a cluster without certificates. */
+    /** Uses no TLS, for a cluster without certificates. */
     public static final ShuffleClientTls NONE = new ShuffleClientTls(DataPass::getDefaultInstance);
 
     private final Supplier<DataPass> certificate;
@@ -34,7 +34,7 @@ public final class ShuffleClientTls {
         this.worker = worker;
     }
 
-    /** For probes, which belong to no job and show the worker's own certificate. */
+    /** Returns an instance for link probes, which belong to no job and present the worker's own certificate. */
     static ShuffleClientTls of(Credentials worker) {
         return new ShuffleClientTls(DataPass::getDefaultInstance, worker);
     }
@@ -49,7 +49,10 @@ public final class ShuffleClientTls {
         return loaded;
     }
 
-    /** The socket to talk through, once the other end of {@code plain} has shown that it is {@code holder}. */
+    /**
+     * Performs the TLS handshake and checks that the peer is {@code holder}. Returns {@code plain} if there is no
+     * certificate.
+     */
     Socket secure(Socket plain, String holder, FetchTimeout fetchTimeout) throws IOException {
         DataPass now = certificate.get();
         if (worker == null && now.getChain().isEmpty()) {
@@ -71,7 +74,7 @@ public final class ShuffleClientTls {
             }
             return socket;
         } catch (CertificateException e) {
-            forget(); // the session may be one from before a renewal
+            forget(); // The TLS session may predate a certificate renewal.
             throw new IOException(e.getMessage(), e);
         }
     }

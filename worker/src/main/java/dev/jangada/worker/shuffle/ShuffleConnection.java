@@ -10,9 +10,8 @@ import java.net.Socket;
 import java.nio.channels.SocketChannel;
 
 /**
- * A connection to the data port of a worker. The thread that wants the bytes takes them from the socket itself: no other
- * thread and no queue lies between, and what is not taken yet makes the sender wait. Used by one thread; an interrupt closes
- * it.
+ * A client connection to a worker's data port. The consuming thread reads the socket directly, with no queue in
+ * between, so TCP flow control provides backpressure. Used by one thread. An interrupt closes the connection.
  */
 final class ShuffleConnection implements Closeable {
 
@@ -27,25 +26,26 @@ final class ShuffleConnection implements Closeable {
     }
 
     /**
-     * Connects.
+     * Opens an unencrypted connection.
      *
-     * @param address host and port
+     * @param address the data port, as host:port
      */
     static ShuffleConnection open(String address, int timeoutMillis) throws IOException {
         return open(address, timeoutMillis, ShuffleClientTls.NONE, "");
     }
 
-    /** The same to the worker {@code holder}, encrypted if the job has a pass. */
+    /** Opens a connection to the worker {@code holder}. It uses TLS if the job has a certificate. */
     static ShuffleConnection open(String address, int timeoutMillis, ShuffleClientTls tls, String holder)
             throws IOException {
         return open(address, timeoutMillis, tls, holder, FetchTimeout.TIMEOUT_ONLY);
     }
 
-    /** The same, and {@code silence} bounds each wait for the holder. */
+    /** Opens a connection to the worker {@code holder}, with the given timeout policy for reads. */
     static ShuffleConnection open(
             String address, int timeoutMillis, ShuffleClientTls tls, String holder, FetchTimeout fetchTimeout)
             throws IOException {
-        Socket socket = SocketChannel.open().socket(); // not a Socket of its own: no interrupt would wake who reads it
+        // A channel's socket, because a plain Socket's reads are not interruptible.
+        Socket socket = SocketChannel.open().socket();
         try {
             int colon = address.lastIndexOf(':');
             int port = Integer.parseInt(address.substring(colon + 1));
@@ -63,17 +63,17 @@ final class ShuffleConnection implements Closeable {
         }
     }
 
-    /** Asks for a segment, once {@link #flush} is called. */
+    /** Buffers a request until {@link #flush} is called. */
     void request(FetchRequest request) throws IOException {
         requests.write(FrameHeader.frame(request));
     }
 
-    /** Sends what was asked. */
+    /** Sends the buffered requests. */
     void flush() throws IOException {
         requests.flush();
     }
 
-    /** What has been answered. */
+    /** Returns the stream of responses. */
     ResponseStream responses() {
         return responses;
     }

@@ -17,21 +17,24 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 
-/** The port at which other workers fetch map outputs (docs/internals/formats/data-port.md). */
+/**
+ * The server from which other workers fetch map outputs. {@code docs/internals/formats/data-port.md} describes the
+ * protocol.
+ */
 public final class ShuffleServer implements Closeable {
 
-    /** A thread that sends a file waits for the disk when the file is not in memory, and its other connections with it. */
+    /** A thread that sends an uncached file blocks on the disk, which stalls its other connections. */
     private static final int THREADS = 4;
 
     private static final int IDLE_SECONDS = 300;
     private static final int WAITING_CONNECTIONS = 1024;
-    /** Each may hold some open files. */
+    /** Each connection may hold several open files. */
     static final int MAX_CONNECTIONS = 4096;
 
     private final Channel listening;
     private final EventLoopGroup threads;
 
-    /** Accepts no more connections than the most; others wait in the kernel until one ends. */
+    /** Limits the number of open connections. Further clients wait in the kernel's backlog. */
     private static final class Acceptor {
         private final int most;
         private int open;
@@ -59,15 +62,15 @@ public final class ShuffleServer implements Closeable {
     }
 
     /**
-     * Listens.
+     * Starts listening.
      *
-     * @throws IOException when the address cannot be bound
+     * @throws IOException if the address cannot be bound
      */
     public static ShuffleServer start(InetSocketAddress address, ShuffleService service) throws IOException {
         return start(address, service, MAX_CONNECTIONS);
     }
 
-    /** Serves so many connections at a time. */
+    /** Starts listening, with the given connection limit. */
     static ShuffleServer start(InetSocketAddress address, ShuffleService service, int connections) throws IOException {
         Acceptor acceptor = new Acceptor(connections);
         EventLoopGroup threads = new MultiThreadIoEventLoopGroup(
@@ -103,12 +106,12 @@ public final class ShuffleServer implements Closeable {
         return server;
     }
 
-    /** The port that it listens on. */
+    /** Returns the port that the server listens on. */
     public int port() {
         return ((InetSocketAddress) listening.localAddress()).getPort();
     }
 
-    /** Ends all connections. */
+    /** Stops listening and closes all connections. */
     @Override
     public void close() {
         listening.close().awaitUninterruptibly();

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/** Finds the segments of this worker's map outputs that others ask for. Thread-safe. */
+/** Validates fetch requests and finds the requested segments among this worker's map outputs. Thread-safe. */
 public final class ShuffleService {
 
     private final Path directory;
@@ -27,24 +27,24 @@ public final class ShuffleService {
     private final AtomicLong bytesServed = new AtomicLong();
 
     /**
-     * Identifies the server.
+     * The identity that requests must name.
      *
-     * @param clusterId the cluster; empty before the worker has joined one
-     * @param self the worker in its present epoch
+     * @param clusterId the cluster's id; empty until the worker has joined one
+     * @param self the worker's id and current epoch
      */
     public record Identity(String clusterId, WorkerToken self) {}
 
     /**
-     * Locates a requested map output. Whoever gets it closes the file.
+     * A requested range of a map output. The receiver must close the file.
      *
-     * @param file the run file
-     * @param position where in it the bytes begin
-     * @param length how many there are
-     * @param total how long the whole segment is
+     * @param file the open run file
+     * @param position the offset of the range in the file
+     * @param length the length of the range
+     * @param total the length of the whole segment
      */
     record Found(FileChannel file, long position, long length, long total) {}
 
-    /** Serves run files below a worker's directory. */
+    /** Creates a service for the run files in a worker's directory. */
     public ShuffleService(Path directory, RunFileCache files, Supplier<Identity> identity, DataPortAuthorizer guard) {
         this.guard = guard;
         this.directory = directory;
@@ -52,7 +52,7 @@ public final class ShuffleService {
         this.identity = identity;
     }
 
-    /** How many bytes went out so far. */
+    /** Returns the number of bytes served so far. */
     public long bytesServed() {
         return bytesServed.get();
     }
@@ -66,13 +66,13 @@ public final class ShuffleService {
     }
 
     /**
-     * Finds a segment, and opens its file.
+     * Finds a segment and opens its file.
      *
-     * @throws IOException when it cannot be had; the message says why
+     * @throws IOException if the segment is unavailable; the message gives the reason
      */
     Found find(FetchRequest request) throws IOException {
         Path path = locate(request);
-        FileChannel file = open(path); // First, because this refuses the links that reading the footer would follow.
+        FileChannel file = open(path); // Open first, to reject links that reading the footer would follow.
         try {
             Extent extent = files.extent(path, request.getPartition());
             long offset = request.getOffset();
@@ -91,8 +91,8 @@ public final class ShuffleService {
 
     private static FileChannel open(Path path) throws IOException {
         try {
-            // An output in memory is a link to a file of the same name. A job may have made any other, to what it can't
-            // see itself.
+            // An output in memory is a link to a file with the same name. Any other link may be a job's attempt to read
+            // a file that it cannot see.
             Path file = !SandboxDirectory.contains(path) && Files.isSymbolicLink(path) ? path.toRealPath() : path;
             if (!file.endsWith(path.getFileName())) {
                 throw FetchException.gone(path + " is no run file", null);
@@ -103,7 +103,7 @@ public final class ShuffleService {
         }
     }
 
-    /** Returns the refusal for a probe, or an empty string if this is the worker that it looks for. */
+    /** Returns the error for a probe, or an empty string if this is the expected worker. */
     String probeRefusal(FetchRequest probe) {
         Identity me = identity.get();
         if (!probe.getClusterId().equals(me.clusterId())) {
@@ -137,8 +137,8 @@ public final class ShuffleService {
             if (roots.isEmpty()) {
                 return JobDirectory.mapOutput(directory, me.self(), request.getMap());
             }
-            // In a sandbox a link only says that the output is in memory. Where it leads is the job's choice, and is
-            // ignored.
+            // In a sandbox, a link means only that the output is in memory. The job controls its target, so the target
+            // is ignored.
             Path onDisk = JobDirectory.mapOutput(roots.get(0), me.self(), request.getMap());
             return Files.isSymbolicLink(onDisk)
                     ? JobDirectory.mapOutput(roots.get(1), me.self(), request.getMap())

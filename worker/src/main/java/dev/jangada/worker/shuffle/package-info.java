@@ -1,9 +1,13 @@
 /**
- * How the output of maps reaches reduces: a server for the run files that this worker holds, and the engine's source of
- * segments, which reads files of this machine in place and fetches others.
+ * The shuffle: a server for the run files that this worker holds, and a client that supplies the engine with segments.
+ * The client reads local files directly and fetches all others.
  *
- * <p>Invariants: a path is only ever built from names that were checked; what is served is the output of exactly the
- * attempt, holder and epoch that were asked for; bytes go out as they lie on disk, and their reader verifies them.
+ * <p>Invariants:
+ * <ul>
+ * <li>Paths are built only from validated names.
+ * <li>The server returns the output of exactly the requested attempt, worker and epoch.
+ * <li>Bytes are sent as they are stored, and the reader verifies them.
+ * </ul>
  */
 @NullMarked
 package dev.jangada.worker.shuffle;

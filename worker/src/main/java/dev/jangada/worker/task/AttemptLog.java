@@ -16,13 +16,12 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Captures the output that an attempt prints. It goes to a file that is made with the first byte; when that is full it
- * becomes the old half and a new one begins, so that the end of what was printed is always there. Written through, so
- * that it survives the JVM. Thread-safe.
+ * The log of one attempt. The file is created on the first write and rotated once it is full, so the latest output is
+ * always kept. Writes are unbuffered, so the log survives a JVM crash. Thread-safe.
  */
 public final class AttemptLog extends OutputStream {
 
-    /** The most bytes of each half. */
+    /** The size limit of the current file and of the rotated one. */
     static final int MAX_BYTES = 1 << 20;
 
     private static final int TAIL_BYTES = 4 * Outcomes.LOG_TAIL_LENGTH;
@@ -32,7 +31,7 @@ public final class AttemptLog extends OutputStream {
     private int written;
     private boolean failed;
 
-    /** A log that will be in a file. */
+    /** Creates a log that writes to the given file. */
     public AttemptLog(Path file) {
         this.file = file;
     }
@@ -57,7 +56,7 @@ public final class AttemptLog extends OutputStream {
             opened().write(bytes, offset + length - count, count);
             written += count;
         } catch (IOException e) {
-            failed = true; // a log that cannot be written is no reason to fail the attempt
+            failed = true; // A logging failure must not fail the attempt.
         }
     }
 
@@ -82,12 +81,12 @@ public final class AttemptLog extends OutputStream {
         return open;
     }
 
-    /** The last characters that were printed. */
+    /** Returns the end of the log. */
     public synchronized String tail() {
         return written == 0 ? "" : tail(file);
     }
 
-    /** Closes the file; it is opened again when a thread that outlives the attempt prints. */
+    /** Closes the file. It is reopened if a thread that outlives the attempt prints. */
     @Override
     public synchronized void close() throws IOException {
         if (out != null) {
@@ -100,7 +99,9 @@ public final class AttemptLog extends OutputStream {
         return LogDirectory.olderHalf(file);
     }
 
-    /** The last characters of a log, possibly of another process; empty if there is none. */
+    /**
+     * Returns the end of a log file, which another process may have written. Returns an empty string if there is none.
+     */
     public static String tail(Path file) {
         String end = end(file);
         String text = end.length() < Outcomes.LOG_TAIL_LENGTH ? end(old(file)) + end : end;
@@ -111,7 +112,7 @@ public final class AttemptLog extends OutputStream {
         if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             return "";
         }
-        // The worker reads this for a job that may have put a link to the worker's key here.
+        // The job may have replaced the log with a link to the worker's key.
         try (SeekableByteChannel in = UntrustedFiles.open(file)) {
             long length = in.size();
             int count = (int) Math.min(length, TAIL_BYTES);

@@ -48,7 +48,10 @@ import java.util.function.Supplier;
 /** Runs one attempt in the calling thread, from assignment to outcome. */
 public final class AttemptRunner {
 
-    /** So much of a stack trace is told, of {@link Outcomes#LOG_TAIL_LENGTH} characters in all. */
+    /**
+     * The characters kept from the start and end of a stack trace, out of {@link Outcomes#LOG_TAIL_LENGTH} for the
+     * whole log tail.
+     */
     private static final int TRACE_HEAD = 3_000;
 
     private static final int TRACE_TAIL = 2_000;
@@ -61,7 +64,7 @@ public final class AttemptRunner {
     private final AttemptLog log;
     private final AttemptSegments sources;
 
-    /** An attempt at a task of a job. */
+    /** Creates a runner for an assignment. */
     public AttemptRunner(JobRuntime job, Assignment assignment, AttemptControl control, AttemptListener listener) {
         this.job = job;
         this.assignment = assignment;
@@ -73,10 +76,10 @@ public final class AttemptRunner {
     }
 
     /**
-     * Runs it.
+     * Runs the attempt.
      *
-     * @return what became of it; {@link AttemptListener#finished} is left to the caller
-     * @throws OutOfMemoryError when the heap is exhausted: what that means is for the owner of the JVM to say
+     * @return the outcome, which the caller must pass to {@link AttemptListener#finished}
+     * @throws OutOfMemoryError if the heap is exhausted; the owner of the JVM decides how to handle that
      */
     public Outcome run() {
         long begin = System.nanoTime();
@@ -184,13 +187,16 @@ public final class AttemptRunner {
                     : new ReduceAttempt(job, assignment, sources).run(plan, environment);
         } catch (TaskException | RuntimeException e) {
             if (shared.failure().isPresent()) {
-                throw shared.failure().get(); // which went through user code
+                throw shared.failure().get(); // The original failure, which user code has wrapped.
             }
             throw e;
         }
     }
 
-    /** Makes the job's graph. User code then finds its own classes and services by the context class loader, as it expects. */
+    /**
+     * Loads the job's classes, and returns a supplier of its graph. Sets the context class loader, through which user
+     * code finds its classes and services.
+     */
     private Supplier<JobGraph> graphs() throws IOException {
         JobClasses classes = job.classes();
         Class<?> definition = classes.definition(job.description(), attempt);
@@ -212,7 +218,8 @@ public final class AttemptRunner {
         try {
             job.output().publish(parts);
         } catch (StorageException e) {
-            // Not before: the staging directory is also gone when an earlier attempt has published it.
+            // Check only after a failure, because the staging directory is also gone if an earlier attempt has
+            // published it.
             if (!e.retryable()) {
                 job.paths().checkOutput(job);
             }
@@ -281,12 +288,12 @@ public final class AttemptRunner {
                 : outcome;
     }
 
-    /** Whether records that the job's code fails on may be left out, which takes a second failure. */
+    /** Returns whether the job may skip bad records. A record is skipped only after its second failure. */
     private boolean maySkip() {
         return job.request().getOptions().getSkippableRecords() > 0;
     }
 
-    /** The stack trace, without the middle of a long one: it must leave room for what the attempt printed. */
+    /** Returns a stack trace. Omits the middle of a long one, to leave space for the attempt's own output. */
     private static String trace(Throwable told) {
         StringWriter trace = new StringWriter();
         told.printStackTrace(new PrintWriter(trace));
@@ -314,7 +321,7 @@ public final class AttemptRunner {
         try {
             log.close();
         } catch (IOException e) {
-            // what was printed is lost, and nothing else
+            // Only log output is lost.
         }
     }
 }

@@ -25,15 +25,15 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens what an attempt reads from workers or a checkpoint: the outputs of its step's maps, and what earlier steps have left. Reports what can't be
- * read. Used by the attempt's thread.
+ * Opens the segments that an attempt reads: the map outputs of its step, and the results of earlier steps on workers or
+ * in a checkpoint. Reports unreadable segments as lost. Used by the attempt's thread.
  */
 final class AttemptSegments implements StepResultParts {
     private final JobRuntime job;
     private final AttemptRef attempt;
     private final AttemptControl control;
     private final AttemptListener listener;
-    /** What was opened last, and is at fault if something can't be read. */
+    /** The most recently opened segments, to which a read failure is attributed. */
     private @Nullable CompositeSegments opened;
 
     private @Nullable SegmentFetcher ofMaps;
@@ -45,7 +45,7 @@ final class AttemptSegments implements StepResultParts {
         this.listener = listener;
     }
 
-    /** The segments of a reduce. */
+    /** Opens the segments of a reduce task. */
     CompositeSegments ofReduce(PhysicalStep plan, long requiredVersion) {
         CompositeSegments segments = new CompositeSegments();
         int maps = job.planned().getMaps();
@@ -64,7 +64,7 @@ final class AttemptSegments implements StepResultParts {
         return segments;
     }
 
-    /** The version of the map outputs that a reduce has read. */
+    /** Returns the version of the map output table that the reduce task has read. */
     long consumedVersion() {
         return ofMaps == null ? job.outputs().version() : ofMaps.consumedVersion();
     }
@@ -76,7 +76,7 @@ final class AttemptSegments implements StepResultParts {
                 : new SegmentFetcher(wanted, job.result(step).segments(), control);
     }
 
-    /** How many parts the result of a step has, if it is read from the checkpoint. */
+    /** Returns the number of parts in a step's result, if that result is read from a checkpoint. */
     private Optional<Integer> stored(String step) {
         return job.description().getStep().getStoredList().stream()
                 .filter(result -> result.getStep().equals(step))
@@ -84,7 +84,7 @@ final class AttemptSegments implements StepResultParts {
                 .findFirst();
     }
 
-    /** The whole run file of a part, as one segment. */
+    /** Opens the whole run file of a part as one segment. */
     CompositeSegments whole(CheckpointPart part) {
         opened = new CompositeSegments().add(fetcher(part.step(), RunFileCache.WHOLE, part.part(), 1), part.part(), 1);
         return opened;
@@ -113,7 +113,7 @@ final class AttemptSegments implements StepResultParts {
         };
     }
 
-    /** Reports an output as lost if that is why the attempt failed. */
+    /** Reports an output as lost, if that is why the attempt failed. */
     void report(Throwable thrown) {
         if (thrown instanceof SegmentUnavailableException e) {
             report(e.mapIndex(), describeProblem(e), reason(e));
@@ -132,7 +132,7 @@ final class AttemptSegments implements StepResultParts {
         }
         read.lost(segment, problem, cause).ifPresent(listener::lost);
         if (problem == FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE) {
-            // Is it that holder, or this worker that reaches nobody? The masters can tell if they know of the others.
+            // Probe other workers, so that the masters can tell a dead holder from an isolated reader.
             read.unreachableOthers(segment).forEach(listener::lost);
         }
     }
@@ -144,7 +144,7 @@ final class AttemptSegments implements StepResultParts {
         return String.valueOf(cause.getMessage());
     }
 
-    /** Only a holder that could not be asked leaves it open whether the output is lost. */
+    /** Distinguishes an unreachable worker, whose output may still exist, from a missing output. */
     private static FetchErrorKind describeProblem(SegmentUnavailableException e) {
         return e.getCause() instanceof FetchException fetch && !fetch.isGone()
                 ? FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE

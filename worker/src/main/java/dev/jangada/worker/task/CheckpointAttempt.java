@@ -25,7 +25,10 @@ import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a map of a step that writes a checkpoint: copies one part of a result from its holder. Runs no user code. */
+/**
+ * Runs a map task of a checkpoint step, which copies one part of a result from a worker to the storage. Runs no user
+ * code.
+ */
 final class CheckpointAttempt {
 
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointAttempt.class);
@@ -41,12 +44,12 @@ final class CheckpointAttempt {
         this.control = control;
     }
 
-    /** Whether a step writes a checkpoint. */
+    /** Returns whether a step writes a checkpoint. */
     static boolean isFor(JobRuntime step) {
         return step.description().getStep().getCopiesCount() > 0;
     }
 
-    /** Deletes the files of superseded checkpoints, if the planner of this step is to. */
+    /** Deletes the files of superseded checkpoints, if the step's description asks for that. */
     static void prune(JobRuntime job) {
         StepDescription step = job.description().getStep();
         if (!step.hasPruning()) {
@@ -95,7 +98,7 @@ final class CheckpointAttempt {
         }
     }
 
-    /** The index of a run file stands at its end, and that of the copy at its beginning. */
+    /** Downloads the run file to local disk. Its index is at the end, but the checkpoint file needs the index first. */
     private Path download(Segment.Streamed whole, Path work) throws TaskException, IOException {
         Path file = work.resolve("part.run");
         try (InputStream in = whole.stream();

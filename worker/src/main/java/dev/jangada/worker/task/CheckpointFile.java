@@ -21,11 +21,12 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * Writes and reads one file of a checkpoint: an index, and the segments of a run file. docs/internals/formats/checkpoint.md has the format.
+ * Writes and reads one checkpoint file, which holds an index and the segments of a run file.
+ * {@code docs/internals/formats/checkpoint.md} describes the format.
  *
- * @param files those of the job
- * @param job whose it is
- * @param part which it is
+ * @param files the job's checkpoint files
+ * @param job the job
+ * @param part the part that the file holds
  */
 record CheckpointFile(CheckpointFiles files, JobIdentity job, CheckpointPart part) {
 
@@ -34,9 +35,9 @@ record CheckpointFile(CheckpointFiles files, JobIdentity job, CheckpointPart par
     private static final int CHUNK_BYTES = 256 << 10;
 
     /**
-     * Copies a run file, and verifies it on the way: a damaged checkpoint must not replace a good one.
+     * Copies a run file and verifies it while copying, so that a corrupt checkpoint never replaces a good one.
      *
-     * @throws CorruptSegmentException when the run file is damaged; then no file appears
+     * @throws CorruptSegmentException if the run file is corrupt; no file is created then
      */
     void write(RunFile run, CancellationCheck cancellation) throws IOException, TaskException {
         try (FileChannel in = FileChannel.open(run.path());
@@ -79,7 +80,10 @@ record CheckpointFile(CheckpointFiles files, JobIdentity job, CheckpointPart par
         return MAGIC.length() + ENTRY_BYTES * partition;
     }
 
-    /** Its checksum also covers format, job, part and partition: a file that lies in the place of another is noticed. */
+    /**
+     * Encodes an index entry. Its checksum also covers the format, job, part and partition, so a misplaced file is
+     * detected.
+     */
     private byte[] entry(int partition, long offset, long length, int crc32c) {
         ByteBuffer entry =
                 ByteBuffer.allocate(ENTRY_BYTES).putLong(offset).putLong(length).putInt(crc32c);
@@ -90,9 +94,11 @@ record CheckpointFile(CheckpointFiles files, JobIdentity job, CheckpointPart par
     }
 
     /**
-     * Opens the segment of a partition. Its stream fails instead of giving the last byte if any is wrong.
+     * Opens the segment of a partition. If the checksum does not match, the stream throws instead of returning the last
+     * byte.
      *
-     * @throws FetchException which is gone if the file is missing or damaged, and not if the storage fails
+     * @throws FetchException a permanent failure if the file is missing or corrupt, and a temporary one if the storage
+     *     fails
      */
     Segment.Streamed read(int partition) throws FetchException {
         try {
@@ -144,7 +150,7 @@ record CheckpointFile(CheckpointFiles files, JobIdentity job, CheckpointPart par
         return FetchException.broken(String.valueOf(e.getMessage()), e);
     }
 
-    /** The bytes of a segment. Owned by one thread. */
+    /** Reads a segment and verifies its checksum at the end. Owned by one thread. */
     private final class Verified extends InputStream {
         private final ReadableFile file;
         private final long end;

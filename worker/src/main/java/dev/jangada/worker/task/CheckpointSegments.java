@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Supplies an attempt with segments of a result that lies in the job's checkpoint. Used by the attempt's thread. */
+/** Supplies an attempt with the segments of a result that is stored in a checkpoint. Used by the attempt's thread. */
 final class CheckpointSegments implements SegmentSupplier {
 
     private final JobRuntime job;
@@ -56,6 +56,6 @@ final class CheckpointSegments implements SegmentSupplier {
 
     @Override
     public void close() {
-        // each segment is closed by its reader
+        // The reader closes each segment.
     }
 }

@@ -14,18 +14,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Supplies the segments of several fetchers: of the maps of a step, and of what earlier steps have left. The engine knows them by one
- * number after the other. Used by the attempt's thread.
+ * Combines the segments of several suppliers: a step's map outputs and the results of earlier steps. Renumbers them
+ * consecutively for the engine. Used by the attempt's thread.
  */
 final class CompositeSegments implements SegmentSource, Closeable {
     private final List<Part> parts = new ArrayList<>();
     private int count;
 
     /**
-     * Numbers the segments of a fetcher.
+     * The segments of one supplier.
      *
-     * @param first the number of its first one
-     * @param from by which index the fetcher knows that
+     * @param first the combined number of its first segment
+     * @param from the supplier's own index for that segment
      */
     private record Part(SegmentSupplier fetcher, int first, int from, int count) {
         int number(int index) {
@@ -37,14 +37,14 @@ final class CompositeSegments implements SegmentSource, Closeable {
         }
     }
 
-    /** Adds the segments of tasks from an index on. */
+    /** Adds the segments of consecutive tasks, starting at index {@code from}. */
     CompositeSegments add(SegmentSupplier fetcher, int from, int segments) {
         parts.add(new Part(fetcher, count, from, segments));
         count += segments;
         return this;
     }
 
-    /** How many there are. */
+    /** Returns the total number of segments. */
     int count() {
         return count;
     }
@@ -72,7 +72,7 @@ final class CompositeSegments implements SegmentSource, Closeable {
         }
     }
 
-    /** Says which output is lost when a segment could not be read; empty when it was not asked for. */
+    /** Returns the report for an unreadable segment, or empty if that segment was never requested. */
     Optional<LostOutput> lost(int number, FetchErrorKind problem, String cause) {
         return parts.stream()
                 .filter(part -> part.has(number))
@@ -80,7 +80,7 @@ final class CompositeSegments implements SegmentSource, Closeable {
                 .flatMap(part -> part.fetcher().lost(number - part.first() + part.from(), problem, cause));
     }
 
-    /** Tells of an output of each other holder that can't be reached either. */
+    /** Returns one lost output for each other worker that is also unreachable. */
     List<LostOutput> unreachableOthers(int number) {
         return parts.stream()
                 .filter(part -> part.has(number))

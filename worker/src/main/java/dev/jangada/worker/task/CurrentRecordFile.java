@@ -20,12 +20,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record that user code was given last, in a small mapped file, so that it is known after user code has ended the
- * JVM: storing it costs a few nanoseconds, and the kernel keeps it. Written by the attempt's thread.
+ * A small memory-mapped file that holds the last record passed to user code. It identifies the bad record even if user
+ * code kills the JVM. An update costs a few nanoseconds. Written by the attempt's thread.
  */
 public final class CurrentRecordFile implements SkipMode.Listener, Closeable {
 
-    /** Kind (0 none, 1 record, 2 group), position, offset, line, length of the text, text. */
+    /** The file size. The fields are: kind (0 none, 1 record, 2 group), position, offset, line, text length, text. */
     private static final int BYTES = 1024;
 
     private static final int POSITION = 8;
@@ -46,7 +46,7 @@ public final class CurrentRecordFile implements SkipMode.Listener, Closeable {
         this.mark = mark;
     }
 
-    /** A mark in a new file. */
+    /** Creates the file and maps it. */
     public static CurrentRecordFile create(Path file) throws IOException {
         Files.createDirectories(Objects.requireNonNull(file.getParent(), "a mark has a directory"));
         try (FileChannel channel = FileChannel.open(
@@ -56,7 +56,8 @@ public final class CurrentRecordFile implements SkipMode.Listener, Closeable {
                 StandardOpenOption.READ,
                 StandardOpenOption.WRITE)) {
             channel.write(
-                    ByteBuffer.allocate(BYTES)); // on a full disk this fails, a store into a hole would kill the JVM
+                    // Allocate now: on a full disk, a store into a sparse page would crash the JVM.
+                    ByteBuffer.allocate(BYTES));
             return new CurrentRecordFile(file, channel.map(FileChannel.MapMode.READ_WRITE, 0, BYTES));
         }
     }
@@ -88,7 +89,7 @@ public final class CurrentRecordFile implements SkipMode.Listener, Closeable {
         mark.putInt(TEXT_LENGTH, count);
     }
 
-    /** What a file holds that may be of a process that has ended; empty if user code was given nothing. */
+    /** Reads a file, possibly of a process that has exited. Returns empty if no record was passed to user code. */
     public static Optional<PoisonRecord> read(Path file) {
         ByteBuffer mark;
         try {
@@ -96,7 +97,7 @@ public final class CurrentRecordFile implements SkipMode.Listener, Closeable {
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {
-            return Optional.empty(); // without it the failure is told like any other
+            return Optional.empty(); // The failure is then reported without its record.
         }
         if (mark.capacity() < BYTES || mark.getInt(0) == 0) {
             return Optional.empty();
@@ -118,7 +119,7 @@ public final class CurrentRecordFile implements SkipMode.Listener, Closeable {
         return "file " + name + ", byte offset " + offset + (line == 0 ? "" : ", line " + line);
     }
 
-    /** The encoded key as text where it is text, else in hex. */
+    /** Formats an encoded key as text if it is printable ASCII, and otherwise as hexadecimal. */
     private static String key(byte[] text) {
         for (byte each : text) {
             if (each < ' ') {
@@ -128,7 +129,7 @@ public final class CurrentRecordFile implements SkipMode.Listener, Closeable {
         return "key '" + new String(text, StandardCharsets.UTF_8) + "'";
     }
 
-    /** The attempt has ended by itself. */
+    /** Deletes the file, because the attempt has ended without a crash. */
     @Override
     public void close() throws IOException {
         Files.deleteIfExists(file);

@@ -14,7 +14,10 @@ import java.io.IOException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Classifies a thrown exception for the attempt: whose fault it is, in one sentence. */
+/**
+ * Classifies the exception of a failed attempt as a user code, environment or permanent failure, and writes its
+ * message.
+ */
 final class FailureClassifier {
 
     private static final int MAX_CAUSE_DEPTH = 20;
@@ -22,17 +25,17 @@ final class FailureClassifier {
     private FailureClassifier() {}
 
     /**
-     * A failure in the making.
+     * A classified failure.
      *
-     * @param kind whose fault it is
-     * @param message the sentence
+     * @param kind the kind of failure
+     * @param message the user-facing message
      */
     record FailureCause(FailureKind kind, String message) {}
 
     /**
-     * Whose fault it is.
+     * Classifies an exception.
      *
-     * @param maySkip whether the job may leave out a record at which its code fails again and again
+     * @param maySkip whether the job may skip a record on which user code fails repeatedly
      */
     static FailureCause classify(Throwable thrown, ExecutorContext context, boolean maySkip) {
         String newerJava = JobLoader.newerJava(thrown);
@@ -83,7 +86,10 @@ final class FailureClassifier {
         return message == null ? thrown.toString() : message;
     }
 
-    /** What is wrong with the worker's own disk; null if nothing is said of that. Storage names what it fails at itself. */
+    /**
+     * Returns a message if the worker's own disk is full or read-only, and otherwise null. Storage failures have their
+     * own messages.
+     */
     private static @Nullable String trouble(Throwable thrown, ExecutorContext context) {
         String worker = context.worker().getWorker();
         if (isSaid(thrown, "no space left") || isSaid(thrown, "quota exceeded")) {
@@ -113,7 +119,7 @@ final class FailureClassifier {
         return false;
     }
 
-    /** The error that says that the heap is exhausted, anywhere among the causes. */
+    /** Returns the first {@link OutOfMemoryError} in the chain of causes, or null. */
     static @Nullable OutOfMemoryError outOfMemory(Throwable thrown) {
         int depth = 0;
         for (Throwable t = thrown; t != null && depth < MAX_CAUSE_DEPTH; t = t.getCause(), depth++) {

@@ -15,7 +15,7 @@ import dev.jangada.protocol.v1.MapOutcome;
 import dev.jangada.worker.job.JobRuntime;
 import java.io.IOException;
 
-/** Runs a map task: a split becomes a run file that this worker keeps, or a part of the output. */
+/** Runs a map task. It turns a split into a run file on this worker, or into a part of the job's output. */
 final class MapAttempt {
 
     private final JobRuntime job;

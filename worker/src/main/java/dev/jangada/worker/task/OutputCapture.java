@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends what user code prints to the log of its attempt: by thread, and by the threads that those start. What other
- * threads print goes where it always went.
+ * Redirects {@code System.out} and {@code System.err} to the log of the current thread's attempt. Threads that an
+ * attempt starts inherit its log. The output of other threads is not redirected.
  */
 public final class OutputCapture {
 
@@ -18,10 +18,10 @@ public final class OutputCapture {
     private OutputCapture() {}
 
     /**
-     * Replaces {@code System.out} and {@code System.err} of this JVM, once.
+     * Replaces {@code System.out} and {@code System.err} of this JVM. Only the first call has an effect.
      *
-     * @param elsewhere where others print to {@code System.out}
-     * @param echo where attempts print to, besides their log; absent if nowhere
+     * @param elsewhere the stream that receives the {@code System.out} of threads outside attempts
+     * @param echo a stream that also receives the output of attempts; null for none
      */
     public static synchronized void install(PrintStream elsewhere, @Nullable PrintStream echo) {
         if (!installed) {
@@ -32,17 +32,20 @@ public final class OutputCapture {
         }
     }
 
-    /** What the calling thread prints from now on goes to a log. */
+    /** Redirects the calling thread's output to a log. */
     public static void begin(AttemptLog log) {
         CURRENT.set(log);
     }
 
-    /** What the calling thread prints from now on is its own. */
+    /** Stops redirecting the calling thread's output. */
     public static void end() {
         CURRENT.remove();
     }
 
-    /** Stays open when user code closes it: later attempts, and the host of an embedded cluster, print there too. */
+    /**
+     * Stays open if user code closes it, because later attempts and the host program of an embedded cluster also print
+     * to it.
+     */
     private static final class UnclosableStream extends PrintStream {
 
         UnclosableStream(Router router) {
@@ -55,7 +58,7 @@ public final class OutputCapture {
         }
     }
 
-    /** Sends bytes on their way. */
+    /** Sends each write to the current thread's attempt log, or to the original stream. */
     private static final class Router extends OutputStream {
 
         private final PrintStream elsewhere;

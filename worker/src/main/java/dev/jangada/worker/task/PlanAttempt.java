@@ -34,28 +34,28 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Plans a job: checks what it is given, prepares its output, cuts its input. */
+/** Runs a plan task: validates the job, prepares its output, and divides its input into splits. */
 final class PlanAttempt {
 
-    /** The most bytes of splits in a chunk, unless a single split is larger. */
+    /** The size limit of a chunk of splits. A single larger split gets its own chunk. */
     static final int CHUNK_BYTES = 256 << 10;
 
-    /** About how many input bytes a reduce task gets when the user does not say how many there are. */
+    /** The approximate input size per reduce task, if the user does not set the number of reducers. */
     private static final long BYTES_PER_REDUCE = 128L << 20;
 
     private static final int REDUCES_PER_SLOT = 4;
 
-    /** The notes of user code have digests as their names. */
+    /** The write-once key of the job's initial state. It cannot collide with user keys, which are stored as digests. */
     private static final String START_NOTE = "start";
 
     private final JobRuntime job;
     private final AttemptRef attempt;
-    /** Of the whole cluster: the job is cut so that all of it has something to do. */
+    /** The number of slots in the whole cluster. The input is split so that all of them get work. */
     private final int slots;
 
     private final AttemptListener listener;
 
-    /** What the planner of the job's first step saw at its paths; empty for a job without paths. */
+    /** The fingerprints that the planner of the job's first step recorded; empty for a job without paths. */
     private Optional<PathFingerprints> view;
 
     PlanAttempt(JobRuntime job, Assignment assignment, AttemptListener listener) {
@@ -152,7 +152,7 @@ final class PlanAttempt {
                 .build();
     }
 
-    /** Lists the inputs before anything is made, so that a wrong one leaves no trace at the output. */
+    /** Lists the inputs before preparing the output, so that an invalid input leaves no files at the output path. */
     private JobInputs.Listing begin(JobGraph graph, Storage storage) throws IOException {
         JobInputs inputs = JobInputs.of(job.request(), graph.inputNames(), PlanCursor.START, storage);
         JobInputs.Listing listing = inputs.list();
@@ -160,8 +160,8 @@ final class PlanAttempt {
             return seen(inputs, listing);
         }
         job.output().prepare(graph, inputs, listing);
-        // A data set that the job also writes must not be read in a version before the one that its output goes on
-        // from.
+        // List the data sets again. If the job also writes one, it must not read a version older than its transaction's
+        // base.
         return seen(inputs, new JobInputs.Listing(listing.files(), inputs.dataSets()));
     }
 
@@ -172,14 +172,17 @@ final class PlanAttempt {
         return listing;
     }
 
-    /** A job that begins again after a loss reads what it read the first time, or its output would depend on the loss. */
+    /**
+     * Stores the initial state once and returns the stored one. A job that restarts after data loss must read the same
+     * inputs as before.
+     */
     private static PlanCursor agreed(PlanCursor start, JobGraph graph, TaskEnvironment environment) throws IOException {
         return graph.isOneStep() || !graph.writes()
                 ? start
                 : PlanCursor.decode(environment.output().createWriteOnce(START_NOTE, start.encode()));
     }
 
-    /** How many reduces each step has. */
+    /** Returns the default number of reduce tasks per step. */
     static int reduces(JobRequest request, long inputBytes, int slots) {
         int asked = request.getOptions().getReducers();
         if (asked != 0) {

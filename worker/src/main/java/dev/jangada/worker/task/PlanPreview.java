@@ -26,12 +26,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Foretells what {@link PlanAttempt} will decide for a job.
+ * Predicts how {@link PlanAttempt} will plan a job, without running it.
  *
- * @param files how many it reads
- * @param bytes how much it reads
- * @param isSmall whether one task does all of it
- * @param steps with one round of each loop
+ * @param files the number of input files
+ * @param bytes the total input size
+ * @param isSmall whether a single task will run the whole job
+ * @param steps the steps, with one iteration of each loop
  */
 public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> steps) {
 
@@ -41,16 +41,16 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
     }
 
     /**
-     * A step.
+     * One predicted step.
      *
-     * @param plan what it does; it names earlier steps by their numbers, from 1
-     * @param held the step whose result each of its tasks holds in memory, if there is one
-     * @param reduces how many reduce tasks it has
-     * @param forecast what is known of its maps
+     * @param plan the step's plan, which refers to earlier steps by number, from 1
+     * @param held the step whose result is broadcast to each task of this one, if any
+     * @param reduces the number of reduce tasks
+     * @param forecast the estimates for its map tasks
      */
     public record Step(PhysicalStep plan, Optional<String> held, int reduces, StepEstimate forecast) {
 
-        /** The earlier steps whose results it reads. */
+        /** Returns the earlier steps whose results this step reads. */
         public List<String> reads() {
             Stream<String> byMaps = plan.branches().stream().flatMap(branch -> branch.source().steps().stream());
             return Stream.of(byMaps, plan.mergedSteps().stream(), held.stream())
@@ -61,10 +61,10 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
     }
 
     /**
-     * Looks at the inputs.
+     * Lists the inputs and predicts the plan.
      *
-     * @param slots how many tasks the cluster runs at a time
-     * @throws IOException when an input is missing or can't be read
+     * @param slots the number of slots in the cluster
+     * @throws IOException if an input is missing or unreadable
      */
     public static PlanPreview of(JobGraph graph, JobRequest request, int slots) throws IOException, TaskException {
         JobInputs inputs = JobInputs.of(request, graph.inputNames(), PlanCursor.START, Storages.byPath());
@@ -98,7 +98,7 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
         return new PlanPreview(listing.count(), bytes, SingleTaskJob.appliesTo(graph, request, bytes), steps);
     }
 
-    /** Stands for the results of steps that have not run. */
+    /** Stands in for the results of steps that have not run. */
     private record PlaceholderResults(List<Step> steps) implements StepResultParts, StepResults {
         private Step step(String number) {
             return steps.get(Integer.parseInt(number) - 1);
@@ -110,7 +110,7 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
             return step.reduces() > 0 ? step.reduces() : step.forecast().maps();
         }
 
-        /** As much as was read for it: a guess. */
+        /** Estimates the size of a step's result as the size of its input. */
         @Override
         public long bytes(String number, long maxCount) {
             Step step = step(number);

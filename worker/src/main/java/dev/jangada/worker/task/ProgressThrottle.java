@@ -4,7 +4,7 @@ import dev.jangada.engine.task.ProgressSink;
 import dev.jangada.protocol.v1.AttemptRef;
 import dev.jangada.worker.attempt.AttemptListener;
 
-/** Passes progress on in steps that somebody may notice. Used by the attempt's thread. */
+/** Reports an attempt's progress only when it has grown by at least 2%. Used by the attempt's thread. */
 final class ProgressThrottle implements ProgressSink {
 
     private static final double STEP = 0.02;

@@ -8,7 +8,10 @@ import java.io.IOException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The skip mode of one attempt: what its assignment says to leave out, and its mark if the job may skip anything. */
+/**
+ * Sets up bad-record skipping for one attempt: the records that its assignment says to skip, and the file that tracks
+ * its current record.
+ */
 final class RecordSkipping implements Closeable {
 
     private final Assignment assignment;

@@ -18,7 +18,10 @@ import dev.jangada.protocol.v1.ReduceOutcome;
 import dev.jangada.worker.job.JobRuntime;
 import java.io.IOException;
 
-/** Runs a reduce task: a partition of every map output becomes a part of the output, or of what later steps read. */
+/**
+ * Runs a reduce task. It turns one partition of every map output into a part of the job's output, or into a result for
+ * later steps.
+ */
 final class ReduceAttempt {
 
     private final JobRuntime job;

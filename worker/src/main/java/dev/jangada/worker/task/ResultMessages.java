@@ -5,12 +5,15 @@ import dev.jangada.protocol.v1.AttemptOutcome;
 import dev.jangada.protocol.v1.Part;
 import dev.jangada.storage.PartSummary;
 
-/** Encodes the results of the engine as messages. */
+/** Converts the engine's task results to protocol messages. */
 final class ResultMessages {
 
     private ResultMessages() {}
 
-    /** A result with counters. Their names cannot collide, because a program cannot use those of the engine. */
+    /**
+     * Returns an outcome with the given counters. User and built-in names cannot collide, because the built-in ones are
+     * reserved.
+     */
     static AttemptOutcome.Builder counted(Counters counters) {
         AttemptOutcome.Builder outcome = AttemptOutcome.newBuilder();
         counters.builtIn().forEach(outcome::putCounters);

@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
- * Counts the requests that storages repeat for an attempt. {@code jobs explain} shows them by a notice in the attempt's log while it runs,
- * and by counters once it has succeeded. Thread-safe.
+ * Counts the storage retries of an attempt. {@code jobs explain} reads them from a notice in the attempt's log while it
+ * runs, and from counters after it succeeds. Thread-safe.
  */
 final class RetryCounts implements StorageRetries.Listener {
     private final AttemptLog log;
@@ -40,7 +40,7 @@ final class RetryCounts implements StorageRetries.Listener {
         log.write(notice, 0, notice.length);
     }
 
-    /** An outcome with these counters, if there was a retry. */
+    /** Adds the retry counters to an outcome, if there were any retries. */
     synchronized AttemptOutcome addTo(AttemptOutcome outcome) {
         return throttled + failed == 0
                 ? outcome

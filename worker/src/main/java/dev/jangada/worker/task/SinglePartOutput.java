@@ -11,7 +11,10 @@ import java.io.Closeable;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Joins the parts that several tasks write one after the other into a single one. Owned by one thread. */
+/**
+ * An output area that concatenates the parts of consecutive tasks into a single part. {@link SingleTaskJob} uses it.
+ * Owned by one thread.
+ */
 final class SinglePartOutput implements OutputArea, Closeable {
     private final OutputArea area;
     private final String name;
@@ -20,7 +23,7 @@ final class SinglePartOutput implements OutputArea, Closeable {
     private @Nullable PartFiles files;
     private long records;
 
-    /** With the name of the part, and the number of the attempt that writes it. */
+    /** Creates an area that writes one part with the given name and attempt number. */
     SinglePartOutput(OutputArea area, String name, int attempt) {
         this.area = area;
         this.name = name;
@@ -48,7 +51,7 @@ final class SinglePartOutput implements OutputArea, Closeable {
 
             @Override
             public void close() {
-                // the next task goes on
+                // The next task continues the same part.
             }
         };
     }
@@ -75,7 +78,7 @@ final class SinglePartOutput implements OutputArea, Closeable {
 
             @Override
             public void close() {
-                // the next task goes on
+                // The next task continues the same files.
             }
         };
     }
@@ -90,7 +93,7 @@ final class SinglePartOutput implements OutputArea, Closeable {
         return area.createWriteOnce(note, content);
     }
 
-    /** Makes the part durable; empty if nobody has written one. */
+    /** Makes the part durable. Returns empty if no task wrote a part. */
     Optional<PartSummary> commit() throws StorageException {
         if (files != null) {
             return Optional.of(files.commit());

@@ -17,19 +17,20 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Runs all steps of a job in one task. With little input, handing out the tasks of a step takes longer than doing them, and a loop has
- * hundreds of steps.
+ * Runs all steps of a small job in one task, like Hadoop's uber task. With little input, scheduling a step's tasks
+ * takes longer than running them, and an iterative job has hundreds of steps.
  */
 final class SingleTaskJob {
-    /** Packed files may become some hundred times as much. */
+    /** The input size limit. Compressed files may expand to a few hundred times this. */
     private static final long MAX_INPUT_BYTES = 256 << 10;
 
     private SingleTaskJob() {}
 
     /**
-     * Whether a job is one: if its user has not asked for more tasks, and if it matters little that a failure repeats all of it.
+     * Returns whether a job runs as a single task. It must be small, cheap to repeat after a failure, and have no
+     * explicit number of reducers.
      *
-     * @param bytes of the inputs
+     * @param bytes the total input size
      */
     static boolean appliesTo(JobGraph graph, JobRequest request, long bytes) {
         return !graph.isOneStep()
@@ -43,10 +44,10 @@ final class SingleTaskJob {
     /**
      * Runs the job.
      *
-     * @param graphs defines the job again on each call
-     * @param start says the state of the inputs, which must not change meanwhile
-     * @param number the private number of the attempt
-     * @param version of the map outputs, of which there are none
+     * @param graphs builds a new job graph on each call
+     * @param start the initial cursor, with the state of the inputs, which must not change during the run
+     * @param number the attempt's number in the staging area
+     * @param version the version of the map output table, which is empty
      */
     static AttemptOutcome run(
             Supplier<JobGraph> graphs,

@@ -1,9 +1,14 @@
 /**
- * Running one attempt in the thread of the caller: loading the job's class, then planning, mapping, reducing, publishing
- * or cleaning up through engine and storage, and saying in an outcome what came of it.
+ * Runs one attempt in the calling thread. An attempt loads the job's class, then plans, maps, reduces, publishes or
+ * aborts, and returns an outcome. The same code runs in the worker's process and in child JVMs.
  *
- * <p>Invariants: whatever is thrown ends in an outcome with a kind and a sentence; what an attempt prints goes to a log of
- * its own. Used alike in the worker's process and in a child JVM. Does not belong here: threads, processes, the session.
+ * <p>Invariants:
+ * <ul>
+ * <li>Every exception, except for an exhausted heap, becomes an outcome with a message.
+ * <li>Everything that an attempt prints goes to its own log.
+ * </ul>
+ *
+ * <p>Thread pools, child processes and the session do not belong here.
  */
 @NullMarked
 package dev.jangada.worker.task;

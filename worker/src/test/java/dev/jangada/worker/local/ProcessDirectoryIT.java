@@ -15,7 +15,10 @@ class ProcessDirectoryIT {
     @TempDir
     private Path fileSystem;
 
-    /** Another worker's process: takes a share, says where, and lives until it is killed or the test is gone. */
+    /**
+     * Another worker's process. It creates its directory, prints the path, and runs until it is killed or the test
+     * exits.
+     */
     static final class Neighbour {
         private Neighbour() {}
 

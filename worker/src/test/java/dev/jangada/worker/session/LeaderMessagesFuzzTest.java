@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever a leader says: a worker does it, or says that it makes no sense and turns elsewhere. */
+/** For any message from a leader, the worker either obeys or rejects the message as invalid. */
 class LeaderMessagesFuzzTest {
     private static final String JOB = "job-1";
 

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Drives a core and writes down, line by line, what goes in (">") and what comes out. */
+/** Drives a worker core and records a transcript of its inputs (">") and outputs. */
 final class WorkerCoreHarness {
 
     private final StringBuilder transcript = new StringBuilder();

@@ -10,7 +10,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Passes connections on to a port, and cuts each when so many bytes have come back. */
+/** A TCP proxy that breaks each connection after a given number of response bytes. */
 final class CuttingRelay implements AutoCloseable {
 
     private final ServerSocket listening = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());

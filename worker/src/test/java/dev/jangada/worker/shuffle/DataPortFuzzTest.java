@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever comes over the wire: messages as they were sent, or an exception. */
+/** Any bytes on the wire yield either the messages that were sent or an exception. */
 class DataPortFuzzTest {
 
     private static final String TIME = "2m";
@@ -91,7 +91,7 @@ class DataPortFuzzTest {
         }
     }
 
-    /** Else it might ask for another partition, whose checksums are right. */
+    /** A corrupt request could otherwise fetch another partition, whose checksums are valid. */
     @Test
     void requestWithAFlippedBitIsNone() {
         assertThat(decodeRequests(request())).isEqualTo(1);

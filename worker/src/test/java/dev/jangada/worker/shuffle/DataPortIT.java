@@ -40,7 +40,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A data port over run files with empty, small and large segments, and who reads from it over good and bad connections. */
+/** Fetches empty, small and large segments from a data port, over reliable and broken connections. */
 class DataPortIT {
 
     private static final WorkerToken HOLDER =

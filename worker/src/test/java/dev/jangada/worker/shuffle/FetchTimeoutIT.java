@@ -26,7 +26,7 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A listening socket that nobody serves behaves like the port of a paused process. */
+/** A listening socket that never accepts behaves like the port of a paused process. */
 class FetchTimeoutIT {
     private static ServerSocket listen() throws IOException {
         return new ServerSocket(0, 10, InetAddress.getLoopbackAddress());

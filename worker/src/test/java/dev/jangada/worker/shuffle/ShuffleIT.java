@@ -58,7 +58,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A holder that runs maps, a server over its files, and a reader on the same machine or on another one. */
+/** One worker runs map tasks and serves their files. A reduce task reads them on the same host or from another. */
 class ShuffleIT {
 
     private static final int MAPS = 3;
@@ -343,7 +343,7 @@ class ShuffleIT {
     void unreachableHolderMakesTheReaderTryTheOthers() throws Exception {
         JobRuntime reader = runtime(READER, "w2", "elsewhere");
         MapOutputs.Builder outputs = outputs().toBuilder();
-        // One holder whose port nobody listens to, one that can be reached, one more that cannot.
+        // Uses three workers: the first and last are unreachable, and the second is reachable.
         outputs.addWorkers(located("w3", "127.0.0.1:1")).addWorkers(located("w4", "127.0.0.1:2"));
         outputs.addHeld(output(0, token("w3"))).addHeld(output(2, token("w4")));
         reader.outputs().apply(outputs.build());
@@ -402,11 +402,11 @@ class ShuffleIT {
         assertThat(outcome.getReleased()).contains("map task 1 is being made again");
     }
 
-    /** Keeps the losses. */
+    /** Records the lost outputs. */
     private record LossListener(List<LostOutput> losses, Runnable onProgress) implements AttemptListener {
         @Override
         public void started(AttemptRef attempt) {
-            // not looked at
+            // Not used by these tests.
         }
 
         @Override
@@ -416,12 +416,12 @@ class ShuffleIT {
 
         @Override
         public void alive(AttemptRef attempt) {
-            // not looked at
+            // Not used by these tests.
         }
 
         @Override
         public void planned(PlanChunk chunk) {
-            // not looked at
+            // Not used by these tests.
         }
 
         @Override
@@ -431,7 +431,7 @@ class ShuffleIT {
 
         @Override
         public void finished(Outcome outcome) {
-            // not looked at
+            // Not used by these tests.
         }
     }
 }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 
-/** Compiles a class and packs it into a jar, as a user would. */
+/** Compiles a class into a jar, as a user would. */
 final class JobJar {
 
     private static final int VERSION_OFFSET = 4;
@@ -51,7 +51,7 @@ final class JobJar {
         return pack(directory.resolve("job.jar"), classes);
     }
 
-    /** Makes the class files in a directory those of another Java, and packs them. */
+    /** Changes the version of the class files in a directory, and puts them into a jar. */
     static Path compiledFor(Path directory, int java) throws IOException {
         Path classes = directory.resolve("classes");
         try (Stream<Path> files = Files.walk(classes)) {

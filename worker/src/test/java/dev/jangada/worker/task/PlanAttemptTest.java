@@ -67,7 +67,7 @@ class PlanAttemptTest {
         }
     }
 
-    /** Cannot be described. */
+    /** Throws when it is defined. */
     public static final class Broken implements JobDefinition {
         @Override
         public void define(JobBuilder job) {
@@ -75,7 +75,7 @@ class PlanAttemptTest {
         }
     }
 
-    /** Wants something of its constructor. */
+    /** Has no constructor without parameters. */
     public static final class Demanding implements JobDefinition {
         private final String wish;
 
@@ -340,21 +340,21 @@ class PlanAttemptTest {
         assertThat(plan(fromJar("acme.Upper")).getFailed().getKind()).isEqualTo(FailureKind.ENVIRONMENT);
     }
 
-    /** Keeps the chunks. */
+    /** Records the plan chunks. */
     private record ChunkListener(List<PlanChunk> chunks) implements AttemptListener {
         @Override
         public void started(AttemptRef attempt) {
-            // not looked at
+            // Not used by these tests.
         }
 
         @Override
         public void progress(AttemptRef attempt, double fraction) {
-            // not looked at
+            // Not used by these tests.
         }
 
         @Override
         public void alive(AttemptRef attempt) {
-            // not looked at
+            // Not used by these tests.
         }
 
         @Override
@@ -364,12 +364,12 @@ class PlanAttemptTest {
 
         @Override
         public void lost(LostOutput lost) {
-            // not looked at
+            // Not used by these tests.
         }
 
         @Override
         public void finished(Outcome outcome) {
-            // not looked at
+            // Not used by these tests.
         }
     }
 }

@@ -55,7 +55,7 @@ class UnsharedPathsTest {
         Files.setLastModifiedTime(Files.writeString(root.resolve("in/" + name), content), COPIED_TIME);
     }
 
-    /** Puts another, empty directory in the place of one. Files in it get later change times than all before. */
+    /** Replaces a directory with a new, empty one. Files in it get later change times than all earlier files. */
     private void replace(String name) throws IOException {
         Files.move(root.resolve(name), root.resolve(name + "-of-alpha"));
         awaitNextTick();
@@ -210,7 +210,7 @@ class UnsharedPathsTest {
         assertFailsOnBeta(TaskStage.PUBLISH, "results/out is not shared");
     }
 
-    /** Keeps the splits, and ignores all else. */
+    /** Records the splits, and ignores other events. */
     private record Splits(List<ByteString> splits) implements AttemptListener {
         @Override
         public void planned(PlanChunk chunk) {

@@ -12,20 +12,20 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Identifies the directory that a path leads to on one host. If the path does not exist yet, this describes its nearest ancestor
- * that does. Hosts that share the directory have equal views, unless it changes between their looks.
+ * Identifies the directory that a path resolves to on one host. If the path does not exist, this describes its nearest
+ * existing ancestor. Hosts that share the directory compute equal fingerprints, unless it changes in between.
  *
- * @param missingLevels how many names at the end of the path do not exist
- * @param inode of the directory that exists
+ * @param missingLevels the number of trailing path components that do not exist
+ * @param inode the inode number of the existing directory
  * @param changedNanos its change time (ctime), which a copy cannot preserve
  */
 public record DirectoryFingerprint(int missingLevels, long inode, long changedNanos) {
     private static final int BYTES = Integer.BYTES + 2 * Long.BYTES;
 
     /**
-     * Looks at a path for which {@link Storages#isLocal} holds. Writes nothing.
+     * Computes the fingerprint of a local path. Writes nothing.
      *
-     * @throws StorageException if it is not a valid path, or the file system fails
+     * @throws StorageException if the path is invalid, or the file system fails
      */
     public static DirectoryFingerprint of(String path) throws StorageException {
         Path wanted = LocalPaths.absolute(path, path);
@@ -52,7 +52,7 @@ public record DirectoryFingerprint(int missingLevels, long inode, long changedNa
         return Files.isDirectory(found) && Files.isWritable(found);
     }
 
-    /** Returns the directory that holds a local path, or the root for the root. */
+    /** Returns the parent of a local path. The root is its own parent. */
     public static String parentOf(String path) throws StorageException {
         Path absolute = LocalPaths.absolute(path, path);
         Path parent = absolute.getParent();
@@ -73,7 +73,7 @@ public record DirectoryFingerprint(int missingLevels, long inode, long changedNa
             return;
         }
         try (var unused = Files.newDirectoryStream(directory)) {
-            // Nothing is read.
+            // Opening the directory is enough.
         } catch (IOException e) {
             // A directory that this user cannot list still has attributes.
         }
@@ -84,7 +84,7 @@ public record DirectoryFingerprint(int missingLevels, long inode, long changedNa
         return missingLevels == 0;
     }
 
-    /** Returns the form that {@link #decode} reads. */
+    /** Returns the bytes that {@link #decode} reads. */
     public byte[] encode() {
         return ByteBuffer.allocate(BYTES)
                 .putInt(missingLevels)
@@ -94,9 +94,9 @@ public record DirectoryFingerprint(int missingLevels, long inode, long changedNa
     }
 
     /**
-     * Reads a view.
+     * Decodes a fingerprint.
      *
-     * @throws IllegalArgumentException if the bytes are too few
+     * @throws IllegalArgumentException if there are too few bytes
      */
     public static DirectoryFingerprint decode(byte[] bytes) {
         if (bytes.length < BYTES) {

@@ -19,13 +19,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Summarizes the input files that one host sees, so that two hosts can tell whether they would read the same bytes.
+ * Summarizes the input files that one host sees, so that two hosts can check that they would read the same bytes.
  *
- * <p>Names, lengths and modification times must always agree. They are not enough, because tools copy them. Small inputs are also
- * compared by content, so identical copies pass. Larger inputs are compared by their change times (ctime), which all clients of a
- * shared file system see alike and no copy preserves.
+ * <p>Names, lengths and modification times must always match. They are not sufficient, because copy tools preserve
+ * them. Small inputs are also compared by content, so identical copies pass. Larger inputs are compared by change time
+ * (ctime), which is the same for all clients of a shared file system and which no copy preserves.
  *
- * @param files how many there are; {@link #UNLISTED} has -1
+ * @param files the number of files; -1 in {@link #UNLISTED}
  * @param bytes their total length
  * @param listing a hash of their paths, lengths and modification times
  * @param changeTimes a hash of their change times
@@ -33,20 +33,23 @@ import java.util.concurrent.TimeUnit;
  * @param content a hash of their bytes; 0 if they are too large or too many
  */
 public record InputFingerprint(int files, long bytes, long listing, long changeTimes, long newestNanos, long content) {
-    /** The view of an input that does not exist or cannot be read. */
+    /** The fingerprint of an input that does not exist or cannot be read. */
     public static final InputFingerprint UNLISTED = new InputFingerprint(-1, 0, 0, 0, 0, 0);
 
-    /** The client, the planner and each worker read this much at most, which takes some milliseconds. */
+    /**
+     * The largest input that is hashed. The client, the planner and each worker read it, which takes a few
+     * milliseconds.
+     */
     static final long MAX_HASHED_BYTES = 4 << 20;
 
     private static final int MAX_HASHED_FILES = 256;
     private static final int BYTES = Integer.BYTES + 5 * Long.BYTES;
 
     /**
-     * Lists a file, directory or glob for which {@link Storages#isLocal} holds.
+     * Computes the fingerprint of a local file, directory or glob.
      *
-     * @return {@link #UNLISTED} if it is missing or not readable
-     * @throws StorageException if the file system fails in a way that may pass
+     * @return {@link #UNLISTED} if the input is missing or unreadable
+     * @throws StorageException if the file system has a temporary failure
      */
     public static InputFingerprint of(String pattern) throws StorageException {
         try {
@@ -59,7 +62,7 @@ public record InputFingerprint(int files, long bytes, long listing, long changeT
         }
     }
 
-    /** Summarizes local files that were just listed. */
+    /** Computes the fingerprint of local files that were just listed. */
     public static InputFingerprint of(List<InputFile> files) throws StorageException {
         MessageDigest listing = sha256();
         MessageDigest changeTimes = sha256();
@@ -125,8 +128,9 @@ public record InputFingerprint(int files, long bytes, long listing, long changeT
     }
 
     /**
-     * Returns whether a later listing, perhaps on another host, shows the input of this view. It may have files that were added
-     * since, but only if the others are the very same files: then the directory is shared, and the job just ignores the new ones.
+     * Returns whether a later listing, possibly from another host, shows the same input. The listing may include newer
+     * files if the older ones are the very same files. The directory is then shared, and the job ignores the newer
+     * files.
      */
     public boolean isSeenIn(List<InputFile> later) throws StorageException {
         if (later.size() <= files || files == 0) {
@@ -149,7 +153,7 @@ public record InputFingerprint(int files, long bytes, long listing, long changeT
         return files + (files == 1 ? " file of " : " files of ") + bytes + " bytes";
     }
 
-    /** Returns the form that {@link #decode} reads. */
+    /** Returns the bytes that {@link #decode} reads. */
     public byte[] encode() {
         return ByteBuffer.allocate(BYTES)
                 .putInt(files)
@@ -162,9 +166,9 @@ public record InputFingerprint(int files, long bytes, long listing, long changeT
     }
 
     /**
-     * Reads a view.
+     * Decodes a fingerprint.
      *
-     * @throws IllegalArgumentException if the bytes are too few
+     * @throws IllegalArgumentException if there are too few bytes
      */
     public static InputFingerprint decode(byte[] bytes) {
         if (bytes.length < BYTES) {

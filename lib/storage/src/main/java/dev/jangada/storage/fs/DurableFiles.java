@@ -20,12 +20,15 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** File operations that survive a power cut, or may be repeated. */
+/** File operations that survive a power failure, or that are safe to repeat. */
 public final class DurableFiles {
 
     private DurableFiles() {}
 
-    /** Makes the names in a directory durable. File systems other than the machine's have done so when they answer. */
+    /**
+     * Makes a directory's entries durable. Does nothing on remote file systems, whose operations are durable when they
+     * return.
+     */
     public static void syncDirectory(Path directory) throws IOException {
         if (directory.getFileSystem() != FileSystems.getDefault()) {
             return;
@@ -36,7 +39,7 @@ public final class DurableFiles {
         StorageRetries.reportProgress();
     }
 
-    /** Creates a directory, unless somebody else is faster. */
+    /** Creates a directory unless it already exists. Does not create its parents. */
     public static void createDirectory(Path directory) throws IOException {
         StorageRetries.reportProgress();
         try {
@@ -54,7 +57,7 @@ public final class DurableFiles {
         for (Path path = directory; path != null && !Files.isDirectory(path); path = path.getParent()) {
             missing.push(path);
         }
-        if (missing.isEmpty()) { // creating the root of HDFS would fail
+        if (missing.isEmpty()) { // Creating the root of HDFS would fail.
             return;
         }
         Files.createDirectories(directory);
@@ -67,8 +70,9 @@ public final class DurableFiles {
     }
 
     /**
-     * Creates a file unless there is one; it appears whole. On the machine's file system that takes a hard link, since a rename replaces
-     * what is there. Others have no links, and a plain move that refuses in one step.
+     * Atomically creates a file with its content, unless it already exists. The local file system needs a hard link for
+     * this, because its rename replaces the target. Other file systems have no links, but their plain move fails
+     * atomically if the target exists.
      */
     public static void createOnce(Path file, byte[] content) throws IOException {
         Path draft = file.resolveSibling(".~new-" + UUID.randomUUID());
@@ -86,20 +90,20 @@ public final class DurableFiles {
                 Files.move(draft, file);
             }
         } catch (FileAlreadyExistsException e) {
-            // Somebody else was first.
+            // Another writer created the file first.
         } finally {
             Files.deleteIfExists(draft);
         }
         syncDirectory(Objects.requireNonNull(file.getParent()));
     }
 
-    /** Renames in one step; the target may be a file or an empty directory. */
+    /** Renames atomically. Replaces the target if it is a file or an empty directory. */
     public static void rename(Path from, Path to) throws IOException {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
         StorageRetries.reportProgress();
     }
 
-    /** Renames in one step, unless there is nothing to rename. */
+    /** Renames atomically, and does nothing if the source does not exist. */
     public static void renameIfPresent(Path from, Path to) throws IOException {
         try {
             rename(from, to);
@@ -110,7 +114,10 @@ public final class DurableFiles {
         }
     }
 
-    /** Deletes a tree without following links, and without minding that somebody else deletes it too. */
+    /**
+     * Deletes a file or a directory tree, if it exists. Does not follow symbolic links, and tolerates concurrent
+     * deletion.
+     */
     public static void deleteTree(Path root) throws IOException {
         if (!LocalPaths.present(root)) {
             return;

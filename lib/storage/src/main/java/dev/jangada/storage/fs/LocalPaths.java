@@ -23,14 +23,17 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** From what users write to paths of the local file system, and from its errors to sentences. */
+/**
+ * Converts user-supplied paths to {@link Path} objects, inspects them, and converts file system errors to user-facing
+ * messages.
+ */
 public final class LocalPaths {
 
-    /** Paths in the order of their UTF-8 bytes, which depends on no locale. */
+    /** Orders strings by their UTF-8 bytes, independently of the locale. */
     public static final Comparator<String> BY_BYTES = (left, right) ->
             Arrays.compareUnsigned(left.getBytes(StandardCharsets.UTF_8), right.getBytes(StandardCharsets.UTF_8));
 
-    /** Resolves paths of this machine. */
+    /** Resolves paths in the default file system. */
     public static final PathResolver RESOLVER = new PathResolver() {
         @Override
         public Path absolute(String path, String displayAs) throws StorageException {
@@ -46,8 +49,8 @@ public final class LocalPaths {
     private LocalPaths() {}
 
     /**
-     * Removes {@code file:} with an empty or local authority. Nothing is percent-decoded: what follows is a path as
-     * the shell would take it.
+     * Removes a {@code file:} prefix with an empty or local authority. The rest is a plain path and is not
+     * percent-decoded.
      */
     static String withoutScheme(String path) throws StorageException {
         if (!path.toLowerCase(Locale.ROOT).startsWith("file:")) {
@@ -66,7 +69,10 @@ public final class LocalPaths {
         return rest.substring(slash);
     }
 
-    /** The absolute path that a user's path stands for. One with {@code ..} stays as it is: links give it meaning. */
+    /**
+     * Returns the absolute form of a user's path. A path with {@code ..} is not normalized, because its meaning depends
+     * on symbolic links.
+     */
     public static Path absolute(String path, String displayAs) throws StorageException {
         String plain = withoutScheme(path);
         if (plain.isEmpty()) {
@@ -84,8 +90,8 @@ public final class LocalPaths {
     }
 
     /**
-     * The real path of what exists, followed by what does not exist yet. A step upwards leads from where the links before it
-     * lead to, as for the system.
+     * Resolves the symbolic links in the existing part of a path and appends the rest. As in the kernel, {@code ..}
+     * applies after the preceding links are resolved.
      */
     public static Path canonical(Path path) throws IOException {
         Path at = path.getRoot();
@@ -101,7 +107,7 @@ public final class LocalPaths {
         return at;
     }
 
-    /** The same place as a path that has no {@code ..} in it; links that it can keep it keeps. */
+    /** Returns an equivalent path without {@code ..}. Resolves symbolic links only if the path contains {@code ..}. */
     public static Path withoutUpwardSteps(Path path) throws IOException {
         for (Path step : path) {
             if (step.toString().equals("..")) {
@@ -116,9 +122,9 @@ public final class LocalPaths {
     }
 
     /**
-     * Whether anything, even a broken link, has this name.
+     * Returns whether a path exists, even as a broken link.
      *
-     * @throws IOException if the file system is another than the machine's and does not say
+     * @throws IOException if a remote file system fails
      */
     public static boolean present(Path path) throws IOException {
         if (path.getFileSystem() == FileSystems.getDefault()) {
@@ -133,8 +139,8 @@ public final class LocalPaths {
     }
 
     /**
-     * Whether a directory is there. {@link Files#isDirectory} says no, too, when a disk or a network fails, and on that word something
-     * would be deleted or replaced.
+     * Returns whether a path is a directory. Unlike {@link Files#isDirectory}, this throws on an I/O error, because a
+     * false result could cause data to be deleted or replaced.
      */
     public static boolean isDirectory(Path path) throws IOException {
         try {
@@ -144,14 +150,16 @@ public final class LocalPaths {
         }
     }
 
-    /** Whether a path leads to a directory; a link that leads nowhere does not, but a server that is away is a failure. */
+    /** Returns whether a path resolves to a directory. A broken link gives false, but an unavailable server throws. */
     public static boolean leadsToDirectory(Path path) throws IOException {
         return path.getFileSystem() == FileSystems.getDefault()
                 ? Files.isDirectory(path)
                 : present(path) && isDirectory(path);
     }
 
-    /** A path as text that names it again; not every sequence of bytes that names a file can be written so. */
+    /**
+     * Returns a string that parses back to the same path. Throws if the name's bytes cannot be represented as a string.
+     */
     public static String text(Path path) throws StorageException {
         String text = path.toString();
         try {
@@ -165,8 +173,8 @@ public final class LocalPaths {
     }
 
     /**
-     * What all paths to a file have in common: where it lies, without links. Hard links are files of their own, as they are
-     * to {@code cat} and {@code grep -r}.
+     * Returns a string that is equal for all paths to a file: the URI of its real path. Hard links count as separate
+     * files, as they do for {@code cat} and {@code grep -r}.
      */
     public static String identity(Path path) throws IOException {
         return path.toRealPath().toUri().toString();
@@ -179,7 +187,7 @@ public final class LocalPaths {
                 cause);
     }
 
-    /** What has a name in a directory, or would have it. */
+    /** Resolves a name in a directory. Throws if the file system cannot represent the name. */
     public static Path child(Path directory, String name) throws StorageException {
         try {
             return directory.resolve(name);
@@ -193,7 +201,7 @@ public final class LocalPaths {
         }
     }
 
-    /** The entries of a directory, in no order. */
+    /** Returns the entries of a directory, in no particular order. */
     public static List<Path> children(Path directory) throws IOException {
         RegularFiles.check(directory);
         StorageRetries.reportProgress();
@@ -206,7 +214,7 @@ public final class LocalPaths {
         return children;
     }
 
-    /** Why an operation failed, as the end of a sentence. */
+    /** Returns the reason for a failure, as a clause for a message. */
     static String reason(IOException e) {
         if (e instanceof NoSuchFileException) {
             return "it does not exist";
@@ -225,8 +233,8 @@ public final class LocalPaths {
     }
 
     /**
-     * A failed operation as a sentence: what was tried, why it failed, what to do, which is always the same about a full
-     * disk. Lacking rights stays permanent.
+     * Returns an exception whose message gives the operation, the reason and the remedy. A full disk overrides the
+     * given remedy. A permission error is permanent, and other errors are temporary.
      */
     public static StorageException failure(String tried, IOException e, String remedy) {
         if (e instanceof StorageException already) {

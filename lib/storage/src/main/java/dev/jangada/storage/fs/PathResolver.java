@@ -3,19 +3,23 @@ package dev.jangada.storage.fs;
 import dev.jangada.storage.StorageException;
 import java.nio.file.Path;
 
-/** Resolves what users write to paths of one file system. Thread-safe. */
+/** Converts user-supplied path strings to paths of one {@code java.nio} file system. Thread-safe. */
 public interface PathResolver {
 
     /**
-     * The absolute path that an input or output stands for. Its {@link Path#toString text} names it again.
+     * Returns the absolute path of an input or output. Its {@link Path#toString string form} must resolve to the same
+     * path.
      *
-     * @param path without wildcards
-     * @param displayAs what the user wrote
-     * @throws StorageException if it can't be a path, or the file system can't be reached
+     * @param path a path without wildcards
+     * @param displayAs the path as the user wrote it
+     * @throws StorageException if the path is invalid, or the file system is unreachable
      */
     Path absolute(String path, String displayAs) throws StorageException;
 
-    /** What is left of a path without a scheme that a relative path may follow. */
+    /**
+     * Removes the scheme if a relative path may follow it, as with {@code file:}. By default, returns the path
+     * unchanged.
+     */
     default String withoutScheme(String path) throws StorageException {
         return path;
     }

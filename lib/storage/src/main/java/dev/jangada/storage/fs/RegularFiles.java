@@ -11,15 +11,15 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 
 /**
- * Opens existing files in places where jobs can write. A job may have put a named pipe or a device there, and opening
- * that blocks. Java cannot open a file without blocking, so a job that wins the race with the check still blocks the
- * attempt until it times out.
+ * Opens files in directories that jobs can write to. A job may have put a named pipe or a device there, and opening one
+ * blocks. Java has no non-blocking open, so a job that swaps the file after the check can still block the attempt until
+ * it times out.
  */
 public final class RegularFiles {
 
     private RegularFiles() {}
 
-    /** Whether a path leads to something that is neither a regular file nor a directory. */
+    /** Returns whether a path resolves to something other than a regular file or a directory. */
     public static boolean isSpecial(Path path) {
         try {
             return path.getFileSystem() == FileSystems.getDefault()
@@ -29,20 +29,20 @@ public final class RegularFiles {
         }
     }
 
-    /** As {@link FileChannel#open}, but refuses a special file. */
+    /** Like {@link FileChannel#open}, but rejects a special file. */
     public static FileChannel open(Path file, OpenOption... options) throws IOException {
         check(file);
         return FileChannel.open(file, options);
     }
 
-    /** As {@link Files#readAllBytes}, but refuses a special file. */
+    /** Like {@link Files#readAllBytes}, but rejects a special file. */
     public static byte[] read(Path file) throws IOException {
         check(file);
         StorageRetries.reportProgress();
         return Files.readAllBytes(file);
     }
 
-    /** Refuses a special file. */
+    /** Throws if a path is a special file. */
     static void check(Path path) throws IOException {
         if (isSpecial(path)) {
             throw new FileSystemException(path.toString(), null, path + " is a pipe, socket or device");

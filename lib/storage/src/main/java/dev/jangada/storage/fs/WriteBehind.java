@@ -7,12 +7,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /**
- * Sends a growing file to the disk while more of it is made, so that the sync at its end has little left to wait for. At
- * most one sync runs at a time, in a thread of its own. Owned by one thread.
+ * Syncs a growing file in the background, so that the final sync is short. At most one sync runs at a time, in its own
+ * thread. Owned by one thread.
  */
 public final class WriteBehind {
 
-    /** What a disk takes in some ten milliseconds: it rests until the first sync, and the writer during the last. A small file has none. */
+    /**
+     * The growth that triggers a sync. A disk writes this much in tens of milliseconds, which bounds the final wait.
+     */
     static final long STEP_BYTES = 8L << 20;
 
     private final FileChannel channel;
@@ -25,9 +27,9 @@ public final class WriteBehind {
     }
 
     /**
-     * Called as the file grows.
+     * Reports the file's new size, and starts a sync if one is due.
      *
-     * @throws IOException if the sync before failed
+     * @throws IOException if the previous sync failed
      */
     public void grown(long bytes) throws IOException {
         if (bytes - begun >= STEP_BYTES && sync.isDone()) {
@@ -44,10 +46,10 @@ public final class WriteBehind {
     }
 
     /**
-     * Waits for the sync that runs, if one does.
+     * Waits for the running sync, if there is one.
      *
-     * @throws IOException if it failed. The kernel tells of a failed write once, so a sync after it would succeed though
-     *     data are lost
+     * @throws IOException if the sync failed. The kernel reports a failed write only once, so a later sync would
+     *     succeed despite the lost data
      */
     public void await() throws IOException {
         try {

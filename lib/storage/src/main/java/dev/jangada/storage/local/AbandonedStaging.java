@@ -13,17 +13,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Removes what dead runs have left beside an output, and puts the old outputs back that they had moved aside. Nothing of it
- * is ever used for another job.
+ * Cleans up staging directories that dead jobs left next to an output, and restores old outputs that they had moved
+ * aside. Their data is never reused.
  */
 final class AbandonedStaging {
 
     private AbandonedStaging() {}
 
     /**
-     * Clears the directory of an output that a job is about to prepare.
+     * Cleans up the parent directory of an output that a job is about to prepare.
      *
-     * @throws StorageException if another job that lives is writing the same output
+     * @throws StorageException if another running job is writing the same output
      */
     static void clear(OutputLayout layout) throws IOException {
         for (Path sibling : siblings(layout)) {
@@ -36,7 +36,9 @@ final class AbandonedStaging {
         }
     }
 
-    /** Discards what earlier publishers, aborts and plan attempts of a job left when they died. */
+    /**
+     * Deletes the draft and trash directories that this job's earlier publishers, aborts and plan attempts left behind.
+     */
     static void discardLeftOvers(OutputLayout layout) throws IOException {
         String mine = layout.staging().directory().getFileName().toString();
         for (Path sibling : siblings(layout)) {
@@ -67,7 +69,7 @@ final class AbandonedStaging {
         }
     }
 
-    /** How a person clears a staging directory, which may hold the only copy of an old output. */
+    /** Returns instructions for clearing a staging directory by hand. It may hold the only copy of an old output. */
     private static String remedy(StagingLayout staging, Path output) {
         Optional<Path> old = old(staging);
         return old.map(path -> "move " + path + ", the output that it was to replace, back to " + output + ", then ")
@@ -82,7 +84,7 @@ final class AbandonedStaging {
                 .findFirst();
     }
 
-    /** Where a run that was killed, or still runs, has put an output that it was about to replace; empty if nowhere. */
+    /** Returns where a killed or running job has moved the output that it was about to replace, if any job has. */
     static Optional<Path> movedAside(Path output) {
         Path name = output.getFileName();
         Path parent = output.toAbsolutePath().getParent();
@@ -103,14 +105,14 @@ final class AbandonedStaging {
                 }
             }
         } catch (IOException e) {
-            // it only was to be told
+            // The result only improves an error message.
         }
         return Optional.empty();
     }
 
     /**
-     * Whether a job that was to write the same output is over: it belongs to a former life of the cluster, or the masters
-     * have accepted this one after it, which they do for the same path only then.
+     * Returns whether another job with the same output has ended. It has if it belongs to an earlier incarnation of the
+     * cluster. It also has if it is an earlier job with the same path, because the masters run such jobs one at a time.
      */
     private static boolean hasEnded(StagingOwner other, OutputLayout layout) {
         JobIdentity mine = layout.job();
@@ -119,18 +121,21 @@ final class AbandonedStaging {
                 : other.job().cluster().equals(mine.cluster());
     }
 
-    /** Discards what another run has left; if that fails, say for lack of rights, it stays and does no harm. */
+    /**
+     * Discards another job's directory. If that fails, for example for lack of permission, the directory stays and is
+     * harmless.
+     */
     private static void discardQuietly(Path directory) {
         try {
             discard(directory);
         } catch (IOException e) {
-            // found again by the next job that writes here
+            // The next job that writes here tries again.
         }
     }
 
     /**
-     * Discards a staging directory of any name. It takes another name first, so that whoever still works in it fails; the
-     * old output goes back, unless the new one has been published; while something else lies in its place, it stays here.
+     * Discards a staging directory. It is renamed first, so that any process still using it fails. An old output inside
+     * it is restored unless the new output was published. If the old output's path is occupied, the directory stays.
      */
     static void discard(Path directory) throws IOException {
         Path trash = OutputLayout.freshTrash(directory);
@@ -150,11 +155,13 @@ final class AbandonedStaging {
             }
         }
         DurableFiles.deleteTree(
-                staging.complete()); // first: without it, what is left of an old output is never put back
+                staging.complete()); // Delete this first, so that a partly deleted old output is never restored.
         DurableFiles.deleteTree(trash);
     }
 
-    /** Puts an old output back where it was; false if it can't go back, and so stays where it is: nothing has replaced it. */
+    /**
+     * Restores an old output, if there is one. Returns false if its path is occupied, in which case it must be kept.
+     */
     private static boolean isSettled(Path old, Path output) throws IOException {
         if (!LocalPaths.isDirectory(old)) {
             return true;

@@ -13,7 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Grows a file that is closed and opened again while others are written. Used by one thread at a time. */
+/** A file that is appended to, and may be closed and reopened between appends. Used by one thread at a time. */
 final class AppendedFile {
 
     private static final int COPY_BYTES = 256 << 10;
@@ -26,10 +26,12 @@ final class AppendedFile {
     private boolean isCreated;
     private @Nullable Opened opened;
 
-    /** The file while it is open, since it had {@code start} bytes. */
+    /** The open file. It had {@code start} bytes when it was opened. */
     private record Opened(FileChannel channel, WriteBehind writeBehind, long start) {}
 
-    /** A file that grows at a path, and is copied to its target at the end if that is another one. */
+    /**
+     * Creates a file that is written at {@code path}. If {@code target} differs, {@link #sync} copies the file there.
+     */
     AppendedFile(Path path, Path target) {
         this.target = target;
         this.path = path;
@@ -39,7 +41,7 @@ final class AppendedFile {
         return opened != null;
     }
 
-    /** Appends what some records take; opens the file if need be, and creates it the first time. */
+    /** Appends encoded records. Creates or reopens the file if necessary. */
     void append(long moreRecords, byte[] source, int length) throws IOException {
         Opened open = open();
         ByteBuffer buffer = ByteBuffer.wrap(source, 0, length);
@@ -115,7 +117,7 @@ final class AppendedFile {
         }
     }
 
-    /** Describes it as a file of the output. */
+    /** Returns the file's entry for a manifest. */
     PartSummary summary(String name, int attempt) {
         return new PartSummary(name, attempt, records, bytes, (int) crc.getValue());
     }

@@ -17,14 +17,14 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * Names a file that is to be in the output, and knows where its attempt has left it.
+ * A file that will be published, and the location in which its attempt wrote it.
  *
- * @param part the file as the manifest is to have it
- * @param isListed whether it is one of several of its part
+ * @param part the file's entry in the manifest
+ * @param isListed whether the file is one of several in its part
  */
 record CommittedFile(PartSummary part, boolean isListed) {
 
-    /** The files of the parts that masters have committed: those in the directory itself first, then output by output. */
+    /** Returns the files of the committed parts: top-level files first, then the files of each named output. */
     static List<CommittedFile> of(OutputLayout layout, Manifest committed) throws IOException {
         List<CommittedFile> files = new ArrayList<>();
         for (PartSummary part : committed.parts()) {
@@ -56,7 +56,7 @@ record CommittedFile(PartSummary part, boolean isListed) {
         }
     }
 
-    /** Where it was written. */
+    /** Returns the path at which the attempt wrote the file. */
     Path staged(StagingLayout staging) throws StorageException {
         if (!isListed) {
             return staging.attempt(part.name(), part.attempt());
@@ -83,7 +83,7 @@ record CommittedFile(PartSummary part, boolean isListed) {
         return ManifestJson.decode(bytes, file.toString());
     }
 
-    /** The failure of a publisher that misses a file which an attempt has reported. */
+    /** Returns the exception for a committed file that the publisher cannot find. */
     static StorageException lost(OutputLayout layout, PartSummary part, IOException e) {
         return StorageException.permanent(
                 "Cannot publish the output " + layout.displayAs() + ": the file of " + part.name() + ", attempt "

@@ -17,7 +17,9 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 
-/** Keeps checkpoints in the staging directory. Each file is written under a name of its own, synced, and renamed. */
+/**
+ * Stores checkpoint files in the staging directory. Each file is written under a temporary name, synced, and renamed.
+ */
 final class LocalCheckpointFiles implements CheckpointFiles {
 
     private final OutputLayout layout;
@@ -33,7 +35,7 @@ final class LocalCheckpointFiles implements CheckpointFiles {
         Path file = directory.resolve(PartNames.check(name));
         try {
             if (!Files.isDirectory(directory)) {
-                DurableFiles.createDirectory(directory); // without its parents: a late attempt must not make them again
+                DurableFiles.createDirectory(directory); // Not its parents: a late attempt must not recreate them.
             }
             DurableFiles.syncDirectory(layout.staging().directory());
             return new Draft(file);
@@ -66,7 +68,7 @@ final class LocalCheckpointFiles implements CheckpointFiles {
                 }
             }
         } catch (NoSuchFileException none) {
-            // None was written, or the job is over.
+            // No checkpoint was written, or the job has ended.
         } catch (IOException e) {
             throw failure("Cannot delete old checkpoints in " + directory, e);
         }

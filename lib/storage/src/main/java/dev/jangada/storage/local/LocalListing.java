@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Finds the files of one input. Used once, by one thread. */
+/** Lists the files of one input on a file system. Used once, by one thread. */
 final class LocalListing {
 
     private final PathResolver paths;
@@ -38,11 +38,11 @@ final class LocalListing {
 
     private final TreeMap<String, InputFile> found = new TreeMap<>(LocalPaths.BY_BYTES);
 
-    /** Whether the input names anything, if only an empty directory. */
+    /** Whether the input matched anything, even an empty directory. */
     private boolean matched;
-    /** Whether a name was left out because of its first character. */
+    /** Whether a hidden name was skipped. */
     private boolean leftOut;
-    /** Whether the result of a job was among what was left out: one without records has nothing else. */
+    /** Whether a {@code _SUCCESS} file was skipped. A job output without records contains only hidden files. */
     private boolean isResult;
 
     private Path base = Path.of("");
@@ -100,18 +100,18 @@ final class LocalListing {
         }
     }
 
-    /** A pattern with a wildcard, as the directories that exist make it. */
+    /** Parses a glob. Existing directories are treated as literal even if their names contain wildcards. */
     static GlobPattern glob(PathResolver paths, String pattern, String displayAs) throws StorageException {
         return GlobPattern.parse(paths.withoutScheme(pattern), displayAs, directory -> {
             try {
                 return LocalPaths.leadsToDirectory(paths.absolute(directory, displayAs));
             } catch (IOException e) {
-                return false; // As a pattern it is refused by name.
+                return false; // Treat it as a pattern. If that fails too, the error names the input.
             }
         });
     }
 
-    /** Takes whatever the segments from {@code index} on match in or below a path. */
+    /** Adds the files at or below a path that match the segments from {@code index} on. */
     private void expand(Path path, List<GlobPattern.Segment> segments, int index) throws IOException {
         if (index == segments.size()) {
             take(path);
@@ -203,13 +203,16 @@ final class LocalListing {
         found.put(path, new InputFile(path, display(file), attributes.size(), version, identity));
     }
 
-    /** The output of a job that was copied or deleted in part would be read as a smaller input. */
+    /**
+     * Checks a job output against its manifest. A partly copied or deleted output would otherwise be read as a smaller
+     * input.
+     */
     private void checkWhole(Path manifest, Predicate<Path> isMeant) throws IOException {
         List<PartSummary> parts;
         try {
             parts = ManifestJson.read(manifest).parts();
         } catch (StorageException | AccessDeniedException e) {
-            return; // It is another program's.
+            return; // The file is not a Jangada manifest.
         }
         for (PartSummary part : parts) {
             Path file = manifest.resolveSibling(part.name());
@@ -229,7 +232,10 @@ final class LocalListing {
         }
     }
 
-    /** Files that the system makes up as they are read have no length, and other content each time and on each machine. */
+    /**
+     * Rejects virtual files, such as those in /proc. They report length 0, and their content differs between reads and
+     * machines.
+     */
     private void checkEmpty(Path file) throws IOException {
         try (ReadableFile opened = LocalReadableFile.open(file)) {
             if (opened.read(0, new byte[1], 0, 1) > 0) {
@@ -254,10 +260,7 @@ final class LocalListing {
                 e);
     }
 
-    /**
-     * Walks a tree through symbolic links, but not below hidden names, nor a second time into a directory that it is
-     * in (a loop, whose files it has found already).
-     */
+    /** Walks a directory tree and follows symbolic links. Skips hidden names and link cycles. */
     private abstract class Tree extends SimpleFileVisitor<Path> {
 
         private final Path start;
@@ -293,7 +296,7 @@ final class LocalListing {
         }
     }
 
-    /** Takes every regular file of a tree. */
+    /** Adds every regular file of a tree. */
     private final class FileCollector extends Tree {
 
         FileCollector(Path start) {

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Creates files once in a file system: each is written under another name, and gets its own in a way that replaces nothing. */
+/**
+ * Implements {@link MetadataStore} on a file system. Each file is written under a temporary name, and then given its
+ * final name without replacing an existing file.
+ */
 record LocalMetadata(PathResolver paths) implements MetadataStore {
     private static final String REMEDY = "check that its file system is there, and the rights of this user";
 

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A job's output on the local file system: a staging directory beside the output, and renames. Holds no state of its
- * own beyond the names, so any number of processes may hold one.
+ * A job's output on a file system. The job writes to a staging directory next to the output and publishes by renaming.
+ * All state is in the file system, so any number of processes may create an instance.
  */
 final class LocalOutputArea implements OutputArea {
 
@@ -33,7 +33,9 @@ final class LocalOutputArea implements OutputArea {
         this.observer = observer;
     }
 
-    /** The job is over, or this machine does not see its files. */
+    /**
+     * Returns the exception for a missing staging directory: the job has ended, or this machine does not see its files.
+     */
     static StorageException gone(OutputLayout layout, IOException e) {
         return StorageException.permanent(
                 "The staging directory " + layout.staging().directory()
@@ -132,7 +134,7 @@ final class LocalOutputArea implements OutputArea {
         }
     }
 
-    /** Whether another file system begins there. */
+    /** Returns whether the output is on a different device than its parent. */
     private boolean isMountPoint(Path output) throws IOException {
         try {
             return !Files.getAttribute(output, "unix:dev").equals(Files.getAttribute(layout.parent(), "unix:dev"));
@@ -142,9 +144,9 @@ final class LocalOutputArea implements OutputArea {
     }
 
     /**
-     * Builds the staging directory under another name, so that it appears with all that belongs in it or not at all.
+     * Builds the staging directory under a temporary name and renames it, so that it appears atomically.
      *
-     * @return false if another job, clearing up here, took the unfinished one for abandoned
+     * @return false if another job's cleanup deleted the unfinished directory
      */
     private boolean createStaging(boolean overwrite) throws IOException {
         StagingLayout draft = new StagingLayout(layout.freshDraft());
@@ -158,7 +160,7 @@ final class LocalOutputArea implements OutputArea {
                 Files.createDirectory(draft.replaceable());
             }
             DurableFiles.syncDirectory(
-                    draft.directory()); // fails when the attempt is interrupted because its job is cancelled
+                    draft.directory()); // Fails if the attempt was interrupted because its job is cancelled.
             DurableFiles.rename(draft.directory(), layout.staging().directory());
         } catch (IOException e) {
             boolean isTaken = !LocalPaths.present(draft.directory());
@@ -184,7 +186,7 @@ final class LocalOutputArea implements OutputArea {
         return begin(partName, attempt, () -> LocalPartFiles.create(layout, partName, attempt));
     }
 
-    /** Creates something private to an attempt. */
+    /** Creates an attempt's private file or directory. */
     @FunctionalInterface
     private interface Beginning<W> {
         W begin() throws IOException;
@@ -243,7 +245,10 @@ final class LocalOutputArea implements OutputArea {
         }
     }
 
-    /** Whether the output is this job's. If so it is made durable, because its publisher may not have got that far. */
+    /**
+     * Returns whether this job's output is published. If so, syncs it, because the publisher may have died before doing
+     * that.
+     */
     private boolean isPublished() throws IOException {
         boolean isOurs = ManifestJson.ownerOf(layout.output()).equals(Optional.of(layout.job()));
         if (isOurs) {
@@ -252,7 +257,10 @@ final class LocalOutputArea implements OutputArea {
         return isOurs;
     }
 
-    /** Discards the staging directory, and what earlier publishers, aborts and plan attempts of this job left when they died. */
+    /**
+     * Discards the staging directory, and the directories that this job's earlier publishers, aborts and plan attempts
+     * left behind.
+     */
     private void discard() throws IOException {
         AbandonedStaging.discard(layout.staging().directory());
         AbandonedStaging.discardLeftOvers(layout);

@@ -27,18 +27,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes an attempt's private files, one for each output that the job names, into a directory of their own, and then the list of
- * them. The list is a manifest, so it says whose it is and is read strictly. Owned by the attempt's thread.
+ * Writes an attempt's files, one per named output, into a private directory. On commit it also writes their list, in
+ * the format of a manifest. Owned by the attempt's thread.
  *
- * <p>At a server such as HDFS, closing a file and opening it again takes tens of milliseconds. So there the first files stay open, and the
- * others grow in the directory for temporary files and are copied at the end.
+ * <p>On a remote file system such as HDFS, reopening a file takes tens of milliseconds. There, the first files stay
+ * open. Further files are written to the local temporary directory and copied on commit.
  */
 final class LocalPartFiles implements PartFiles {
 
-    /** How many files are open at a time; of more, the one that was opened first is closed. */
+    /** The limit on open files. When it is reached, the file that was opened first is closed. */
     static final int MAX_OPEN = 64;
 
-    /** Holds the file of the output itself; nothing that the job names begins like this. */
+    /** The file name for the unnamed output. No output name starts with an underscore. */
     private static final String UNNAMED = "_";
 
     private final OutputLayout layout;
@@ -47,7 +47,7 @@ final class LocalPartFiles implements PartFiles {
     private final Path directory;
     private final Map<String, AppendedFile> files = new HashMap<>();
     private final Deque<AppendedFile> open = new ArrayDeque<>();
-    /** Those at a server that stay open. */
+    /** The files on a remote file system that stay open. */
     private final Set<AppendedFile> direct = new HashSet<>();
 
     private @Nullable Path spool;
@@ -60,19 +60,22 @@ final class LocalPartFiles implements PartFiles {
         this.directory = layout.staging().files(PartNames.list(partName), attempt);
     }
 
-    /** Creates the directory; it must not exist, so that two runs of one attempt never share it. */
+    /** Creates the attempt's directory. It must not exist yet, so that two executions of an attempt never share it. */
     static LocalPartFiles create(OutputLayout layout, String partName, int attempt) throws IOException {
         LocalPartFiles files = new LocalPartFiles(layout, partName, attempt);
         Files.createDirectory(files.directory);
         return files;
     }
 
-    /** Where the file of an output lies in the directory of a part. It has the output's name, so what can't be one fails early. */
+    /**
+     * Returns the attempt's file for a named output. The file has the output's name, so a name that the file system
+     * rejects fails early.
+     */
     static Path privateFile(Path directory, String output) throws StorageException {
         return LocalPaths.child(directory, output.isEmpty() ? UNNAMED : output);
     }
 
-    /** The refusal of two names that are one to the file system, as {@code BR} and {@code br} are to some. */
+    /** Returns the exception for two names that the file system treats as equal, such as {@code BR} and {@code br}. */
     static StorageException alike(OutputLayout layout, String name) {
         return StorageException.permanent(
                 "The output " + layout.displayAs() + " can't have " + PrintableText.quoted(name)
@@ -142,7 +145,7 @@ final class LocalPartFiles implements PartFiles {
         }
     }
 
-    /** In several threads, since a disk writes many small files at once as fast as one. */
+    /** Syncs the files in parallel, because a disk syncs many small files about as fast as one. */
     private void sync() throws IOException {
         ParallelFiles.each(directory, files.values(), AppendedFile::sync);
         open.clear();

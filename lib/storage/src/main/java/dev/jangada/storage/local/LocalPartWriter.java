@@ -15,10 +15,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 
-/** Writes an attempt's private file. Owned by the attempt's thread. */
+/** Writes an attempt's part to a private file in the staging directory. Owned by the attempt's thread. */
 final class LocalPartWriter implements PartWriter {
 
-    /** The most that is written at once: the channel keeps a buffer of that size for the thread. */
+    /** The largest single write. The channel keeps a direct buffer of this size per thread. */
     private static final int CHUNK_BYTES = 1 << 20;
 
     private final OutputLayout layout;
@@ -40,7 +40,7 @@ final class LocalPartWriter implements PartWriter {
         this.writeBehind = new WriteBehind(channel);
     }
 
-    /** Creates the file; it must not exist, so that two runs of one attempt never share it. */
+    /** Creates the file. It must not exist yet, so that two executions of an attempt never share it. */
     static LocalPartWriter create(OutputLayout layout, String partName, int attempt) throws IOException {
         FileChannel channel = FileChannel.open(
                 layout.staging().attempt(partName, attempt), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);

@@ -28,13 +28,13 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * One try at publishing one job's output. Owned by one thread, while other publishers of the same job may be at work
- * in other processes, some of them long given up by the masters.
+ * One attempt to publish or remove a job's output on a file system. Owned by one thread. Other publishers of the same
+ * job may run concurrently in other processes, including ones that the masters have given up on.
  *
- * <p>Safe without a lock because every step is one rename that either takes effect once or fails: a winner leaves the
- * attempts once, {@code final} becomes the output once, and an old output can be moved aside only while {@code
- * replaced} exists, which ends before {@code final} is renamed. So a publisher that stopped for an hour between
- * looking and acting finds no name left that it could do harm with.
+ * <p>No lock is needed, because every step is a rename that either takes effect once or fails. A committed file leaves
+ * {@code attempts} once, and {@code final} becomes the output once. An old output can be moved aside only while
+ * {@code replaced} exists, and that directory is renamed before {@code final} is. A publisher that resumes after a long
+ * pause therefore has no path left with which it could change the output.
  */
 final class LocalPublication {
 
@@ -70,7 +70,10 @@ final class LocalPublication {
         clean();
     }
 
-    /** Implements {@link OutputArea#remove}. An abort puts the old output back only while {@code final} exists, so deleting that commits. */
+    /**
+     * Implements {@link OutputArea#remove}. Deleting {@code final} is the commit point, because an abort restores the
+     * old output only while it exists.
+     */
     boolean remove() throws StorageException {
         try {
             if (!LocalPaths.present(staging.directory())) {
@@ -95,7 +98,7 @@ final class LocalPublication {
         return true;
     }
 
-    /** Whether the output is this job's. */
+    /** Returns whether this job's output is published. */
     private boolean published() throws IOException {
         return isOurs(layout.output());
     }
@@ -104,7 +107,7 @@ final class LocalPublication {
         return ManifestJson.ownerOf(directory).filter(committed.owner()::equals).isPresent();
     }
 
-    /** Whether a step failed because another publisher of this job was faster. */
+    /** Returns whether a step failed because another publisher of this job finished first. */
     private boolean overtaken() throws StorageException {
         try {
             return published();
@@ -114,7 +117,7 @@ final class LocalPublication {
     }
 
     private StorageException translated(IOException e) {
-        if (Files.notExists(staging.directory())) { // which is false if a server does not say
+        if (Files.notExists(staging.directory())) { // This is false if the server does not respond.
             return LocalOutputArea.gone(layout, e);
         }
         return LocalPaths.failure(
@@ -163,7 +166,7 @@ final class LocalPublication {
         observer.after(PublishStep.COMPLETED);
     }
 
-    /** Whoever reads the output takes every file in it for a part. */
+    /** Checks that there are no unexpected files, because readers treat every file in an output as a part. */
     private void checkNothingElse(Manifest manifest) throws IOException {
         Set<String> expected = new HashSet<>(Set.of(OutputArea.MANIFEST, OutputArea.SUCCESS));
         manifest.parts().forEach(part -> expected.add(part.name()));
@@ -177,7 +180,7 @@ final class LocalPublication {
         }
     }
 
-    /** Makes the directories of outputs within the output, unless they are there already. */
+    /** Creates the directories of the named outputs, unless they exist. */
     private void makeDirectories(Set<String> outputs) throws IOException {
         for (String output : outputs) {
             Path directory = LocalPaths.child(staging.complete(), output);
@@ -195,7 +198,7 @@ final class LocalPublication {
         }
     }
 
-    /** Moves a winner to its final name, unless it is there already. */
+    /** Moves a committed file into {@code final}, unless it is already there. */
     private void gather(CommittedFile file) throws IOException {
         StorageRetries.reportProgress();
         Path target = LocalPaths.child(staging.complete(), file.part().name());
@@ -205,7 +208,7 @@ final class LocalPublication {
         }
     }
 
-    /** Reads all parts, several at a time: nothing damaged is published. */
+    /** Verifies the checksums of all parts in parallel, so that corrupt data is never published. */
     private void inspect(Manifest manifest) throws IOException {
         ParallelFiles.each(staging.directory(), manifest.parts(), this::inspect);
     }
@@ -226,7 +229,7 @@ final class LocalPublication {
         }
     }
 
-    /** Makes {@code final} the output, in place of what may be replaced. */
+    /** Renames {@code final} to the output path, after moving a replaceable old output aside. */
     private void swap() throws IOException {
         keepPermissions();
         takeOld();
@@ -235,7 +238,7 @@ final class LocalPublication {
         observer.after(PublishStep.RENAMED);
     }
 
-    /** Moves the old output into the staging directory, and makes sure that this job may delete it. */
+    /** Moves the old output into the staging directory, and checks that this job may delete it. */
     private void takeOld() throws IOException {
         moveOldAside();
         DurableFiles.renameIfPresent(staging.replaceable(), staging.sealed());
@@ -244,24 +247,26 @@ final class LocalPublication {
         checkOld();
     }
 
-    /** Who could not enter the directory that is replaced must not enter the new one. */
+    /** Copies the permissions of the replaced directory, so that a private output stays private. */
     private void keepPermissions() throws IOException {
         Path output = layout.output();
         if (!output.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             return;
         }
         try {
-            Set<PosixFilePermission> old = PosixFilePermissions.fromString("rwx------"); // or it could not be renamed
+            Set<PosixFilePermission> old = PosixFilePermissions.fromString("rwx------"); // Needed to rename it.
             old.addAll(Files.getPosixFilePermissions(output));
             if (Files.isDirectory(output) && !old.equals(Files.getPosixFilePermissions(staging.complete()))) {
                 Files.setPosixFilePermissions(staging.complete(), old);
             }
         } catch (NoSuchFileException e) {
-            // Nothing is replaced, or another publisher of this job was faster.
+            // There is no old output, or another publisher of this job finished first.
         }
     }
 
-    /** Moves the old output into the staging directory, if the job may replace it and nobody has done so. */
+    /**
+     * Moves the old output into the staging directory, if the job may replace it and no other publisher has moved it.
+     */
     private void moveOldAside() throws IOException {
         Path output = layout.output();
         if (!occupied(output) || published() || !LocalPaths.isDirectory(staging.replaceable())) {
@@ -289,7 +294,7 @@ final class LocalPublication {
         observer.after(PublishStep.OLD_MOVED_ASIDE);
     }
 
-    /** Puts back what was moved aside if not all of it is a job's: it came there after the job had begun. */
+    /** Restores the old output and fails, if it changed after the job started and may no longer be replaced. */
     private void checkOld() throws IOException {
         Path old = StagingLayout.old(staging.sealed());
         if (!LocalPaths.isDirectory(old)) {
@@ -312,7 +317,7 @@ final class LocalPublication {
                 + (isBack ? "." : " (it lies in " + old + " now)."));
     }
 
-    /** Whether a directory with entries stands there; another publisher may move it away at any moment. */
+    /** Returns whether the path is a non-empty directory. Another publisher may move it at any moment. */
     private static boolean occupied(Path output) throws IOException {
         try {
             return LocalPaths.isDirectory(output) && !LocalPaths.isEmptyDirectory(output);
@@ -329,9 +334,8 @@ final class LocalPublication {
     }
 
     /**
-     * Removes what is no longer needed. The job has its output whether or not this succeeds, so a failure is no
-     * failure of the publication: what stays is a hidden directory that its name explains, and that the next publish
-     * or abort of this job removes.
+     * Deletes the staging directory. The output stays published even if this fails. A hidden trash directory then
+     * remains, which the next publish or abort of this job deletes.
      */
     private void clean() {
         try {

@@ -15,12 +15,12 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A local file open for reading. Positional reads keep no state, so that threads may share it. */
+/** A file that is open for reading. Reads are positional and keep no state, so threads may share an instance. */
 public final class LocalReadableFile implements ReadableFile {
 
     private final Path path;
     private final FileChannel channel;
-    /** Device and inode when it was opened, where the system has them. */
+    /** The device and inode at the time of opening, if the file system has them. */
     private final @Nullable Object key;
 
     private LocalReadableFile(Path path, FileChannel channel, @Nullable Object key) {

@@ -18,8 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Files of the machine or of a file system that every worker mounts at the same place; with another resolver, those of any file
- * system of {@code java.nio} in which a rename is one step.
+ * Storage on a local file system, or on one that all workers mount at the same path. With another resolver, it works on
+ * any {@code java.nio} file system that has atomic renames.
  */
 public final class LocalStorage implements Storage {
 

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Compares a published output with its manifest. */
+/** Reads a published output on a file system and compares it with its manifest. */
 final class LocalVerification {
 
     private LocalVerification() {}
@@ -62,7 +62,7 @@ final class LocalVerification {
         }
     }
 
-    /** A reader of the directory would take them for parts. */
+    /** Reports visible files that the manifest does not list. Readers would treat them as parts. */
     private static List<String> unlistedFiles(Path directory, Manifest manifest) throws IOException {
         Set<String> known = manifest.parts().stream().map(PartSummary::name).collect(Collectors.toUnmodifiableSet());
         List<String> unlistedFiles = new ArrayList<>();

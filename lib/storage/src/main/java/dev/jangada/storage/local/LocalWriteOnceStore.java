@@ -16,8 +16,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Keeps a job's notes in its staging directory. Each is a directory with one file, since a rename replaces a file, but never a directory
- * that holds something: of several writers one wins, without locks or links, which HDFS lacks. Thread-safe.
+ * Stores a job's write-once values in its staging directory. Each value is a directory with one file, because a rename
+ * never replaces a non-empty directory. Exactly one writer therefore wins, without locks or links, which HDFS lacks.
+ * Thread-safe.
  */
 final class LocalWriteOnceStore {
 

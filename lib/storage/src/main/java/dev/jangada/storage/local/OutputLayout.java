@@ -10,13 +10,12 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * Locates one job's output and what lies beside it until it is published. {@code docs/internals/formats/output.md} has the
- * picture.
+ * The paths of one job's output and its staging directory. {@code docs/internals/formats/output.md} shows the layout.
  *
  * @param output the directory to be published
- * @param displayAs the output as it was given
- * @param job the job that writes it
- * @param staging the directory beside the output that holds everything until then
+ * @param displayAs the output path as the user gave it
+ * @param job the job that writes the output
+ * @param staging the directory next to the output that holds the job's files until publication
  */
 public record OutputLayout(Path output, String displayAs, JobIdentity job, StagingLayout staging) {
 
@@ -26,7 +25,7 @@ public record OutputLayout(Path output, String displayAs, JobIdentity job, Stagi
     private static final Pattern STAGING = Pattern.compile("\\..+\\.jangada-[^~]+");
     private static final Pattern LEFT_OVER_END = Pattern.compile("~(new|trash)-[0-9a-f-]{36}$");
 
-    /** The longest name of a file on the usual file systems. */
+    /** The maximum length of a file name, in bytes, on common file systems. */
     private static final int LONGEST_NAME = 255;
 
     private static final int UUID_LENGTH = 36;
@@ -49,7 +48,7 @@ public record OutputLayout(Path output, String displayAs, JobIdentity job, Stagi
         return new OutputLayout(output, outputPath, job, new StagingLayout(staging));
     }
 
-    /** As much of a name as fits into some bytes of UTF-8. */
+    /** Truncates a name to at most the given number of UTF-8 bytes. */
     private static String cut(String name, int bytes) {
         int length = name.length();
         while (name.substring(0, length).getBytes(StandardCharsets.UTF_8).length > bytes) {
@@ -58,7 +57,7 @@ public record OutputLayout(Path output, String displayAs, JobIdentity job, Stagi
         return name.substring(0, length);
     }
 
-    /** The directory that holds the output and the staging directory. */
+    /** Returns the directory that holds the output and the staging directory. */
     Path parent() {
         Path parent = output.getParent();
         if (parent == null) {
@@ -67,12 +66,12 @@ public record OutputLayout(Path output, String displayAs, JobIdentity job, Stagi
         return parent;
     }
 
-    /** A new name for a staging directory that is not yet one. */
+    /** Returns a unique path for a staging directory under construction. */
     Path freshDraft() {
         return sibling(staging.directory(), DRAFT);
     }
 
-    /** A new name for a staging directory that is one no longer: whoever finds it may delete it. */
+    /** Returns a unique path for a discarded staging directory. Any job may delete a directory with such a name. */
     static Path freshTrash(Path staging) {
         return sibling(staging, TRASH);
     }
@@ -82,17 +81,17 @@ public record OutputLayout(Path output, String displayAs, JobIdentity job, Stagi
         return staging.resolveSibling(LEFT_OVER_END.matcher(name).replaceFirst("") + mark + UUID.randomUUID());
     }
 
-    /** Whether a file has the name of some job's staging directory. */
+    /** Returns whether a file is named like a staging directory. */
     static boolean isStaging(Path file) {
         return STAGING.matcher(file.getFileName().toString()).matches();
     }
 
-    /** Whether a name is that of a staging directory, a draft of one, or its trash. */
+    /** Returns whether a name belongs to a staging directory, a draft or a trash directory. */
     public static boolean isPrivateName(String name) {
         return name.startsWith(".") && name.indexOf(MARK, 1) > 0;
     }
 
-    /** Whether a file has a name from {@link #freshDraft} or {@link #freshTrash}. */
+    /** Returns whether a file has a name from {@link #freshDraft} or {@link #freshTrash}. */
     static boolean isLeftOver(Path file) {
         String name = file.getFileName().toString();
         return LEFT_OVER_END.matcher(name).find() && name.contains(MARK);

@@ -12,28 +12,28 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Looks through the directory of an output, by the names that files have in a manifest. */
+/** Visits the entries of an output directory under the names that a manifest uses for them. */
 final class OutputTree {
 
     private OutputTree() {}
 
-    /** Judges one entry. */
+    /** Checks one entry. */
     @FunctionalInterface
     interface FileCheck {
 
         /**
-         * What is wrong with an entry; empty if nothing is.
+         * Returns the problem with an entry, or empty if there is none.
          *
-         * @param name what a manifest calls it, or would
+         * @param name the entry's name relative to the output, as in a manifest
          */
         Optional<String> objection(String name, Path entry) throws IOException;
     }
 
     /**
-     * The first objection to an entry of a directory, in the order of their names; instead of the outputs in it, theirs count.
-     * Whatever else lies there is one entry, whatever it holds.
+     * Checks the entries in name order and returns the first problem. Descends only into the directories of named
+     * outputs. Any other directory counts as one entry.
      *
-     * @param files those that should be there
+     * @param files the files that the manifest lists
      */
     static Optional<String> firstProblem(Path directory, List<PartSummary> files, FileCheck check) throws IOException {
         Set<String> outputs = PartNames.outputs(files);

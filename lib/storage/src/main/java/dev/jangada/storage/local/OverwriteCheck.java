@@ -22,15 +22,21 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Judges whether a directory may be replaced: only if all that lies in it was written by a job, and is unchanged. */
+/**
+ * Decides whether a job may overwrite a directory. The directory must be the unchanged output of one job, and the user
+ * must be allowed to change it.
+ */
 final class OverwriteCheck {
 
     private OverwriteCheck() {}
 
-    /** The job whose output a directory is; empty if it is no output, or this process may not read its manifest. */
+    /**
+     * Returns the job that published a directory, or empty if the directory is not an output or its manifest is not
+     * readable.
+     */
     static Optional<JobIdentity> publisher(Path directory) throws IOException {
         try {
-            // Not Files.isRegularFile, which takes a failure of the storage for "no".
+            // Files.isRegularFile would return false on an I/O error.
             return Files.readAttributes(directory.resolve(OutputArea.MANIFEST), BasicFileAttributes.class)
                             .isRegularFile()
                     ? ManifestJson.ownerOf(directory)
@@ -40,14 +46,17 @@ final class OverwriteCheck {
         } catch (IOException e) {
             for (Path at = directory; at != null; at = at.getParent()) {
                 if (Files.isRegularFile(at)) {
-                    return Optional.empty(); // Linux reports a path below a file by a general error.
+                    return Optional.empty(); // Linux reports a path below a regular file as a generic error.
                 }
             }
             throw e;
         }
     }
 
-    /** Why a job may not change the output in a directory, as the predicate of a sentence; empty if it may, or there is no output. */
+    /**
+     * Returns why a job's user may not change the output in a directory, as a verb phrase. Returns empty if the user
+     * may, or if there is no output.
+     */
     static Optional<String> refusal(Path directory, JobIdentity job) throws IOException {
         return job.principal().isRestricted()
                 ? publisher(directory)
@@ -56,7 +65,7 @@ final class OverwriteCheck {
                 : Optional.empty();
     }
 
-    /** Fails if there is an output at the job's path that the job may not change. */
+    /** Throws if the job's output path holds an output that its user may not change. */
     static void checkOwner(OutputLayout layout) throws IOException {
         Principal user = layout.job().principal();
         Optional<JobIdentity> other = user.isRestricted() ? publisher(layout.output()) : Optional.empty();
@@ -67,9 +76,10 @@ final class OverwriteCheck {
     }
 
     /**
-     * Why a directory is not to be replaced, as the end of a sentence; empty if it may be, or is empty.
+     * Returns why a directory may not be replaced, as a clause for a message. Returns empty if it is an unchanged
+     * output or an empty directory.
      *
-     * @throws NoSuchFileException if it is not there
+     * @throws NoSuchFileException if the directory does not exist
      */
     static Optional<String> problem(Path directory) throws IOException {
         if (LocalPaths.children(directory).isEmpty()) {
@@ -86,7 +96,7 @@ final class OverwriteCheck {
             written.put(OutputArea.MANIFEST, (long) ManifestJson.encode(manifest).length);
             written.put(OutputArea.SUCCESS, 0L);
         } catch (NoSuchFileException e) {
-            // then no job has written anything of it
+            // Without a manifest, every entry is unexpected.
         } catch (StorageException e) {
             return Optional.of("its " + OutputArea.MANIFEST + " is damaged, or of a later release");
         }
@@ -103,14 +113,16 @@ final class OverwriteCheck {
         });
     }
 
-    /** Whether a part has changed and kept its length: only what is younger than the output has to be read. */
+    /**
+     * Returns whether a part has changed without changing its length. Reads only parts that are newer than the output.
+     */
     private static boolean isDamaged(Path file, @Nullable PartSummary part, FileTime completed) throws IOException {
         return part != null
                 && Files.getLastModifiedTime(file).compareTo(completed) > 0
                 && PartChecksum.damage(file, part).isPresent();
     }
 
-    /** When the last of its files was written. */
+    /** Returns the time at which the output was completed. */
     private static FileTime completed(Path directory) throws IOException {
         try {
             return Files.getLastModifiedTime(directory.resolve(OutputArea.SUCCESS));

@@ -7,22 +7,24 @@ import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.util.Collection;
 
-/** Works on many files side by side: as many as there are processors on a disk, and more where each waits for a server. */
+/**
+ * Processes many files in parallel. Uses one thread per processor on a local disk, and more on a remote file system.
+ */
 final class ParallelFiles {
 
     private static final int REMOTE_PARALLELISM = 16;
 
     private ParallelFiles() {}
 
-    /** What is done for one of them. */
+    /** The operation for one item. */
     @FunctionalInterface
     interface Action<T> {
         void run(T item) throws IOException;
     }
 
     /**
-     * Runs an action for each item; {@code near} lies in their file system. The threads belong to this call, so storage
-     * that hangs blocks no other job, and an interrupt ends the wait.
+     * Runs an action for each item. {@code near} is any path in the items' file system. Each call has its own threads,
+     * so hung storage blocks no other job. An interrupt ends the wait.
      */
     static <T> void each(Path near, Collection<T> items, Action<T> action) throws IOException {
         int threads = near.getFileSystem() == FileSystems.getDefault()

@@ -14,21 +14,22 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/** Compares the bytes of a part with what its attempt committed. */
+/** Verifies a part's length and checksum against the values that its attempt committed. */
 final class PartChecksum {
 
     private static final int BUFFER_BYTES = 256 * 1024;
 
-    /** Outside the heap: into an array the JDK would copy each byte once more, from such a buffer that it keeps for the thread. */
+    /** A direct buffer. Reading into a heap array would make the JDK copy every byte once more. */
     private static final ThreadLocal<ByteBuffer> BUFFER =
             ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(BUFFER_BYTES));
 
     private PartChecksum() {}
 
     /**
-     * What is wrong with a file that should be a part, as the end of a sentence; empty if nothing is. Reads all of it.
+     * Reads a whole file and returns how it differs from the part, as a clause for a message. Returns empty if it
+     * matches.
      *
-     * @throws NoSuchFileException if it is not there
+     * @throws NoSuchFileException if the file does not exist
      */
     static Optional<String> damage(Path file, PartSummary part) throws IOException {
         long length = Files.size(file);
@@ -38,7 +39,7 @@ final class PartChecksum {
         CRC32C crc = new CRC32C();
         ByteBuffer buffer = file.getFileSystem() == FileSystems.getDefault()
                 ? BUFFER.get()
-                : ByteBuffer.allocate((int) Math.min(BUFFER_BYTES, length + 1)); // Hadoop reads into arrays
+                : ByteBuffer.allocate((int) Math.min(BUFFER_BYTES, length + 1)); // Hadoop needs a heap buffer.
         try (FileChannel channel = RegularFiles.open(file, StandardOpenOption.READ)) {
             while (channel.read(buffer.clear()) >= 0) {
                 crc.update(buffer.flip());

@@ -13,22 +13,22 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Locks a file in the staging directories of clusters that end with this process. When the process is killed, the system
- * releases the lock, and the next run knows that nobody will come back for the directory. Thread-safe.
+ * Holds a file lock in the staging directory of each job of an embedded cluster. If the process is killed, the
+ * operating system releases the locks, so a later job can tell that the directories are abandoned. Thread-safe.
  */
 public final class ProcessLocks {
 
-    /** By cluster, then by job. A cluster's map is there as long as it lives in this process. */
+    /** The locks by cluster id and then job id. A cluster has an entry while it runs in this process. */
     private static final Map<String, Map<String, FileChannel>> RUNNING_CLUSTERS = new ConcurrentHashMap<>();
 
     private ProcessLocks() {}
 
-    /** Says that a cluster has started whose workers all live in this process. */
+    /** Registers a cluster whose workers all run in this process. */
     public static void clusterStarted(String clusterId) {
         RUNNING_CLUSTERS.put(clusterId, new ConcurrentHashMap<>());
     }
 
-    /** Says that such a cluster has ended, and its jobs with it. */
+    /** Unregisters a cluster and releases the locks of its jobs. */
     public static void clusterEnded(String clusterId) {
         Map<String, FileChannel> locks = RUNNING_CLUSTERS.remove(clusterId);
         if (locks != null) {
@@ -36,7 +36,7 @@ public final class ProcessLocks {
         }
     }
 
-    /** Locks a new staging directory if its job ends with this process; none is locked where the file system has no locks. */
+    /** Locks a new staging directory if its cluster runs in this process and the file system supports locks. */
     static void lock(StagingLayout staging, JobIdentity job) throws IOException {
         Map<String, FileChannel> locks = RUNNING_CLUSTERS.get(job.cluster());
         if (locks == null) {
@@ -57,7 +57,7 @@ public final class ProcessLocks {
         }
     }
 
-    /** Gives the lock of a job back whose staging directory is gone. */
+    /** Releases a job's lock after its staging directory has been removed. */
     static void release(JobIdentity job) {
         Map<String, FileChannel> locks = RUNNING_CLUSTERS.get(job.cluster());
         FileChannel channel = locks == null ? null : locks.remove(job.job());
@@ -67,12 +67,12 @@ public final class ProcessLocks {
     }
 
     /**
-     * Whether the process that a job ended with still lives; empty if the job isn't bound to a process, or nothing can be
-     * said.
+     * Returns whether the process of a job's embedded cluster is alive. Returns empty if the job has no lock, or the
+     * lock cannot be tested.
      */
     static Optional<Boolean> isAlive(StagingLayout staging, JobIdentity owner) {
         if (RUNNING_CLUSTERS.containsKey(owner.cluster())) {
-            return Optional.of(true); // looking closer would release the lock: closing any channel of a file does
+            return Optional.of(true); // Do not open the file: closing any channel to it releases this process's lock.
         }
         Path file = staging.alive();
         try (FileChannel channel = RegularFiles.open(file, StandardOpenOption.WRITE)) {
@@ -88,7 +88,7 @@ public final class ProcessLocks {
         try {
             channel.close();
         } catch (IOException e) {
-            // the lock ends with the process, then
+            // The lock is then released when the process exits.
         }
     }
 }

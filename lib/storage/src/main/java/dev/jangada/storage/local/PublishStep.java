@@ -1,38 +1,38 @@
 package dev.jangada.storage.local;
 
-/** The steps of a publication after which a crash leaves a state of its own. */
+/** The steps of publishing on a file system. A crash after each one leaves a different state. */
 enum PublishStep {
-    /** An output within the output has its directory. */
+    /** The directory of one named output was created. */
     DIRECTORY_MADE,
-    /** One winner was moved from the attempts to the final directory. */
+    /** One committed file was moved to the final directory. */
     PART_MOVED,
-    /** All winners are in the final directory, durably. */
+    /** All committed files are durably in the final directory. */
     PARTS_GATHERED,
     /** The manifest was written under a temporary name. */
     MANIFEST_WRITTEN,
-    /** The manifest has its name. */
+    /** The manifest was renamed into the final directory. */
     MANIFEST_NAMED,
     /** The final directory is complete and durable. */
     COMPLETED,
     /** An old output was moved into the staging directory. */
     OLD_MOVED_ASIDE,
-    /** From here on nothing is moved aside. */
+    /** No publisher can move an output aside any more. */
     SEALED,
     /** The final directory became the output. */
     RENAMED,
     /** The rename is durable. */
     DURABLE,
-    /** The staging directory has become trash. */
+    /** The staging directory was renamed to trash. */
     TRASHED,
-    /** Nothing is left but the output. */
+    /** Only the output remains. */
     CLEANED,
-    /** The output is there, but some of the trash could not be removed. */
+    /** The output is published, but some of the trash could not be deleted. */
     TRASH_LEFT;
 
-    /** Observes a step outside tests, by doing nothing: a hook can hold a real publisher here. */
+    /** Does nothing. This is the production observer, and chaos tests hook it to pause a real publisher. */
     void passed() {}
 
-    /** Receives each step; tests crash in it. */
+    /** Is notified after each step. Tests use it to simulate crashes. */
     @FunctionalInterface
     interface Observer {
 

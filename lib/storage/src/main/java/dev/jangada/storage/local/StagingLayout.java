@@ -3,62 +3,62 @@ package dev.jangada.storage.local;
 import java.nio.file.Path;
 
 /**
- * Locates what lies in a staging directory, whatever it is called at the moment. {@code docs/internals/formats/output.md} has the
- * picture.
+ * The paths inside a staging directory, under the directory's current name. {@code docs/internals/formats/output.md}
+ * shows the layout.
  */
 record StagingLayout(Path directory) {
 
-    /** Says whose staging directory this is. */
+    /** Returns the file that names the job. */
     Path owner() {
         return directory.resolve("owner.json");
     }
 
-    /** Locked by the process that the job cannot outlive, if there is one. */
+    /** Returns the file that the process of an embedded cluster locks. */
     Path alive() {
         return directory.resolve("alive");
     }
 
-    /** Private files of attempts. */
+    /** Returns the directory of the attempts' private files. */
     Path attempts() {
         return directory.resolve("attempts");
     }
 
-    /** One attempt's version of a part. */
+    /** Returns one attempt's version of a part. */
     Path attempt(String partName, int attempt) {
         return attempts().resolve(partName + "." + attempt);
     }
 
-    /** The files of one attempt's version of a part that is a list of them. */
+    /** Returns the directory of one attempt's files for named outputs. */
     Path files(String listName, int attempt) {
         return attempts().resolve(attempt(listName, attempt).getFileName() + ".d");
     }
 
-    /** What the job's own code keeps until the job ends. */
+    /** Returns the directory of the job's write-once store. */
     Path notes() {
         return directory.resolve("notes");
     }
 
-    /** The files of the job's checkpoints. */
+    /** Returns the directory of the job's checkpoints. */
     Path checkpoints() {
         return directory.resolve("checkpoints");
     }
 
-    /** The output as it grows during publication; gone once it is the output. */
+    /** Returns the directory in which the output is assembled. Publication renames it to the output path. */
     Path complete() {
         return directory.resolve("final");
     }
 
-    /** Exists while an old output may be moved aside into it. */
+    /** Returns the directory that receives the old output. It exists only while an old output may be moved aside. */
     Path replaceable() {
         return directory.resolve("replaced");
     }
 
-    /** What {@link #replaceable} is renamed to once nothing may be moved aside any more. */
+    /** Returns the name that {@link #replaceable} gets once no output may be moved aside any more. */
     Path sealed() {
         return directory.resolve("sealed");
     }
 
-    /** The old output within {@link #replaceable} or {@link #sealed}. */
+    /** Returns the old output inside {@link #replaceable} or {@link #sealed}. */
     static Path old(Path parent) {
         return parent.resolve("old");
     }

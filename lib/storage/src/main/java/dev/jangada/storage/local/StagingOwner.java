@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Names the job that a staging directory belongs to, in a file in it.
+ * The content of {@code owner.json}, which names the job that a staging directory belongs to.
  *
- * @param output the output as the job was given it
- * @param name the last name of the output's path, since that of the staging directory may have been cut
+ * @param output the output path as the user gave it
+ * @param name the last component of the output path; the staging directory's own name may be truncated
  * @param job the job
  */
 record StagingOwner(String output, String name, JobIdentity job) {
@@ -39,7 +39,7 @@ record StagingOwner(String output, String name, JobIdentity job) {
         }
     }
 
-    /** The owner that a file names; empty if it does not, as in staging directories of the first release. */
+    /** Reads the file. Returns empty if it is missing or invalid, as in staging directories of the first release. */
     static Optional<StagingOwner> read(Path file) throws IOException {
         Map<String, String> texts = ManifestJson.texts(file);
         String output = texts.get("output");
@@ -49,7 +49,7 @@ record StagingOwner(String output, String name, JobIdentity job) {
                 : ManifestJson.owner(texts).map(job -> new StagingOwner(output, name, job));
     }
 
-    /** An old output goes back to this name beside the staging directory, so it leads nowhere else. */
+    /** Checks that the name is a single path component, because an old output is restored under it. */
     private static boolean isPlain(String name) {
         return !name.isEmpty() && !name.contains("/") && !name.equals(".") && !name.equals("..");
     }

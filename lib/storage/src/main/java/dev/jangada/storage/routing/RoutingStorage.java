@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Passes each call on to the storage of its path. */
+/** Forwards each call to the storage for the path's scheme. */
 final class RoutingStorage implements Storage {
 
     static final RoutingStorage INSTANCE = new RoutingStorage();
@@ -40,7 +40,7 @@ final class RoutingStorage implements Storage {
         return Storages.forPath(outputPath).output(outputPath, job);
     }
 
-    /** Compares an output with what lies in the same storage. */
+    /** Compares the output with the inputs that are in the same storage. */
     @Override
     public void checkDisjoint(List<String> inputs, List<InputFile> files, String output) throws StorageException {
         Storage storage = Storages.forPath(output);

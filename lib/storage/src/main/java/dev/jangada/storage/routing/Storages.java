@@ -13,14 +13,14 @@ import java.util.ServiceLoader;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Chooses the storage for a path by its scheme. */
+/** Selects the storage for a path by its URI scheme. */
 public final class Storages {
 
     private static final Pattern SCHEME = Pattern.compile("([A-Za-z][A-Za-z0-9+.-]+):(/)?.*", Pattern.DOTALL);
 
     private Storages() {}
 
-    /** Holds the providers, which are looked for when the first path has a scheme. */
+    /** Loads the providers lazily, on first use. */
     private static final class Providers {
         static final List<StorageProvider> ALL =
                 ServiceLoader.load(StorageProvider.class, Storages.class.getClassLoader()).stream()
@@ -28,26 +28,30 @@ public final class Storages {
                         .toList();
     }
 
-    /** Passes each call on to the storage of its path: the inputs and the output of a job may lie in several. */
+    /**
+     * Returns a storage that forwards each call by the path's scheme. A job's inputs and output may be in different
+     * storages.
+     */
     public static Storage byPath() {
         return RoutingStorage.INSTANCE;
     }
 
     /**
-     * The storage of a file system of {@code java.nio}: inputs are found there and outputs published as on the machine's own.
+     * Returns a storage for a {@code java.nio} file system. It lists inputs and publishes outputs in the same way as
+     * the local storage.
      *
-     * @param paths of a file system in which {@link java.nio.file.Files#move} with {@code ATOMIC_MOVE} replaces a file or an
-     *     empty directory, and nothing else, in one step
+     * @param paths the resolver of a file system in which {@link java.nio.file.Files#move} with {@code ATOMIC_MOVE} is
+     *     atomic, and replaces only a file or an empty directory
      */
     public static Storage of(PathResolver paths) {
         return new LocalStorage(paths);
     }
 
     /**
-     * The storage that holds a path. Plain paths and {@code file:} are local; a colon elsewhere in a name means
-     * nothing.
+     * Returns the storage for a path. Plain paths and {@code file:} URIs are local, and so is a file name that merely
+     * contains a colon.
      *
-     * @throws StorageException if there is none for the scheme
+     * @throws StorageException if no provider supports the scheme
      */
     public static Storage forPath(String path) throws StorageException {
         Matcher matcher = SCHEME.matcher(path);
@@ -73,22 +77,22 @@ public final class Storages {
                 + " class path of this program.");
     }
 
-    /** Returns whether a path names the host's own file system, and so may mean something else on another host. */
+    /** Returns whether a path is on the host's own file system, and so may name a different file on another host. */
     public static boolean isLocal(String path) {
         Matcher matcher = SCHEME.matcher(path);
         return !matcher.matches() || matcher.group(1).equalsIgnoreCase("file") || matcher.group(2) == null;
     }
 
     /**
-     * Returns the file that a {@link #isLocal local} path names.
+     * Converts a {@link #isLocal local} path string to an absolute path.
      *
-     * @throws StorageException if it is not a valid path
+     * @throws StorageException if the path is invalid
      */
     public static Path localPath(String path) throws StorageException {
         return LocalPaths.absolute(path, path);
     }
 
-    /** Whether a storage is set up by a variable of the environment. */
+    /** Returns whether an environment variable configures any storage. */
     public static boolean isSetting(String variable) {
         return Providers.ALL.stream().anyMatch(provider -> provider.isSetting(variable));
     }

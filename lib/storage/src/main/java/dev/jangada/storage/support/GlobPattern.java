@@ -11,11 +11,11 @@ import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A glob split at its first wildcard: a literal base, and one matcher for each segment after it. {@code **} as a whole
- * segment stands for any number of directories.
+ * A glob, split into a literal base and one matcher for each following path segment. The segment {@code **} matches any
+ * number of directories.
  *
  * @param base the part before the first segment with a wildcard, possibly empty
- * @param segments what follows, one path segment each
+ * @param segments the remaining path segments
  */
 public record GlobPattern(String base, List<Segment> segments) {
 
@@ -27,19 +27,19 @@ public record GlobPattern(String base, List<Segment> segments) {
     }
 
     /**
-     * One segment of the pattern.
+     * One path segment of a glob.
      *
-     * @param text as written
-     * @param matcher matches the names that the segment stands for; null for {@code **}
+     * @param text the segment as written
+     * @param matcher the matcher for file names; null for {@code **}
      */
     public record Segment(String text, @Nullable PathMatcher matcher) {
 
-        /** Whether it stands for any number of directories. */
+        /** Returns whether this segment is {@code **}. */
         public boolean deep() {
             return matcher == null;
         }
 
-        /** Whether it matches a name; hidden names only if it says so by its first character. */
+        /** Returns whether a name matches. A hidden name matches only if the segment starts with the same character. */
         public boolean matches(Path name) {
             if (matcher == null) {
                 return !hidden(name);
@@ -49,9 +49,10 @@ public record GlobPattern(String base, List<Segment> segments) {
         }
 
         /**
-         * Refuses a name that is spelled like this segment and does not match it, as {@code g[1]}, which stands for {@code g1}.
+         * Rejects a name that is spelled like this segment but does not match it. For example, {@code g[1]} matches
+         * only {@code g1}.
          *
-         * @throws StorageException since nobody can tell which is meant
+         * @throws StorageException if the name is such a name, because the user's intent is unclear
          */
         public void checkDiffersFrom(Path name, String displayAs) throws StorageException {
             if (matcher != null && text.equals(name.toString()) && !matcher.matches(name)) {
@@ -62,30 +63,31 @@ public record GlobPattern(String base, List<Segment> segments) {
         }
     }
 
-    /** Whether a path has a wildcard. */
+    /** Returns whether a path contains a wildcard. */
     public static boolean isGlob(String path) {
         return path.chars().anyMatch(c -> WILDCARDS.indexOf(c) >= 0);
     }
 
-    /** Whether a name is left out of directories: it starts with a dot or an underscore. */
+    /** Returns whether a name starts with a dot or an underscore. Directory listings skip such names. */
     public static boolean hidden(Path name) {
         String text = name.toString();
         return text.startsWith(".") || text.startsWith("_");
     }
 
     /**
-     * Splits a pattern that has a wildcard.
+     * Parses a pattern that contains a wildcard.
      *
-     * @throws StorageException if it is none
+     * @throws StorageException if the pattern is malformed
      */
     public static GlobPattern parse(String pattern, String displayAs) throws StorageException {
         return parse(pattern, displayAs, directory -> false);
     }
 
     /**
-     * The same, where directories that exist stand for themselves though they have wildcards in their names, as the working directory may.
+     * Parses a pattern, but treats existing directories as literal even if their names contain wildcards. The working
+     * directory may have such a name.
      *
-     * @param isDirectory is asked for beginnings of the pattern that end in a slash
+     * @param isDirectory tests prefixes of the pattern that end with a slash
      */
     public static GlobPattern parse(String pattern, String displayAs, Predicate<String> isDirectory)
             throws StorageException {
@@ -105,7 +107,10 @@ public record GlobPattern(String base, List<Segment> segments) {
         return new GlobPattern(base, segments);
     }
 
-    /** What comes before the first segment with a wildcard, with its slash; all of a path without wildcards. */
+    /**
+     * Returns the part before the first segment with a wildcard, including its trailing slash. A path without wildcards
+     * is returned whole.
+     */
     public static String base(String pattern) {
         for (int i = 0; i < pattern.length(); i++) {
             if (WILDCARDS.indexOf(pattern.charAt(i)) >= 0) {
@@ -129,7 +134,10 @@ public record GlobPattern(String base, List<Segment> segments) {
         }
     }
 
-    /** Whether this glob matches a path below its base, a directory above it, or may match something inside it. */
+    /**
+     * Returns whether this glob matches a path (relative to the base), one of its ancestors, or possibly something
+     * inside it.
+     */
     public boolean touches(Path relative) {
         return touches(relative, 0, 0);
     }

@@ -32,13 +32,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The form of {@code _manifest.json}: the same bytes for the same manifest, with no time and no host in it. */
+/** Encodes and decodes {@code _manifest.json}. The encoding is deterministic and contains no time or host name. */
 public final class ManifestJson {
 
-    /** Knows no incarnation of the cluster. */
+    /** The format without a cluster incarnation. */
     private static final int FIRST_FORMAT = 1;
 
-    /** Knows no owner. */
+    /** The format without an owner. */
     private static final int SECOND_FORMAT = 2;
 
     private static final int FORMAT = 3;
@@ -46,7 +46,7 @@ public final class ManifestJson {
 
     private ManifestJson() {}
 
-    /** The bytes of the file, ending in a newline. */
+    /** Returns the bytes of the file, which end with a newline. */
     public static byte[] encode(Manifest manifest) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         DefaultIndenter indenter = new DefaultIndenter("  ", "\n");
@@ -90,15 +90,15 @@ public final class ManifestJson {
         json.writeEndObject();
     }
 
-    /** The manifest in a file, as {@link #decode} gives it. */
+    /** Reads a manifest file and {@linkplain #decode decodes} it. */
     public static Manifest read(Path file) throws IOException {
         return decode(RegularFiles.read(file), file.toString());
     }
 
     /**
-     * The manifest in the bytes of a file; the attempts of its parts are not written down and read as 0.
+     * Decodes a manifest. Attempt numbers are not stored, so they are 0 in the result.
      *
-     * @throws StorageException if it is not what {@link #encode} writes
+     * @throws StorageException if the bytes are not exactly what {@link #encode} produces
      */
     public static Manifest decode(byte[] bytes, String file) throws StorageException {
         try (JsonParser json = JSON.createParser(bytes)) {
@@ -165,21 +165,24 @@ public final class ManifestJson {
         return new PartSummary(name, 0, records, bytes, crc32c);
     }
 
-    /** The job whose manifest lies in a directory; empty if there is none, or none of ours. */
+    /** Returns the job named by the manifest in a directory, or empty if there is no Jangada manifest. */
     public static Optional<JobIdentity> ownerOf(Path directory) throws IOException {
         return owner(texts(directory.resolve(OutputArea.MANIFEST)));
     }
 
-    /** The job that the bytes of a manifest name; empty if another program wrote them. Unlike {@link #decode}, checks nothing else. */
+    /**
+     * Returns the job named by a manifest, or empty if another program wrote it. Unlike {@link #decode}, this validates
+     * nothing else.
+     */
     public static Optional<JobIdentity> ownerOf(byte[] manifest) {
         try {
             return owner(texts(new ByteArrayInputStream(manifest)));
         } catch (IOException e) {
-            return Optional.empty(); // The bytes are in no encoding of JSON.
+            return Optional.empty(); // The bytes are not in a valid JSON encoding.
         }
     }
 
-    /** Writes a job's identity as fields of an object. */
+    /** Writes a job's identity as fields of the current object. */
     public static void writeIdentity(JsonGenerator json, JobIdentity job) throws IOException {
         json.writeStringField("cluster", job.cluster());
         if (!job.incarnation().isEmpty()) {
@@ -191,7 +194,7 @@ public final class ManifestJson {
         }
     }
 
-    /** What {@link #writeIdentity} wrote. */
+    /** Reads the fields that {@link #writeIdentity} wrote. */
     public static Optional<JobIdentity> owner(Map<String, String> texts) {
         String cluster = texts.get("cluster");
         String job = texts.get("job");
@@ -204,7 +207,10 @@ public final class ManifestJson {
                         new Principal(texts.getOrDefault("owner", ""), false)));
     }
 
-    /** The fields of the object in a file that are texts; none if it is no such file or not there. */
+    /**
+     * Returns the string fields of the JSON object in a file. The map is empty if the file is missing or is not a JSON
+     * object.
+     */
     public static Map<String, String> texts(Path file) throws IOException {
         if (RegularFiles.isSpecial(file) || isDirectoryOrBelowFile(file)) {
             return Map.of();
@@ -236,7 +242,7 @@ public final class ManifestJson {
         }
     }
 
-    /** Reading such a local path fails with an exception that looks like a failure of the disk. */
+    /** Detects local paths whose read error would be indistinguishable from a disk failure. */
     private static boolean isDirectoryOrBelowFile(Path file) {
         Path parent = file.getParent();
         return parent != null

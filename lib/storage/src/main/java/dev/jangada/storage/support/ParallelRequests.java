@@ -13,25 +13,26 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Makes many requests side by side: each waits for the store most of its time. */
+/** Runs many storage requests in parallel, to hide their latency. */
 public final class ParallelRequests {
 
-    /** For requests without much content. */
+    /** The parallelism for requests that transfer little data. */
     public static final int DEFAULT_PARALLELISM = 16;
 
     private ParallelRequests() {}
 
-    /** What is done for one item. */
+    /** The request for one item. */
     @FunctionalInterface
     public interface Action<T, R> {
         R run(T item) throws StorageException;
     }
 
     /**
-     * Runs an action for each item, and at most so many at once. None runs any more when this returns.
+     * Runs an action for each item, with at most {@code atOnce} running concurrently. Waits for all started actions,
+     * unless the thread is interrupted.
      *
      * @return the results, in the order of the items
-     * @throws StorageException if an action failed; none begins after that
+     * @throws StorageException if an action failed; no further action starts after a failure
      */
     public static <T, R> List<R> each(Collection<T> items, int atOnce, Action<T, R> action) throws StorageException {
         if (items.isEmpty()) {
@@ -55,7 +56,7 @@ public final class ParallelRequests {
         }
     }
 
-    /** A request that hangs must not keep the process alive. */
+    /** Creates a daemon thread, so that a hung request does not keep the process alive. */
     private static Thread daemon(Runnable work) {
         Thread thread = new Thread(work, "storage-request");
         thread.setDaemon(true);

@@ -17,31 +17,31 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Packs a client's input files into two artifacts: their bytes, and an index. {@link UploadedFiles} reads them on workers.
- * {@code docs/internals/formats/artifacts.md} has the format. Used by one thread.
+ * Bundles a client's input files into two artifacts: their content and an index. {@link UploadedFiles} reads them on
+ * workers. {@code docs/internals/formats/artifacts.md} describes the format. Used by one thread.
  */
 public final class InputUpload {
-    /** Begins the path of an uploaded input or file. The path on the client follows. */
+    /** The prefix of an uploaded input's or file's path. The path on the client follows it. */
     public static final String PREFIX = "upload:";
 
-    /** How many artifacts at the end of a job's list hold its uploaded inputs. */
+    /** The number of artifacts, at the end of a job's artifact list, that hold its uploaded inputs. */
     public static final int ARTIFACTS = 2;
 
-    /** The limit for all uploaded files of a job together. It is also that of one artifact. */
+    /** The limit on the total size of a job's uploaded files. It equals the size limit of one artifact. */
     public static final long MAX_BYTES = 256L << 20;
 
     private static final int MAX_FILES = 100_000;
     private static final byte FORMAT = 1;
 
-    /** One input of a job: its path with {@link #PREFIX}, and what the user typed. */
+    /** One input of a job: its path with {@link #PREFIX}, and the path as the user typed it. */
     record Input(String pattern, String displayAs) {}
 
-    /** One file of an input, and where its bytes begin. */
+    /** One file of an input, with its position in the content artifact. */
     record Entry(String path, String displayName, int number, long offset, long length) {}
 
     private final Map<Input, List<Entry>> inputs = new LinkedHashMap<>();
 
-    /** By identity: a file that several inputs name is sent once. */
+    /** The files by identity, so that a file in several inputs is uploaded once. */
     private final Map<String, Stored> stored = new LinkedHashMap<>();
 
     private long bytes;
@@ -50,10 +50,10 @@ public final class InputUpload {
     private record Stored(InputFile file, int number, long offset) {}
 
     /**
-     * Lists a local file, directory or glob, and adds its files. Reads none of them yet.
+     * Lists a local file, directory or glob, and adds its files without reading them.
      *
      * @return the path by which the job names the input
-     * @throws StorageException if the input is missing or not readable, or the upload would exceed its limits
+     * @throws StorageException if the input is missing or unreadable, or the upload would exceed its limits
      */
     public String add(String pattern, String displayAs) throws StorageException {
         List<Entry> listed = new ArrayList<>();
@@ -77,13 +77,13 @@ public final class InputUpload {
         return PREFIX + pattern;
     }
 
-    /** Returns how many bytes the added files have. */
+    /** Returns the total size of the added files in bytes. */
     public long bytes() {
         return bytes;
     }
 
     /**
-     * Reads all added files, and returns the two artifacts in their order.
+     * Reads all added files and returns the two artifacts: the content, then the index.
      *
      * @throws StorageException if a file cannot be read, or has changed since it was added
      */
@@ -99,7 +99,7 @@ public final class InputUpload {
         try (ReadableFile opened = LocalStorage.INSTANCE.open(file.path())) {
             int done = 0;
             for (int read = 0; read >= 0 && done < file.length(); done += Math.max(0, read)) {
-                // In pieces, because a channel copies through a direct buffer of the size that is asked for.
+                // Read in chunks, because a channel allocates a direct buffer as large as the request.
                 read = opened.read(done, into, offset + done, (int) Math.min(1 << 20, file.length() - done));
             }
             if (done < file.length() || !opened.isVersion(file.version())) {
@@ -132,7 +132,7 @@ public final class InputUpload {
         return index.toByteArray();
     }
 
-    /** Reads an index. It comes from a client, so nothing is allocated by the numbers in it. */
+    /** Reads an index. The index is untrusted, so its counts are never used to size an allocation. */
     static Map<Input, List<Entry>> readIndex(InputStream index) throws IOException {
         DataInputStream in = new DataInputStream(index);
         if (in.readByte() != FORMAT) {

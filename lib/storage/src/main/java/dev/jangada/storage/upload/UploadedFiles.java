@@ -23,9 +23,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the inputs that came with a job as an {@link InputUpload}, and passes all other paths on. Thread-safe. */
+/**
+ * Serves the inputs that were submitted with a job as an {@link InputUpload}, and forwards all other paths to another
+ * storage. Thread-safe.
+ */
 public final class UploadedFiles implements Storage {
-    /** Artifacts are named by their content, so an uploaded file has only one version. */
+    /** Artifacts are content-addressed, so an uploaded file has only one version. */
     private static final long VERSION = 1L << Integer.SIZE;
 
     private final Artifacts artifacts;
@@ -37,13 +40,13 @@ public final class UploadedFiles implements Storage {
     /** Locates the two artifacts of an upload. */
     @FunctionalInterface
     public interface Artifacts {
-        /** Returns their files in the order of {@link InputUpload#write}, after fetching them if necessary. */
+        /** Returns the content file and the index file, and fetches them first if necessary. */
         List<Path> paths() throws IOException;
     }
 
     private record Index(Path content, Map<Input, List<Entry>> inputs, Map<String, Entry> files) {}
 
-    /** Reads nothing until an uploaded path is used. */
+    /** Creates the storage. The artifacts are not read until an uploaded path is used. */
     public UploadedFiles(Artifacts artifacts, Storage others) {
         this.artifacts = artifacts;
         this.others = others;

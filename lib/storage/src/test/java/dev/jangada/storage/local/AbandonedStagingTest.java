@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Runs that find what others have left beside their output. */
+/** Jobs find staging directories that other jobs left next to their output. */
 class AbandonedStagingTest {
 
     private static final JobIdentity EMBEDDED = new JobIdentity("embedded-1", "embedded-1", "job-1");
@@ -53,7 +53,7 @@ class AbandonedStagingTest {
         ProcessLocks.clusterEnded("embedded-2");
     }
 
-    /** A run that was killed anywhere while it replaced an output leaves the old one or the new one to the next. */
+    /** A job that is killed at any step of replacing an output leaves either the old or the new output. */
     @ParameterizedTest
     @EnumSource(PublishStep.class)
     void deadEmbeddedRunIsClearedAway(PublishStep last) throws IOException {
@@ -84,7 +84,7 @@ class AbandonedStagingTest {
         assertThat(names()).hasSize(2);
     }
 
-    /** Of an output that was moved aside there is one copy: whoever misses it, or clears up by hand, is told where it lies. */
+    /** An output that was moved aside has only one copy, so error messages must say where it is. */
     @Test
     void missingInputErrorNamesTheOutputThatWasMovedAside() throws IOException {
         publish(new JobIdentity("c1", "life-1", "job-0"), "old\n");
@@ -127,7 +127,7 @@ class AbandonedStagingTest {
         assertThat(names()).containsExactly("out");
     }
 
-    /** Masters accept two jobs for one path only after each other; but other spellings of it are the same to the storage. */
+    /** Masters run jobs with the same path string one at a time, but different strings can name the same directory. */
     @Test
     void earlierJobWithTheSameOutputPathHasEnded() throws IOException {
         JobIdentity second = new JobIdentity("c1", "life-1", "job-2");
@@ -154,7 +154,7 @@ class AbandonedStagingTest {
         assertThat(names()).containsAll(before).hasSize(before.size() + 1);
     }
 
-    /** A killed publisher: what it has done stays, and its process holds no locks. */
+    /** Simulates a killed publisher: its changes stay, and its locks are released. */
     private void killedAfter(PublishStep last, JobIdentity job) throws IOException {
         PublishStep.Observer killer = step -> {
             if (step == last || (last == PublishStep.TRASH_LEFT && step == PublishStep.TRASHED)) {

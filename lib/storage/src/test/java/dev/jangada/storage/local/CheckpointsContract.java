@@ -9,7 +9,7 @@ import dev.jangada.storage.ReadableFile;
 import java.io.IOException;
 import java.util.List;
 
-/** Checks what the {@link CheckpointFiles} of every storage promise. */
+/** The contract for the {@link CheckpointFiles} of every storage. */
 public final class CheckpointsContract {
 
     private static final byte[] CONTENT = {1, 2, 3};

@@ -276,7 +276,7 @@ class LocalListingTest {
         }
     }
 
-    /** As archives and copies do, whose files are as long and as old as those that they replace. */
+    /** Extracted and copied files can have the same length and modification time as the files that they replace. */
     @Test
     @EnabledOnOs(OS.LINUX)
     void replacedFileIsDetectedDespiteAnEqualModificationTime() throws IOException {

@@ -207,7 +207,7 @@ class LocalOutputAreaTest {
         assertThat(names(parent)).containsExactly("out");
     }
 
-    /** Photographs, another output below it, a part that was changed since: whatever no job has written as it is. */
+    /** The directory holds unrelated files, a nested output, or a part that was changed after publication. */
     @ParameterizedTest
     @ValueSource(strings = {"photo.jpg", "part-r-00000", "nested/_SUCCESS", "_logs"})
     void foreignFilesAreNotOverwritten(String name) throws IOException {
@@ -224,7 +224,7 @@ class LocalOutputAreaTest {
         assertThat(names(parent)).containsExactly("out");
     }
 
-    /** As long as a name can be for the system, in bytes. */
+    /** The name has the maximum length in bytes that the file system allows. */
     @ParameterizedTest
     @ValueSource(strings = {"n", "名", "😀"})
     void longestNameIsFine(String letter) throws IOException {

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Parts that are a file in each of several outputs; {@link LocalPublicationTest} stops their publishers. */
+/** Tests parts with named outputs. {@link LocalPublicationTest} covers crashes of their publishers. */
 class LocalPartFilesTest {
 
     @TempDir

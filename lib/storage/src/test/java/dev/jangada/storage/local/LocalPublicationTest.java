@@ -40,13 +40,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Publishers that die, meet, and come back, at every step. The job writes parts of one file, and one of several. */
+/**
+ * Publishers crash, race and resume at every step. The job writes single-file parts, and one part with named outputs.
+ */
 public class LocalPublicationTest {
 
     private static final int PARTS = 3;
     /** The outputs that the last part has files in; the first is the directory itself. */
     private static final List<String> OUTPUTS = List.of("", "BR", "São Tomé");
-    /** What lies in the output after the job, and what lay there before. */
+    /** The content of the output after the job, and before it. */
     private static final String[] PUBLISHED = {
         "BR", "São Tomé", "_SUCCESS", "_manifest.json", name(0), name(1), name(2), name(PARTS)
     };
@@ -71,17 +73,17 @@ public class LocalPublicationTest {
         output = directory.resolve("out");
     }
 
-    /** An empty directory, in which the output is to lie. */
+    /** Returns an empty directory that will be the output's parent. */
     protected Path directory(Path onThisMachine) throws IOException {
         return onThisMachine;
     }
 
-    /** How often publishers meet. */
+    /** The number of rounds in which publishers race. */
     protected int rounds() {
         return 50;
     }
 
-    /** A publisher died here; as an Error, so that nothing on the way treats it as a failure to handle. */
+    /** Simulates the death of a publisher. It is an Error so that production code does not handle it. */
     private static final class Crash extends Error {
         private static final long serialVersionUID = 1L;
     }
@@ -268,7 +270,7 @@ public class LocalPublicationTest {
         later().abort();
     }
 
-    /** The old output can't go back, since something else lies there: it stays where it is, and goes back later. */
+    /** The old output cannot be restored while its path is occupied. It is kept, and restored later. */
     @Test
     void foreignFilesAreNeverDeleted() throws IOException {
         prepareJob(true);

@@ -11,7 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Checks what holds for the notes of a job in every storage. */
+/** The contract for a job's write-once store in every storage. */
 public final class WriteOnceStoreContract {
 
     private WriteOnceStoreContract() {}

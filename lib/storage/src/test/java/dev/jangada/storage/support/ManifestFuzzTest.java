@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever a file of that name holds: it is the manifest that writes these very bytes, or it is damaged. */
+/** Any bytes either decode to a manifest that encodes to the same bytes, or are rejected as damaged. */
 class ManifestFuzzTest {
     static Stream<byte[]> files() {
         PartSummary part = new PartSummary("part-r-00000", 0, 7, 1L << 40, -1);

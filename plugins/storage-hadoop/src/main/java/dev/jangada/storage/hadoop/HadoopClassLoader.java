@@ -4,8 +4,8 @@ import java.net.URL;
 import java.net.URLClassLoader;
 
 /**
- * Loads a Hadoop client and what adapts it, and shares nothing with this program but the JDK and its log: an installation brings other
- * versions of the libraries that we use.
+ * Loads the Hadoop client and its adapter in isolation. Only the JDK and SLF4J are shared with Jangada, because a
+ * Hadoop installation has different versions of the libraries that Jangada uses.
  */
 final class HadoopClassLoader extends URLClassLoader {
 

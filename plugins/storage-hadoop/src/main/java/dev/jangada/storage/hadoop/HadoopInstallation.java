@@ -15,16 +15,17 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Finds the client's jars and the configuration of a Hadoop installation, by the variables that its own commands read.
+ * The client jars and the configuration of a Hadoop installation, found through Hadoop's standard environment
+ * variables.
  *
- * @param classPath directories and jars
+ * @param classPath the directories and jars
  */
 record HadoopInstallation(List<Path> classPath) {
 
     private static final String HOME = "HADOOP_HOME";
     private static final String CONFIGURATION = "HADOOP_CONF_DIR";
     private static final String CLASS_PATH = "HADOOP_CLASSPATH";
-    /** What adapts Hadoop's file systems, loaded by name beside them. */
+    /** The adapter class, which is loaded by name in the same class loader as Hadoop. */
     private static final String ADAPTER = HadoopInstallation.class.getPackageName() + ".nio.HadoopPaths";
 
     private static final String REMEDY =
@@ -59,7 +60,7 @@ record HadoopInstallation(List<Path> classPath) {
         return new HadoopInstallation(found);
     }
 
-    /** Adds an entry of a class path, in which {@code DIRECTORY/*} stands for all jars of a directory. */
+    /** Adds a class path entry. {@code DIRECTORY/*} means all jars in the directory. */
     private static void add(List<Path> found, String entry) throws IOException {
         if (!entry.endsWith("/*")) {
             if (!entry.isBlank()) {
@@ -71,7 +72,7 @@ record HadoopInstallation(List<Path> classPath) {
         if (Files.isDirectory(directory)) {
             try (DirectoryStream<Path> jars = Files.newDirectoryStream(directory, "*.jar")) {
                 for (Path jar : jars) {
-                    // A whole cluster for tests, which brings other versions of the client's classes.
+                    // Hadoop's test cluster jar contains conflicting versions of the client's classes.
                     if (!jar.getFileName().toString().contains("minicluster")) {
                         found.add(jar);
                     }
@@ -80,7 +81,7 @@ record HadoopInstallation(List<Path> classPath) {
         }
     }
 
-    /** Loads the client, and resolves paths with it. */
+    /** Loads the Hadoop client and returns a resolver that uses it. */
     PathResolver paths() throws StorageException {
         try {
             List<URL> urls = new ArrayList<>();

@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Brings the storage for {@code hdfs:} and for whatever else the machine's Hadoop installation reads. Thread-safe. */
+/**
+ * Provides the storage for {@code hdfs:}, and for any other scheme that the local Hadoop installation supports.
+ * Thread-safe.
+ */
 public final class HadoopProvider implements StorageProvider {
 
     private final Map<String, String> environment = System.getenv();
@@ -18,7 +21,7 @@ public final class HadoopProvider implements StorageProvider {
         return Set.of(HadoopStorage.HDFS);
     }
 
-    /** Only where there is an installation: elsewhere the refusal of an unknown scheme says more. */
+    /** Returns true only if Hadoop is installed. Otherwise the error about an unknown scheme is more helpful. */
     @Override
     public boolean servesOtherSchemes() {
         return HadoopInstallation.isNamed(environment);

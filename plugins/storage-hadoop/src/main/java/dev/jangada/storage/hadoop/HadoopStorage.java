@@ -14,7 +14,10 @@ import dev.jangada.storage.routing.Storages;
 import java.util.List;
 import java.util.Locale;
 
-/** Files of a Hadoop installation. Outputs are published by renames, so only where these are known to be one step. */
+/**
+ * Storage backed by a Hadoop installation. It reads any Hadoop file system. It writes only to HDFS, because publishing
+ * requires atomic renames.
+ */
 final class HadoopStorage implements Storage {
 
     static final String HDFS = "hdfs";

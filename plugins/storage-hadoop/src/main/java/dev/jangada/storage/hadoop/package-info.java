@@ -1,6 +1,6 @@
 /**
- * Brings the storages of a Hadoop installation. The jars of the installation are loaded apart from ours: what refers to them is in
- * {@link dev.jangada.storage.hadoop.nio}.
+ * The storage plugin for HDFS and other Hadoop file systems. Hadoop's jars are loaded in a separate class loader. All
+ * code that refers to them is in {@link dev.jangada.storage.hadoop.nio}.
  */
 @NullMarked
 package dev.jangada.storage.hadoop;

@@ -19,8 +19,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Compares a listing with the manifests of the outputs in it: a listing is no snapshot, and shows the parts of two jobs while one
- * replaces the other's. {@code docs/internals/formats/output-s3.md} has the rules. Used for the listings of one input, by one thread.
+ * Checks a listing against the manifests of the outputs in it. An S3 listing is not a snapshot, and it shows the parts
+ * of two jobs while one replaces the other's output. {@code docs/internals/formats/output-s3.md} has the rules. One
+ * thread uses an instance, for all listings of one input.
  */
 final class ListingConsistencyCheck {
 
@@ -29,7 +30,7 @@ final class ListingConsistencyCheck {
     private final S3Objects objects;
     private final S3Location input;
     private final String displayAs;
-    /** For outputs that were settled after an earlier listing: by which job. */
+    /** The tag of the job that had settled each output after the previous listing. */
     private final Map<String, String> settled = new ConcurrentHashMap<>();
 
     ListingConsistencyCheck(S3Objects objects, S3Location input, String displayAs) {
@@ -39,10 +40,10 @@ final class ListingConsistencyCheck {
     }
 
     /**
-     * The keys that belong to no published output; nothing if the input has to be listed again.
+     * Returns the listed keys that belong to no published output, or empty if the input must be listed again.
      *
-     * @param claimed directories in which the listing has shown a claim
-     * @param isMeant whether the input stands for a key
+     * @param claimed the directories in which the listing showed a claim
+     * @param isMeant tests whether the input includes a key
      */
     Optional<Set<String>> surplus(Set<String> keys, Set<String> claimed, Predicate<String> isMeant)
             throws StorageException {
@@ -59,7 +60,7 @@ final class ListingConsistencyCheck {
         return Optional.of(surplus);
     }
 
-    /** A part lies in its output, or in a directory of it. */
+    /** Groups the listed parts by output. A part is directly in its output, or one directory below it. */
     private Map<String, Set<String>> byOutput(Set<String> keys, Set<String> claimed) throws StorageException {
         List<String> parts = keys.stream()
                 .filter(key -> PART.matcher(key.substring(parent(key).length())).matches())
@@ -96,7 +97,7 @@ final class ListingConsistencyCheck {
             if (e.retryable()) {
                 throw e;
             }
-            return Optional.empty(); // The right to read an input need not reach to what lies above it.
+            return Optional.empty(); // Permission to read an input need not cover the keys above it.
         }
     }
 

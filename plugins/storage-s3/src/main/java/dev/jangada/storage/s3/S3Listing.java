@@ -24,24 +24,24 @@ import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
- * Finds the objects of one input, by the rules of directories: a slash in a key separates names, and names that begin with a dot
- * or an underscore are left out. Used once, by one thread.
+ * Lists the objects of one input as if they were files. A slash in a key separates directories, and names that start
+ * with a dot or an underscore are skipped. Used once, by one thread.
  */
 final class S3Listing {
 
-    /** How often an input is listed in which outputs change meanwhile. */
+    /** The maximum number of listings of an input whose outputs keep changing. */
     private static final int TRIES = 5;
 
     private final S3Objects objects;
     private final S3Location location;
     private final String displayAs;
-    /** By their keys. */
+    /** The files found so far, by key. */
     private final Map<String, InputFile> found = new LinkedHashMap<>();
 
     private boolean matched;
     private boolean leftOut;
     private boolean isResult;
-    /** Directories in which a job has begun to publish. */
+    /** The directories in which a job has started to publish. */
     private final Set<String> claimed = new HashSet<>();
 
     S3Listing(S3Objects objects, String pattern, String displayAs) throws StorageException {
@@ -116,7 +116,10 @@ final class S3Listing {
         return head.isPresent();
     }
 
-    /** Takes the objects whose names below a base match the segments; returns the test of whether a key does. */
+    /**
+     * Adds the objects below {@code base} that match the segments. Returns a predicate that tests a key in the same
+     * way.
+     */
     private Predicate<String> takeAll(
             String prefix, String base, List<GlobPattern.Segment> segments, String displayBase)
             throws StorageException {
@@ -131,7 +134,10 @@ final class S3Listing {
         return key -> key.startsWith(prefix) && matching(segments, 0, names(key, base), 0) >= 0;
     }
 
-    /** Follows a key as far as it matches, up to the first {@code **}. */
+    /**
+     * Rejects a name that is spelled like a glob segment but does not match it. Stops at the first mismatch or
+     * {@code **}.
+     */
     private void checkUnambiguous(List<GlobPattern.Segment> segments, List<String> names) throws StorageException {
         for (int i = 0; i < Math.min(segments.size(), names.size()); i++) {
             GlobPattern.Segment segment = segments.get(i);
@@ -147,7 +153,7 @@ final class S3Listing {
         return List.of(key.substring(base.length()).split("/", -1));
     }
 
-    /** What comes before the first wildcard: the store looks for no more. */
+    /** Returns the prefix before the first wildcard. The store can filter only by prefix. */
     private static String literalStart(String pattern) {
         int length = 0;
         while (!GlobPattern.isGlob(pattern.substring(0, length + 1))) {
@@ -156,7 +162,10 @@ final class S3Listing {
         return pattern.substring(0, length);
     }
 
-    /** How many names the segments stand for, those of an object or of a directory above it; -1 if they don't match. */
+    /**
+     * Returns how many leading names the segments match, or -1 if they match neither the object nor a directory above
+     * it.
+     */
     private static int matching(List<GlobPattern.Segment> segments, int segment, List<String> names, int name) {
         if (segment == segments.size()) {
             return name;
@@ -177,10 +186,10 @@ final class S3Listing {
     }
 
     /**
-     * Takes an object unless it is hidden.
+     * Adds an object unless it is hidden.
      *
-     * @param names its key behind the base, cut at slashes
-     * @param named how many of them the input names
+     * @param names the components of its key after the base
+     * @param named how many of these components the input names explicitly
      */
     private void take(S3Object object, List<String> names, int named, String displayBase, String base)
             throws StorageException {
@@ -197,7 +206,7 @@ final class S3Listing {
                 return;
             }
         }
-        if (!last.isEmpty()) { // else it stands for the directory
+        if (!last.isEmpty()) { // A key that ends with a slash is a directory marker.
             add(object.key(), displayBase + object.key().substring(base.length()), object.size(), object.eTag());
         }
     }

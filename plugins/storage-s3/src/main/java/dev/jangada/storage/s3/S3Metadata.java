@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import software.amazon.awssdk.core.exception.SdkException;
 
-/** Creates small objects once, by {@code If-None-Match: *}. */
+/** Implements {@link MetadataStore} with conditional writes ({@code If-None-Match: *}). */
 record S3Metadata(S3Objects objects) implements MetadataStore {
     @Override
     public Optional<byte[]> read(String path) throws StorageException {

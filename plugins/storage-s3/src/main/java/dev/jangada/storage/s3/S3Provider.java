@@ -7,7 +7,7 @@ import dev.jangada.storage.s3.client.S3Clients;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Brings the storage for {@code s3:}, set up as other programs for S3 are. Thread-safe. */
+/** Provides the storage for {@code s3:} and {@code s3a:}, configured by the standard AWS settings. Thread-safe. */
 public final class S3Provider implements StorageProvider {
 
     private @Nullable S3Storage storage;

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** Buckets of S3, or of a server that speaks its protocol. */
+/** Storage in Amazon S3 or an S3-compatible server. */
 public final class S3Storage implements Storage {
 
     private final S3Objects objects;
@@ -59,7 +59,7 @@ public final class S3Storage implements Storage {
         return new S3OutputArea(S3OutputLayout.of(outputPath, job), objects, observer);
     }
 
-    /** There are no links, so the inputs' names tell all. */
+    /** Compares paths only, because S3 has no links. */
     @Override
     public void checkDisjoint(List<String> inputs, List<InputFile> files, String output) throws StorageException {
         S3Location target = S3Location.of(output);

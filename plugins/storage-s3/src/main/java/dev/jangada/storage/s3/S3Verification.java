@@ -22,7 +22,7 @@ import java.util.zip.CRC32C;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** Reads all of a published output and compares it with its manifest. */
+/** Reads a published output in S3 and compares it with its manifest. */
 final class S3Verification {
 
     private static final int BUFFER_BYTES = 256 << 10;
@@ -84,7 +84,7 @@ final class S3Verification {
                 : Optional.of(location + " is damaged: its checksum is not that of what was written");
     }
 
-    /** What readers of the directory would take for parts, and whether they are told that it is complete. */
+    /** Reports visible objects that the manifest does not list, and a missing {@code _SUCCESS}. */
     private List<String> unlistedObjects(Manifest manifest) throws StorageException {
         Set<String> known = new HashSet<>();
         manifest.parts().forEach(part -> known.add(part.name()));

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A loop whose output and checkpoints lie in S3 or HDFS loses one of two workers, which reach each other by the network only. */
+/**
+ * An iterative job with its output and checkpoints in S3 or HDFS loses one of its two workers, which share no file
+ * system.
+ */
 @Timeout(300)
 @Tag("processes")
 @Tag("nightly")

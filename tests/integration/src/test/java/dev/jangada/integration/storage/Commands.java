@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 
-/** Runs the command as users do: as a process, with settings in its environment. Used by one thread. */
+/** Runs the command as a user would: as a process configured by its environment. Used by one thread. */
 final class Commands {
 
     private static final int FILE_BYTES = 1 << 20;
@@ -44,7 +44,7 @@ final class Commands {
         return Files.readString(directory.resolve("out.txt")).strip();
     }
 
-    /** What the last command has printed. */
+    /** Returns the output of the last command. */
     String said() {
         try {
             return Files.readString(directory.resolve("out.txt")) + Files.readString(directory.resolve("err.txt"));

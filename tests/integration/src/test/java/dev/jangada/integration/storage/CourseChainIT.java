@@ -29,7 +29,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The script of the page for courses, on a cluster whose home is in S3, with the leader killed in each of its jobs. */
+/**
+ * Runs the script from the guide for courses on a cluster with its warehouse in S3, and kills the leader during each
+ * job.
+ */
 @Tag("nightly")
 @Tag("processes")
 class CourseChainIT {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Jobs from HDFS to HDFS while processes fail, the name node among them. */
+/** Runs jobs from HDFS to HDFS while processes fail, including the NameNode. */
 class HdfsFaultsIT extends StorageFaults {
 
     @RegisterExtension

@@ -78,12 +78,12 @@ public final class HdfsServer implements AutoCloseable {
                 .join();
     }
 
-    /** Where the name node listens. */
+    /** Returns the NameNode's port. */
     public int port() {
         return port;
     }
 
-    /** Begins the path of each file in it, without a slash at the end. */
+    /** Returns the URI prefix of this file system, without a trailing slash. */
     public String root() {
         return "hdfs://localhost:" + port;
     }

@@ -10,7 +10,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Stands before a name node, and closes the connection in place of one answer. Thread-safe. */
+/** A proxy for a NameNode that drops one response and closes the connection instead. Thread-safe. */
 public final class LossyNameNode implements AutoCloseable {
 
     private final ServerSocket socket = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
@@ -22,12 +22,14 @@ public final class LossyNameNode implements AutoCloseable {
         threads.execute(() -> accept(server.port()));
     }
 
-    /** Begins the path of each file. */
+    /** Returns the URI prefix for access through this proxy. */
     public String root() {
         return "hdfs://localhost:" + socket.getLocalPort();
     }
 
-    /** Loses the n-th answer from now on, or none for 0; returns whether the one chosen before was lost. */
+    /**
+     * Drops the n-th response from now on, or none for 0. Returns whether the previously chosen response was dropped.
+     */
     public boolean lose(int n) {
         return left.getAndSet(n) <= 0;
     }
@@ -49,7 +51,7 @@ public final class LossyNameNode implements AutoCloseable {
         try (server) {
             client.getInputStream().transferTo(server.getOutputStream());
         } catch (IOException closed) {
-            // The client connects anew.
+            // The client reconnects.
         }
     }
 
@@ -65,7 +67,7 @@ public final class LossyNameNode implements AutoCloseable {
                                 .array());
             }
         } catch (IOException closed) {
-            // The client connects anew.
+            // The client reconnects.
         }
     }
 

@@ -31,7 +31,7 @@ import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** Jobs from a store to a store, as users run them: by the command, with settings in its environment. */
+/** Runs jobs from S3 to S3 as a user would: with the command, configured by its environment. */
 @Timeout(300)
 @Tag("processes")
 class S3JobsIT {

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What must hold for jobs from and to any storage, on a cluster of processes whose leaders and workers fail. */
+/** The contract for jobs that read and write any storage, on a cluster of processes whose leaders and workers fail. */
 @Tag("nightly")
 @Tag("processes")
 @Timeout(400)
@@ -50,10 +50,10 @@ abstract class StorageFaults {
     /** A path in the storage, where {@code in} holds {@link Commands#texts}. */
     abstract String path(String name);
 
-    /** What a command needs to reach the storage. */
+    /** Returns the environment that a command needs to reach the storage. */
     abstract Map<String, String> environment();
 
-    /** The method that a publisher passes after each step. */
+    /** Returns the method that a publisher calls after each step. */
     abstract String afterStep();
 
     /** The names in a directory that don't begin with a dot, sorted, as another program sees them in one listing. */
@@ -61,7 +61,7 @@ abstract class StorageFaults {
 
     abstract String read(String file) throws IOException;
 
-    /** Whether a listing without {@code _SUCCESS} may show anything, by the job guide. */
+    /** Returns whether a listing without {@code _SUCCESS} may show parts in this storage. */
     abstract boolean showsUnfinishedOutputs();
 
     @ParameterizedTest
@@ -145,7 +145,7 @@ abstract class StorageFaults {
         assertOutput("wordcount", "late");
     }
 
-    /** One cluster lets in one job for an output at a time, so the rival has a cluster of its own. */
+    /** A cluster admits one job per output at a time, so the competing job has its own cluster. */
     @Test
     void ofTwoJobsWithOneOutputTheSlowerFails() throws Exception {
         Hook publish = Hook.pause("dev.jangada.worker.task.AttemptRunner#publish", Hook.Position.ENTRY);
@@ -233,7 +233,7 @@ abstract class StorageFaults {
         return heldAt(hook).orElseThrow();
     }
 
-    /** Compares with what is computed here, without Jangada. */
+    /** Compares the output with a result computed without Jangada. */
     final void assertOutput(String program, String output) throws IOException {
         Stream<String> expected = Commands.texts().stream().flatMap(text -> new String(text, UTF_8).lines());
         List<String> lines = lines(output);

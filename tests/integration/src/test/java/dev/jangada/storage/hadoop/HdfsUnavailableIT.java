@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A name node that does not answer says nothing about what is there. */
+/** An unavailable NameNode must not be mistaken for missing files. */
 @Tag("nightly")
 class HdfsUnavailableIT {
 

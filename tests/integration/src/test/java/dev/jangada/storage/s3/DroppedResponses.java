@@ -7,7 +7,7 @@ import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
 import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 
-/** Lets the store do its work and loses every other answer. */
+/** Lets the store process every request, but drops every second response. */
 public final class DroppedResponses implements ExecutionInterceptor {
     private final String operation;
     private final boolean isTriedAgain;
@@ -28,7 +28,7 @@ public final class DroppedResponses implements ExecutionInterceptor {
         }
     }
 
-    /** How many answers there were, lost or not. */
+    /** Returns the number of responses, including dropped ones. */
     public int answers() {
         return answers.get();
     }

@@ -35,7 +35,7 @@ import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 
-/** Jobs that replace an output in a real store, and are disturbed before each request that changes something. */
+/** Jobs replace an output in a real store, with a fault injected before each mutating request in turn. */
 @Timeout(300)
 class S3OverwriteIT {
 
@@ -45,18 +45,18 @@ class S3OverwriteIT {
 
     private String out = "";
 
-    /** A process died here; as an Error, so that nothing on the way treats it as a failure to handle. */
+    /** Simulates the death of a process. It is an Error so that production code does not handle it. */
     private static final class Crash extends Error {
         private static final long serialVersionUID = 1L;
     }
 
-    /** What happens between two requests. */
+    /** An action between two requests. */
     @FunctionalInterface
     private interface Event {
         void happen() throws IOException;
     }
 
-    /** Lets something happen before the n-th request that changes the store; other requests of the client wait meanwhile. */
+    /** Runs an action before the n-th mutating request. The client's other requests wait meanwhile. */
     private static final class Before implements ExecutionInterceptor {
         private final Event event;
         private int left;
@@ -238,7 +238,7 @@ class S3OverwriteIT {
         }
     }
 
-    /** While a publisher stands still, its job ends, and perhaps a later one replaces the output. */
+    /** While a publisher is paused, its job ends, and a later job may replace the output. */
     @ParameterizedTest
     @CsvSource({"false, false", "false, true", "true, false", "true, true"})
     @Tag("nightly")
@@ -312,7 +312,7 @@ class S3OverwriteIT {
         }
     }
 
-    /** Publishes at a new place. */
+    /** Publishes to a new location. */
     private Manifest first() throws IOException {
         out = "replaced-" + NUMBERS.incrementAndGet() + "/";
         return published();
@@ -352,7 +352,10 @@ class S3OverwriteIT {
                 .contains('"' + job.owner().job() + '"');
     }
 
-    /** However a job names the output, it reads this one; and others see no {@code _SUCCESS} beside more than that. */
+    /**
+     * Checks that every form of the input path reads this output, and that {@code _SUCCESS} never appears next to other
+     * parts.
+     */
     private void assertRead(Manifest job) throws IOException {
         for (String input : List.of("", "BR", "part-*")) {
             assertThat(STORAGE.list(TestStore.path(out + input)))

@@ -5,8 +5,8 @@ import java.util.concurrent.ForkJoinPool.ForkJoinWorkerThreadFactory;
 import java.util.concurrent.ForkJoinWorkerThread;
 
 /**
- * Makes the threads of the pool that parallel streams use. The JDK's own have the class loader of the process, by which user
- * code would not find its services. The JDK makes the object, by the name of the class.
+ * Creates the threads of the common fork-join pool, which parallel streams use. The JDK's own threads have the system
+ * class loader, through which user code cannot find its services. The JDK instantiates this class by name.
  */
 public final class CommonPoolThreadFactory implements ForkJoinWorkerThreadFactory {
     @Override

@@ -10,16 +10,16 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * The processes that user code of one child has started, and their children: they inherit a variable of its environment,
- * by which they are found whoever their parent is by now. Only on Linux; elsewhere nothing is found.
+ * Finds and kills the processes that user code in one child has started, including their descendants. They inherit a
+ * marker environment variable, which identifies them even after they are reparented. Works only on Linux.
  */
 public final class DescendantProcesses {
 
-    /** The variable. */
+    /** The name of the marker variable. */
     static final String VARIABLE = "JANGADA_EXECUTOR";
 
     private static final Path PROCESSES = Path.of("/proc");
-    /** Rounds, for what is started while others are ended. */
+    /** The number of extra passes, which catch processes that are started during the killing. */
     private static final int ROUNDS = 5;
 
     private final String mark;
@@ -28,22 +28,22 @@ public final class DescendantProcesses {
         this.mark = mark;
     }
 
-    /** Those of a child that is about to be started. */
+    /** Returns an instance with a new marker, for a child that is about to start. */
     public static DescendantProcesses ofNewChild() {
         return new DescendantProcesses(UUID.randomUUID().toString());
     }
 
-    /** Those of this process, which is a child. */
+    /** Returns an instance with the marker of this process, which must be a child. */
     static DescendantProcesses ofThisProcess() {
         return new DescendantProcesses(System.getenv().getOrDefault(VARIABLE, "of no child"));
     }
 
-    /** Marks a child that is about to be started. */
+    /** Adds the marker to the environment of a child that is about to start. */
     public void mark(Map<String, String> environment) {
         environment.put(VARIABLE, mark);
     }
 
-    /** Ends all that bears the mark, but this process. */
+    /** Kills all processes that have the marker, except this one. */
     public void end() {
         int round = 0;
         while (killRunning() && round < ROUNDS) {
@@ -61,7 +61,7 @@ public final class DescendantProcesses {
                 }
             }
         } catch (IOException | DirectoryIteratorException e) {
-            return false; // no /proc
+            return false; // This system has no /proc.
         }
         return found;
     }
@@ -71,7 +71,7 @@ public final class DescendantProcesses {
         try {
             environment = Files.readAllBytes(process.resolve("environ"));
         } catch (IOException e) {
-            return false; // it has ended, or is of another user
+            return false; // The process has exited, or belongs to another user.
         }
         return new String(environment, StandardCharsets.ISO_8859_1)
                 .contains(new String(entry, StandardCharsets.ISO_8859_1));

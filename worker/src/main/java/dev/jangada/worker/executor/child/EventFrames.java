@@ -14,19 +14,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events as a child writes them, each after its length. Other output is noticed by the first byte that cannot begin an
- * event, so that text is seldom taken for the length of an event that never comes.
+ * Reads the length-delimited events that a child writes. Checks the first byte after each length, so that stray text is
+ * rarely mistaken for the length of an event that never arrives.
  */
 public final class EventFrames {
 
     private static final int SHOWN_BYTES = 80;
     private static final int LONGEST_LENGTH = 5;
-    /** Far more than the largest, a chunk of a plan. */
+    /** Far more than the largest event, which is a plan chunk. */
     private static final int LONGEST_EVENT = 64 << 20;
 
     private final InputStream in;
 
-    /** Something that is not an event. */
+    /** The child wrote output that is not an event. */
     public static final class StrayOutputException extends IOException {
 
         private static final long serialVersionUID = 1L;
@@ -38,22 +38,22 @@ public final class EventFrames {
             this.text = text;
         }
 
-        /** The beginning of it, with a dot for what cannot be shown. */
+        /** Returns the start of the output, with dots in place of unprintable characters. */
         public String text() {
             return text;
         }
     }
 
-    /** Reads from a stream that supports marks. */
+    /** Creates a reader for a stream, which must support {@link InputStream#mark}. */
     public EventFrames(InputStream in) {
         this.in = in;
     }
 
     /**
-     * The next event, or null at the end.
+     * Returns the next event, or null at the end of the stream.
      *
-     * @throws StrayOutputException when something else comes
-     * @throws IOException when the stream fails, or ends within an event
+     * @throws StrayOutputException if the next bytes are not an event
+     * @throws IOException if the stream fails, or ends inside an event
      */
     @Nullable
     public ExecutorEvent next() throws IOException {
@@ -94,7 +94,7 @@ public final class EventFrames {
         return next;
     }
 
-    /** Whether an event can begin with this byte: each holds one message. */
+    /** Returns whether an event can start with this byte. Each event has exactly one length-delimited field. */
     private static boolean begins(int tag) {
         FieldDescriptor field = ExecutorEvent.getDescriptor().findFieldByNumber(WireFormat.getTagFieldNumber(tag));
         return field != null && WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED;
@@ -110,7 +110,7 @@ public final class EventFrames {
         return shown.toString();
     }
 
-    /** The attempt that an event reports on; empty for events about the JVM or a whole job. */
+    /** Returns the attempt that an event is about, or empty for events about the JVM or a whole job. */
     public static Optional<AttemptRef> subject(ExecutorEvent event) {
         return switch (event.getEventCase()) {
             case STARTED -> Optional.of(event.getStarted());

@@ -37,14 +37,14 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The child JVM: runs the attempts of one job, or of built-in jobs one after the other, as its worker commands
- * over one pipe, and reports over another. Ends itself when the worker is gone, and when the heap is exhausted.
+ * The main class of a child JVM. It runs the attempts of one job, or of several built-in jobs in sequence. It reads
+ * commands from one pipe and writes events to another. It exits when the worker is gone or the heap is exhausted.
  */
 public final class ExecutorMain {
 
-    /** Exit code when a frame could not be read or written. */
+    /** The exit code if a frame could not be read or written. */
     static final int BROKEN_FRAMES = 70;
-    /** Exit code after the heap was exhausted. */
+    /** The exit code if the heap was exhausted. */
     public static final int OUT_OF_MEMORY = 71;
 
     private static final long PARENT_CHECK_MILLIS = 2_000;
@@ -55,7 +55,7 @@ public final class ExecutorMain {
         this.events = events;
     }
 
-    /** Runs until the commands end. */
+    /** Runs until the command pipe closes. */
     public static void main(String[] args) {
         System.setIn(InputStream.nullInputStream());
         OutputCapture.install(System.err, null);
@@ -78,13 +78,13 @@ public final class ExecutorMain {
         }
     }
 
-    /** Ends, with all that user code has started: the worker, which else sees to that, may be gone. */
+    /** Kills the processes that user code started, because the worker may no longer be there to do it, and exits. */
     private static void end(int exitCode) {
         DescendantProcesses.ofThisProcess().end();
         Runtime.getRuntime().halt(exitCode);
     }
 
-    /** The commands end with the parent; this is for the case that somebody else holds their pipe open. */
+    /** Exits when the parent dies. The command pipe normally closes then, unless another process holds it open. */
     private static void watchParent() {
         Optional<ProcessHandle> parent = ProcessHandle.current().parent();
         Thread watch = new Thread(
@@ -172,7 +172,7 @@ public final class ExecutorMain {
                 event.writeDelimitedTo(events);
                 events.flush();
             } catch (IOException e) {
-                end(BROKEN_FRAMES); // the worker does not listen any more
+                end(BROKEN_FRAMES); // The worker has closed the pipe.
             }
         }
     }
@@ -200,7 +200,7 @@ public final class ExecutorMain {
         return ExecutorEvent.newBuilder().setLastWords(words).build();
     }
 
-    /** Turns what becomes of attempts into frames. */
+    /** Sends the events of attempts to the worker. */
     private final class Reporter implements AttemptListener {
 
         @Override

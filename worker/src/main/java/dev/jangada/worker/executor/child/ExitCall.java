@@ -6,14 +6,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of {@code System.exit} that waits for the shutdown hooks, as one of them sees it. A signal makes none.
+ * A call to {@code System.exit} that is waiting for the shutdown hooks, as seen from one of those hooks. A shutdown
+ * caused by a signal has no such call.
  *
- * @param thread who called
- * @param caller the frame that called
+ * @param thread the calling thread
+ * @param caller the calling stack frame
  */
 public record ExitCall(Thread thread, String caller) {
 
-    /** All calls under way. */
+    /** Returns all calls in progress. */
     public static List<ExitCall> inProgress() {
         List<ExitCall> calls = new ArrayList<>();
         for (Map.Entry<Thread, StackTraceElement[]> thread :
@@ -26,7 +27,7 @@ public record ExitCall(Thread thread, String caller) {
         return calls;
     }
 
-    /** The frame that called {@code System.exit}, or null when none of these did. */
+    /** Returns the frame that called {@code System.exit}, or null if the stack has no such call. */
     private static @Nullable String callerOfExit(StackTraceElement[] frames) {
         boolean exits = false;
         for (StackTraceElement frame : frames) {

@@ -10,18 +10,21 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Gives memory back to the machine when this JVM has had no job for a while. A heap grows to its limit before all of it is
- * collected, and would stay so while the JVM waits for another job and its worker starts a new one beside it. For one thread.
+ * Triggers a full garbage collection when an executor JVM has been without a job for a while, which returns memory to
+ * the operating system. Otherwise the heap would keep its peak size while the JVM waits in the pool. Owned by one
+ * thread.
  */
 final class IdleHeapShrinker {
-    /** Sooner than a worker starts new executors after a job; and when the slots have let go of their buffers. */
+    /**
+     * The collection times: before the worker starts new spares, and again after the slots have freed their buffers.
+     */
     private static final long[] IDLE_MILLIS = {1_500, InProcessExecutor.SLOT_REST_MILLIS + 1_500};
 
     private final ScheduledExecutorService timer =
             new ScheduledThreadPoolExecutor(1, DaemonThreads.named("executor-memory"));
     private final List<Future<?>> planned = new ArrayList<>();
 
-    /** A job has ended. */
+    /** Schedules the collections, because a job has ended. */
     void idle() {
         busy();
         for (long millis : IDLE_MILLIS) {
@@ -29,7 +32,7 @@ final class IdleHeapShrinker {
         }
     }
 
-    /** There is something to do. */
+    /** Cancels the collections, because there is new work. */
     void busy() {
         planned.forEach(collection -> collection.cancel(false));
         planned.clear();

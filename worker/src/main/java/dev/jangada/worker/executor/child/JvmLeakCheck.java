@@ -11,18 +11,18 @@ import java.util.Set;
 import java.util.TimeZone;
 
 /**
- * Detects what code leaves in a JVM beside its classes, as far as that can be seen: threads, processes, system
- * properties, and the JVM's defaults. A job that has left none of it may be followed by another in the same JVM.
+ * A snapshot of a JVM's global state, used to detect what a job has leaked: threads, processes, system properties and
+ * JVM defaults. A JVM may be reused only after a job that leaked none of these.
  *
- * @param threads those alive
- * @param properties all of them
- * @param locale the default
- * @param zone the default
+ * @param threads the live threads
+ * @param properties the system properties
+ * @param locale the default locale
+ * @param zone the default time zone
  * @param standardStreams {@code System.in}, {@code out} and {@code err}
  */
 record JvmLeakCheck(
         Set<Thread> threads, Properties properties, Locale locale, TimeZone zone, List<Object> standardStreams) {
-    /** Threads of the engine, of storages and of the JDK that come and go with their work. */
+    /** The name prefixes of engine, storage and JDK threads, which start and stop on demand. */
     private static final List<String> OURS = List.of(
             "slot-",
             "executor-",
@@ -34,9 +34,9 @@ record JvmLeakCheck(
             "Keep-Alive-",
             "response-input-stream-");
 
-    /** What there is now. */
+    /** Takes a snapshot of the current state. */
     static JvmLeakCheck now() {
-        TimeZone zone = TimeZone.getDefault(); // the first call sets a property
+        TimeZone zone = TimeZone.getDefault(); // The first call sets a system property.
         return new JvmLeakCheck(
                 Set.copyOf(liveThreads()),
                 (Properties) System.getProperties().clone(),
@@ -61,7 +61,7 @@ record JvmLeakCheck(
         return new HashSet<>(Arrays.asList(found).subList(0, count));
     }
 
-    /** What has come since then and stays, in words; empty if nothing. */
+    /** Describes the first leak found since this snapshot, or returns empty if there is none. */
     Optional<String> leaksSince() {
         for (Thread thread : liveThreads()) {
             boolean isOurs = OURS.stream().anyMatch(thread.getName()::startsWith);

@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Warms up the JVM of an executor until it has something to do. */
+/** Warms up an executor's JIT compiler in the background until the first command arrives. */
 public final class WarmUpThread {
-    /** While a file of this name lies in the worker's directory {@code warm}, JVMs wait with warming up. */
+    /** Warm-up pauses while a file with this name exists in the worker's {@code warm} directory. */
     public static final String PAUSE = "pause";
 
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
@@ -22,7 +22,7 @@ public final class WarmUpThread {
 
     private WarmUpThread() {}
 
-    /** Begins; files lie in a directory that exists. */
+    /** Starts warming up. The scratch directory must exist. */
     static void start(Path directory, Path pause) {
         Thread thread = new Thread(
                 () -> {
@@ -38,12 +38,12 @@ public final class WarmUpThread {
         thread.start();
     }
 
-    /** Ends it soon. */
+    /** Asks the warm-up to stop. Does not wait. */
     static void stop() {
         stopped = true;
     }
 
-    /** Gives the warm-up its turns until it is stopped; sleeps between them. */
+    /** Tells the warm-up whether to continue, and blocks while the pause file exists. */
     private static final class Turn implements BooleanSupplier {
         private final Path pause;
         private long lookedAtNanos = System.nanoTime() - LOOK_NANOS;

@@ -16,14 +16,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the command lines of child JVMs: with the java and the class path of this process.
+ * Builds the command lines of child JVMs and starts them. Children use the Java binary and class path of this process.
  *
  * @param java the java command
- * @param classPath the class path, with the worker's own jars and nothing of users
- * @param heapBytes the child's heap
- * @param sharedArchive an archive of class data, which makes the start faster; absent if there is none
- * @param options further options of the JVM
- * @param environment names of variables that the child gets beside the usual ones
+ * @param classPath the class path, with the worker's jars and no user code
+ * @param heapBytes the child's maximum heap
+ * @param sharedArchive a class-data archive that speeds up startup; null if there is none
+ * @param options additional JVM options
+ * @param environment the names of additional environment variables to pass to the child
+ * @param sandbox the sandbox in which the child runs
  */
 public record ChildCommandBuilder(
         Path java,
@@ -33,24 +34,27 @@ public record ChildCommandBuilder(
         List<String> options,
         Set<String> environment,
         Sandbox sandbox) {
-    /** System property: the class path of children, if not that of this process. */
+    /** The system property that overrides the class path of children. */
     public static final String CLASS_PATH_PROPERTY = "jangada.executor.classpath";
-    /** System property: the archive of class data for children, if not that of this process. */
+    /** The system property that overrides the class-data archive of children. */
     public static final String ARCHIVE_PROPERTY = "jangada.executor.archive";
 
-    /** System property of children: the directory that has the pipes to the worker as 3 and 4, if they are not stdin and stdout. */
+    /**
+     * The system property that names the directory in which the pipes to the worker are the files 3 and 4. If it is not
+     * set, the pipes are stdin and stdout.
+     */
     public static final String PIPES_PROPERTY = "jangada.executor.pipes";
 
     private static final Path SHELL = Path.of("/bin/sh");
     private static final Path DESCRIPTORS = Path.of("/dev/fd");
-    /** Takes the pipes away from where processes that user code starts may inherit them. */
+    /** Moves the pipes off the standard streams, which processes started by user code may inherit. */
     private static final String MOVE_PIPES = "exec \"$@\" 3<&0 4>&1 </dev/null >&2";
 
     private static final long MIN_HEAP = 128L << 20;
     private static final long INITIAL_HEAP = 24L << 20;
-    /** The young generation is at most one of so many parts of the heap. */
+    /** The young generation is at most 1/N of the heap. */
     private static final int YOUNG_PART = 8;
-    /** Linux only: another JVM does not know the option. */
+    /** JVMs on other systems than Linux reject the option. */
     private static final boolean HAS_HUGE_PAGES = Files.exists(Path.of("/sys/kernel/mm/transparent_hugepage/enabled"));
 
     /** Copies the collections. */
@@ -59,12 +63,12 @@ public record ChildCommandBuilder(
         environment = Set.copyOf(environment);
     }
 
-    /** The same for a child without further variables. */
+    /** Returns a builder for children without a sandbox or additional environment variables. */
     static ChildCommandBuilder likeThisProcess(long heapBytes, List<String> options) {
         return likeThisProcess(heapBytes, options, Set.of(), Sandbox.NONE);
     }
 
-    /** As this process was started, with system properties taking precedence. */
+    /** Returns a builder that copies the settings of this process, unless system properties override them. */
     public static ChildCommandBuilder likeThisProcess(
             long heapBytes, List<String> options, Set<String> environment, Sandbox sandbox) {
         boolean windows =
@@ -76,7 +80,7 @@ public record ChildCommandBuilder(
                 java, classPath, heapBytes, archive.isEmpty() ? ownArchive() : archive, options, environment, sandbox);
     }
 
-    /** The archive that this process was started with. */
+    /** Returns the class-data archive of this process, or null. */
     private static @Nullable String ownArchive() {
         String option = "-XX:SharedArchiveFile=";
         return ProcessHandle.current().info().arguments().stream()
@@ -87,7 +91,10 @@ public record ChildCommandBuilder(
                 .orElse(null);
     }
 
-    /** The same with the heap of one of so many slots; user code often needs some whatever its share. */
+    /**
+     * Returns a builder with the heap of one slot. The heap has a lower bound, because user code often needs a fixed
+     * amount.
+     */
     ChildCommandBuilder forOneOf(int slots) {
         return new ChildCommandBuilder(
                 java,
@@ -99,7 +106,10 @@ public record ChildCommandBuilder(
                 sandbox);
     }
 
-    /** Creates the directory for a new sandbox, of which the caller holds one reference; null if children run without a sandbox. */
+    /**
+     * Creates the directory for a new sandbox, or returns null if there is no sandbox. The caller holds one reference
+     * to it.
+     */
     @Nullable
     SandboxDirectory newDirectory(ExecutorContext context) throws IOException {
         return sandbox.isEnabled() ? SandboxDirectory.create(context.directory(), context.memory()) : null;
@@ -108,9 +118,9 @@ public record ChildCommandBuilder(
     /**
      * Starts a child.
      *
-     * @param own from {@link #newDirectory}; the child holds a reference to it until it has ended
-     * @param log where its stderr goes
-     * @param arguments for {@link ExecutorMain}
+     * @param own the result of {@link #newDirectory}; the child holds a reference to it until it exits
+     * @param log the file that receives the child's stderr
+     * @param arguments the arguments for {@link ExecutorMain}
      */
     ChildProcess start(ExecutorContext context, @Nullable SandboxDirectory own, Path log, List<String> arguments)
             throws IOException {
@@ -136,21 +146,22 @@ public record ChildCommandBuilder(
             command.add("-D" + PIPES_PROPERTY + "=" + DESCRIPTORS);
         }
         command.add("-Xmx" + (heapBytes >> 20) + "m");
-        // Else it begins with a 64th of the machine's memory, which a spare child fills before it first collects.
+        // The default initial heap is 1/64 of the machine's memory, which a spare would fill before its first
+        // collection.
         command.add("-Xms" + (INITIAL_HEAP >> 20) + "m");
-        // By default a third of the heap: all of it gets used, and no job that was measured went faster for it.
+        // The default is a third of the heap. All of it gets used, and no measured job ran faster with it.
         command.add("-XX:MaxNewSize=" + ((heapBytes / YOUNG_PART) >> 20) + "m");
-        // What a collection leaves free beyond that goes back to the machine, at once; see IdleHeapShrinker.
+        // Return free heap to the operating system right after a collection; see IdleHeapShrinker.
         command.add("-XX:MinHeapFreeRatio=10");
         command.add("-XX:MaxHeapFreeRatio=20");
         command.add("-XX:-ShrinkHeapInSteps");
         command.add(slots <= 2 ? "-XX:+UseSerialGC" : "-XX:+UseParallelGC");
-        // Larger compiled code is not inlined, and on some processors emit() exceeds the usual 2,500 bytes.
+        // Larger compiled methods are not inlined, and on some processors emit() exceeds the default of 2,500 bytes.
         command.add("-XX:InlineSmallCode=5000");
         if (HAS_HUGE_PAGES) {
             command.add("-XX:+UseTransparentHugePages");
         }
-        // Stdout is for frames, and a JVM writes its warnings there: one word of them would end the child.
+        // Stdout may carry event frames, so a JVM warning there would make the worker kill the child.
         command.add("-XX:+DisplayVMOutputToStderr");
         command.add("-Xlog:disable");
         command.add("-Xlog:all=error:stderr");
@@ -164,7 +175,7 @@ public record ChildCommandBuilder(
         if (Runtime.version().feature() >= 24) {
             command.add("--sun-misc-unsafe-memory-access=allow");
         }
-        // A worker that is started anew may have another address: believe in names for a second, as the worker does.
+        // A restarted worker may have a new address. Cache DNS results for one second, as the worker does.
         command.add("-Dsun.net.inetaddr.ttl=1");
         command.add("-Dnetworkaddress.cache.ttl=1");
         command.add(

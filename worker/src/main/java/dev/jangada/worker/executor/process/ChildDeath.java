@@ -9,13 +9,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Classifies the end of a child JVM.
+ * Describes how a child JVM exited, and explains the exit to the user.
  *
- * @param exitCode its exit code; 128 + n for signal n
- * @param exitReport what it said before; absent if nothing
- * @param strayOutput the beginning of what it wrote instead of an event, for which its worker killed it; absent if nothing
- * @param heapBytes its heap
- * @param slots the attempts that shared it
+ * @param exitCode the exit code; 128 + n for signal n
+ * @param exitReport the child's own report of the cause; null if it sent none
+ * @param strayOutput the start of any invalid output, for which the worker killed the child; null if there was none
+ * @param heapBytes the child's maximum heap
+ * @param slots the number of slots that shared the heap
  */
 record ChildDeath(
         int exitCode,
@@ -28,13 +28,16 @@ record ChildDeath(
     private static final Map<Integer, String> SIGNALS =
             Map.of(4, "SIGILL", 6, "SIGABRT", 7, "SIGBUS", 8, "SIGFPE", 9, "SIGKILL", 11, "SIGSEGV", 15, "SIGTERM");
 
-    /** The attempt by whose doing it ended, as it said itself; null if it did not. */
+    /** Returns the attempt that the child named as the cause of its exit, or null. */
     @Nullable
     AttemptRef namedAttempt() {
         return exitReport != null && exitReport.hasAttempt() ? exitReport.getAttempt() : null;
     }
 
-    /** A sentence for one of the attempts that ended with it; {@code hasRunCode} says whether it had run code of the job. */
+    /**
+     * Returns the message for one of the attempts that died with the child. {@code hasRunCode} says whether the child
+     * had run any of the job's code.
+     */
     String message(AttemptRef attempt, boolean hasRunCode) {
         if (exitReport != null
                 && exitReport.hasAttempt()

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Selects the variables that the code of jobs finds: those of the worker may hold what is nobody's business, such as passwords. */
+/** Selects the environment variables that user code can see. The worker's own environment may contain secrets. */
 final class ChildEnvironment {
     private static final Set<String> ALWAYS_PASSED =
             Set.of("PATH", "HOME", "USER", "LOGNAME", "LANG", "LANGUAGE", "TZ", "TMPDIR", "LD_LIBRARY_PATH");
@@ -14,7 +14,7 @@ final class ChildEnvironment {
 
     private ChildEnvironment() {}
 
-    /** Removes what is neither usual, nor what a storage is set up by, nor in {@code named}. */
+    /** Removes all variables except common ones, storage settings, and those in {@code named}. */
     static void filter(Map<String, String> environment, Set<String> named) {
         for (String name : new TreeSet<>(environment.keySet())) {
             boolean isUsual = ALWAYS_PASSED.contains(name) || name.startsWith(LOCALE);

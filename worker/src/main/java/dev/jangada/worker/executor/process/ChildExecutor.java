@@ -35,8 +35,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs user code in child JVMs, one for each job and one more for each attempt that is to run alone; one that has nothing
- * to do is ended after a while. Publishing and cleaning up, which run no user code, stay in this process unless there is a sandbox.
+ * Runs user code in child JVMs: one per job, plus one for each attempt that must run in isolation. An idle child exits
+ * after a while. Publish and abort tasks run no user code, so they run in this process unless there is a sandbox.
  */
 public final class ChildExecutor implements Executor {
 
@@ -46,20 +46,23 @@ public final class ChildExecutor implements Executor {
     private final AttemptListener listener;
     private final InProcessExecutor own;
     private final Resources resources;
-    /** How long a child of a job waits for the next step. */
+    /** How long a job's child waits for the job's next step. */
     private static final long STEP_PAUSE_MILLIS = 3_000;
 
-    /** By the id of the job that a client has submitted. */
+    /** The executors by the id of the submitted job. */
     private final Map<String, JobExecutor> jobs = new ConcurrentHashMap<>();
-    /** The jobs that steps belong to, by the ids of both. */
+    /** The id of the submitted job for each step id. */
     private final Map<String, String> owners = new ConcurrentHashMap<>();
-    /** The children of attempts that are suspected to end the one that they run in. */
+    /**
+     * The executors of attempts that run in isolation, because they may have crashed a child or need fresh static
+     * state.
+     */
     private final Map<AttemptRef, JobExecutor> isolated = new ConcurrentHashMap<>();
 
-    private int quietChecks; // of the timer's thread
+    private int quietChecks; // Owned by the timer thread.
     private volatile boolean hasWorked;
 
-    /** Holds the resources that jobs share. */
+    /** The resources that the executors of all jobs share. */
     record Resources(
             ExecutorContext context,
             ArtifactPaths artifacts,
@@ -71,7 +74,7 @@ public final class ChildExecutor implements Executor {
             AtomicInteger children,
             ExecutorPool spares) {
 
-        /** The same for a child with one attempt, which gets the heap of one slot. */
+        /** Returns the resources for a child that runs one attempt, with the heap of one slot. */
         Resources forOne() {
             ChildCommandBuilder smaller = commandBuilder.forOneOf(context.slots());
             ExecutorPool none = new ExecutorPool(context, smaller, threads, IdlePolicy.NONE);
@@ -80,25 +83,25 @@ public final class ChildExecutor implements Executor {
     }
 
     /**
-     * Bounds the time for which idle children are kept.
+     * Limits the number and lifetime of idle children.
      *
-     * @param maxIdle how many at most that have had something to do
-     * @param time how long each of them
-     * @param whileBusy how long one of a job that has ended, while its worker works for others: they need the memory
-     * @param lastWhileQuiet how long the one that had a job last, while its worker has no work
-     * @param spares how many are started and warmed up before there is a job for them
+     * @param maxIdle the maximum number of used children to keep
+     * @param time how long to keep each of them
+     * @param whileBusy how long to keep the child of a finished job while other jobs are running and need the memory
+     * @param lastWhileQuiet how long to keep the most recently used child while the worker has no work
+     * @param spares the number of children to start and warm up in advance
      */
     public record IdlePolicy(int maxIdle, Duration time, Duration whileBusy, Duration lastWhileQuiet, int spares) {
-        /** No child waits for anything. */
+        /** Keeps no idle children. */
         static final IdlePolicy NONE = new IdlePolicy(0, Duration.ZERO, Duration.ZERO, Duration.ZERO, 0);
 
-        /** What is usual. */
+        /** Returns the default policy with the given number of spares. */
         public static IdlePolicy defaults(int spares) {
             return new IdlePolicy(4, Duration.ofSeconds(30), Duration.ofSeconds(5), Duration.ofMinutes(10), spares);
         }
     }
 
-    /** An executor whose children have the slots of its site. */
+    /** Creates an executor. Each child has the worker's full number of slots. */
     public ChildExecutor(
             JobRuntime.SharedResources sharedResources,
             ChildCommandBuilder launch,
@@ -123,8 +126,9 @@ public final class ChildExecutor implements Executor {
     }
 
     /**
-     * New ones come when nothing has run for a while: to start and to warm up takes from what runs. After a job the while is
-     * longer, since the next one often follows soon, and finds the children of the last.
+     * Starts spares only after the worker has been idle for a while, because starting and warming up compete with
+     * running attempts. The wait is longer after a job, because the next job often follows soon and can reuse its
+     * children.
      */
     private void checkSpares() {
         boolean isQuiet = jobs.values().stream().noneMatch(JobExecutor::isBusy);
@@ -202,7 +206,7 @@ public final class ChildExecutor implements Executor {
         }
     }
 
-    /** Closes the child of an attempt that ran alone, once that has ended. */
+    /** Closes the child of an isolated attempt when the attempt finishes. */
     private final class IsolatedAttempt extends ForwardingListener {
         private final AttemptRef attempt;
 
@@ -221,7 +225,10 @@ public final class ChildExecutor implements Executor {
         }
     }
 
-    /** Publishing and cleaning up move and delete files where jobs can put links, so they must not see more than a job does. */
+    /**
+     * Publish and abort tasks move and delete files where jobs can plant links. With a sandbox, they must therefore run
+     * inside it.
+     */
     private boolean runsInWorker(AttemptRef attempt) {
         return (attempt.getStage() == TaskStage.PUBLISH || attempt.getStage() == TaskStage.ABORT)
                 && !resources.commandBuilder().sandbox().isEnabled();
@@ -277,7 +284,7 @@ public final class ChildExecutor implements Executor {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            // the timer kills what is left
+            // The timer kills the remaining children.
         }
         own.close();
         resources.spares().close();
@@ -285,7 +292,7 @@ public final class ChildExecutor implements Executor {
         resources.timer().shutdown();
     }
 
-    /** The bytes of heap that the children of this process use, as they have told last. */
+    /** Returns statistics of the heap bytes in use, as last reported by the children of this process. */
     public static LongSummaryStatistics heapsUsed() {
         return ChildProcess.HEAPS_USED.values().stream()
                 .mapToLong(Long::longValue)

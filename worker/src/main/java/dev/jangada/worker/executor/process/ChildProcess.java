@@ -26,17 +26,17 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A child JVM as its worker sees it. Commands leave through a queue with a thread of its own, so that a child which does
- * not read never blocks the caller; another thread reads events until the child ends. Thread-safe.
+ * The worker's handle on a child JVM. A writer thread sends queued commands, so a child that stops reading never blocks
+ * the caller. A reader thread receives events until the child exits. Thread-safe.
  */
 final class ChildProcess {
 
-    /** A child that is so far behind with reading is not alive. */
+    /** The limit on queued commands. A child that falls this far behind is killed. */
     private static final int MAX_WAITING = 100_000;
 
     private static final long EXIT_GRACE_MILLIS = 2_000;
 
-    /** By the process ids of living children, which belong to this process and not to one epoch of its worker. */
+    /** The heap in use by each live child, by process id. It is static because children can outlast a worker epoch. */
     static final Map<Long, Long> HEAPS_USED = new ConcurrentHashMap<>();
 
     private final Process process;
@@ -46,23 +46,23 @@ final class ChildProcess {
     private @Nullable SandboxDirectory directory;
     private @Nullable Owner owner;
     private @Nullable End end;
-    /** Complete when the process has ended, and all that user code has started in it. */
+    /** Completes when the child has exited and all processes started by its user code have been killed. */
     private final CompletableFuture<Void> allEnded;
-    /** Empty: end of commands. */
+    /** The commands to send. An empty element closes the pipe. */
     private final LinkedBlockingQueue<Optional<ExecutorCommand>> commands = new LinkedBlockingQueue<>(MAX_WAITING);
 
-    /** Describes the end of the process. */
+    /** The exit code of the process, and any invalid output. */
     private record End(int exitCode, @Nullable String stray) {}
 
-    /** Receives the events and the end of a process, from the reading thread. */
+    /** Receives a child's events and its exit. Called on the reader thread. */
     interface Owner {
 
         void event(ChildProcess child, ExecutorEvent event);
 
         /**
-         * The last call.
+         * Called last, when the child has exited.
          *
-         * @param stray the beginning of what it wrote instead of an event, for which it was killed; null if nothing
+         * @param stray the start of any invalid output, for which the child was killed; null if there was none
          */
         void ended(ChildProcess child, int exitCode, @Nullable String stray);
     }
@@ -71,23 +71,25 @@ final class ChildProcess {
         this.isWrapped = isWrapped;
         this.process = process;
         this.log = log;
-        // At once: they may hold the other end of the child's output, which else would never end.
+        // Kill descendants immediately. They may hold the child's output pipe open, so the reader would never see its
+        // end.
         this.allEnded = process.onExit().thenRunAsync(childProcesses::end);
     }
 
     /**
-     * Starts one; nothing is written or read before {@link #begin}, which comes before what is sent.
+     * Starts a child. No command is sent and no event is read until {@link #begin} is called.
      *
-     * @param environment names of variables that it gets beside the usual ones
-     * @param log where its stderr goes
-     * @throws IOException when the system cannot start a process
+     * @param environment the names of additional environment variables to pass
+     * @param log the file that receives the child's stderr
+     * @throws IOException if the process cannot be started
      */
     static ChildProcess start(List<String> command, Set<String> environment, Path log) throws IOException {
         Path parent = log.getParent();
         if (parent != null) {
             Files.createDirectories(parent);
         }
-        // ProcessBuilder follows links, so it gets a name under which no job can have put one. Renaming follows none.
+        // ProcessBuilder follows links, so use a random name at which no job can have planted one. The rename follows
+        // none.
         Path randomName = log.resolveSibling(UUID.randomUUID() + ".new");
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(randomName.toFile()));
@@ -105,7 +107,7 @@ final class ChildProcess {
         }
     }
 
-    /** Begins to write commands, and to read events for an owner; the next time gives it another owner. */
+    /** Sets the owner that receives events. The first call also starts the reader and writer threads. */
     synchronized void begin(Owner next) {
         boolean isFirst = owner == null;
         owner = next;
@@ -114,14 +116,17 @@ final class ChildProcess {
             DaemonThreads.named("executor-writer").newThread(this::write).start();
             DaemonThreads.named("executor-reader").newThread(this::read).start();
         } else if (ended != null) {
-            // It ended between two owners: the one before was told, and this one has to know.
+            // The child exited before the handover, so notify the new owner too.
             DaemonThreads.named("executor-reader")
                     .newThread(() -> next.ended(this, ended.exitCode, ended.stray))
                     .start();
         }
     }
 
-    /** Remembers the end and says whom to tell: nobody is told twice, and nobody comes too late. */
+    /**
+     * Records the exit and returns the owner to notify. The lock ensures that each owner is notified at most once, and
+     * that a later owner is notified too.
+     */
     private synchronized Owner endedAs(End ended) {
         end = ended;
         return owner();
@@ -134,7 +139,7 @@ final class ChildProcess {
         return owner;
     }
 
-    /** Keeps the directory of its sandbox until the process has ended. The caller must hold a reference meanwhile. */
+    /** Retains a sandbox directory until the process exits. The caller must hold a reference during the call. */
     synchronized void hold(SandboxDirectory own) {
         if (own.retain()) {
             directory = own;
@@ -142,22 +147,22 @@ final class ChildProcess {
         }
     }
 
-    /** The directory of its sandbox; null if it has none. */
+    /** Returns the child's sandbox directory, or null if it has no sandbox. */
     synchronized @Nullable SandboxDirectory directory() {
         return directory;
     }
 
-    /** Whether it has begun, and so had a job. */
+    /** Returns whether the child has had an owner, and so has already received its setup. */
     synchronized boolean hasBegun() {
         return owner != null;
     }
 
-    /** Where its stderr goes. */
+    /** Returns the file that receives the child's stderr. */
     synchronized Path log() {
         return log;
     }
 
-    /** Gives its log another name: it has the file open, and writes to it whatever its name is. */
+    /** Renames the log. The child keeps writing to it through its open descriptor. */
     synchronized void moveLog(Path to) throws IOException {
         Path parent = to.getParent();
         if (parent != null) {
@@ -167,7 +172,7 @@ final class ChildProcess {
         log = to;
     }
 
-    /** Counts a job that has ended in it, and returns how many that are. */
+    /** Counts a finished job, and returns the number of jobs that this child has run. */
     synchronized int jobDone() {
         return ++jobsDone;
     }
@@ -186,17 +191,18 @@ final class ChildProcess {
         }
     }
 
-    /** Ends the commands, upon which the child ends itself. */
+    /** Closes the command pipe, which makes the child exit. */
     void end() {
         if (!commands.offer(Optional.empty())) {
             kill();
         }
     }
 
-    /** Ends it the hard way. */
+    /** Kills the child. */
     void kill() {
         if (isWrapped) {
-            process.children().forEach(ProcessHandle::destroyForcibly); // the first of a sandbox takes all with it
+            // Killing a sandbox's first process kills all of them.
+            process.children().forEach(ProcessHandle::destroyForcibly);
         }
         process.destroyForcibly();
     }
@@ -214,7 +220,7 @@ final class ChildProcess {
                 }
             }
         } catch (IOException e) {
-            kill(); // it does not read any more; the reader learns how it ended
+            kill(); // The child has stopped reading. The reader thread reports its exit.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -235,13 +241,13 @@ final class ChildProcess {
             stray = e.text();
             kill();
         } catch (IOException e) {
-            kill(); // it ended in the middle of a frame
+            kill(); // The output ended in the middle of a frame.
         }
         HEAPS_USED.remove(pid());
         int exitCode = awaitExit();
         allEnded.join();
         endedAs(new End(exitCode, stray)).ended(this, exitCode, stray);
-        end(); // lets the writer end
+        end(); // Lets the writer thread exit.
     }
 
     private int awaitExit() {

@@ -8,14 +8,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Attributes the death of a child to the attempts that it held. The culprit is the one whose thread called exit or
- * exhausted the heap, or the only one whose user code ran. If there is none, those that ran are suspects; those that
- * only waited never are.
+ * Decides which attempt caused the death of a child JVM. The culprit is the attempt that called exit or exhausted the
+ * heap, or the only attempt that was running. If there is no culprit, all running attempts are suspects. Queued
+ * attempts are never suspects.
  *
- * @param death how the child ended
- * @param culprit whose doing it was, if that is known
- * @param suspects the attempts whose user code ran
- * @param isBeforeAnyBegan whether the child ended before it ran any user code
+ * @param death how the child exited
+ * @param culprit the attempt that caused the exit, if known
+ * @param suspects the attempts that were running
+ * @param isBeforeAnyBegan whether no attempt was running when the child exited
  */
 record CrashAttribution(
         ChildDeath death, @Nullable AttemptRef culprit, Set<AttemptRef> suspects, boolean isBeforeAnyBegan) {
@@ -35,7 +35,7 @@ record CrashAttribution(
         return new CrashAttribution(death, culprit, begun, begun.isEmpty());
     }
 
-    /** The kind of the attempt's failure; empty if it goes back at no cost. */
+    /** Returns the kind of an attempt's failure, or empty if the attempt is released without counting as a failure. */
     Optional<FailureKind> kind(AttemptRef victim) {
         if (culprit != null) {
             return culprit.equals(victim) ? Optional.of(FailureKind.EXECUTOR_DIED) : Optional.empty();
@@ -46,7 +46,7 @@ record CrashAttribution(
         return suspects.contains(victim) ? Optional.of(FailureKind.EXECUTOR_LOST) : Optional.empty();
     }
 
-    /** The same for people. */
+    /** Returns the message for an attempt's failure or release. */
     String message(AttemptRef victim) {
         String ended = death.message(victim, !isBeforeAnyBegan);
         if (culprit != null) {

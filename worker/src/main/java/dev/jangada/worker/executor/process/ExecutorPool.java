@@ -21,13 +21,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Child JVMs that are ready for a job, so that its first task begins at once and at full speed: new ones, which were started
- * and warmed up ahead, and those that have run nothing but built-in programs, for the next of these. New ones are started
- * only while the worker has nothing else to do. Thread-safe.
+ * A pool of child JVMs that are ready for a job, so that its first task starts immediately and at full speed. It holds
+ * new children that were started and warmed up in advance. It also holds children that have run only built-in jobs, for
+ * reuse by other built-in jobs. New children are started only while the worker is idle. Thread-safe.
  */
 final class ExecutorPool implements ChildProcess.Owner {
     private static final Logger LOG = LoggerFactory.getLogger(ExecutorPool.class);
-    /** Who knows what many jobs leave that is not seen. */
+    /** The limit on jobs per child, as a precaution against undetected leaks. */
     private static final int MAX_JOBS = 500;
 
     private final ExecutorContext context;
@@ -35,7 +35,7 @@ final class ExecutorPool implements ChildProcess.Owner {
     private final ExecutorService threads;
     private final ChildExecutor.IdlePolicy idlePolicy;
     private final Deque<ChildProcess> fresh = new ArrayDeque<>();
-    /** The one that was used last is first. */
+    /** The used children, most recently used first. */
     private final Deque<Used> used = new ArrayDeque<>();
 
     private int starting;
@@ -43,10 +43,10 @@ final class ExecutorPool implements ChildProcess.Owner {
     private boolean closed;
     private boolean warmUpPaused;
 
-    /** Tracks the JVMs that have had jobs. */
+    /** A child that has run a job, and the time at which it became idle. */
     private record Used(ChildProcess child, long sinceNanos) {}
 
-    /** None yet; new ones from the first {@link #refill} on. */
+    /** Creates an empty pool. {@link #refill} starts the spares. */
     ExecutorPool(
             ExecutorContext context,
             ChildCommandBuilder commandBuilder,
@@ -59,10 +59,10 @@ final class ExecutorPool implements ChildProcess.Owner {
     }
 
     /**
-     * One that lives, if there is one; a used one rather than a new one.
+     * Takes a live child from the pool, if there is one. Prefers a used child to a new one.
      *
-     * @param mayBeUsed whether the job may have one that had others
-     * @param log where its log goes on
+     * @param mayBeUsed whether the job may get a child that has run other jobs
+     * @param log the new path of the child's log
      */
     Optional<ChildProcess> take(boolean mayBeUsed, Path log) {
         for (ChildProcess next = poll(mayBeUsed); next != null; next = poll(mayBeUsed)) {
@@ -89,10 +89,12 @@ final class ExecutorPool implements ChildProcess.Owner {
         }
     }
 
-    /** Takes back one whose job has left nothing behind, and said nothing; or ends it. */
+    /**
+     * Takes back a child whose job leaked nothing. Stops it instead if it has logged anything or has run too many jobs.
+     */
     void giveBack(ChildProcess child) {
         Optional<ChildProcess> goes = Optional.empty();
-        child.begin(this); // whatever becomes of it: its job is over
+        child.begin(this); // Its job has ended, whether or not the child is kept.
         synchronized (this) {
             if (closed || child.jobDone() >= MAX_JOBS || !isEmpty(child.log())) {
                 goes = Optional.of(child);
@@ -110,13 +112,14 @@ final class ExecutorPool implements ChildProcess.Owner {
         try {
             return Files.size(log) == 0;
         } catch (IOException e) {
-            return false; // somebody has cleaned up: it has no log to take along
+            return false; // The log was deleted, so it cannot be moved to the next job.
         }
     }
 
     /**
-     * Ends those that nobody has wanted for a while; sooner while the worker has work, which needs the memory. The last one
-     * stays longer while the worker is quiet: jobs that people start by hand come minutes apart, and it has compiled what they need.
+     * Stops children that have been idle too long. The timeout is shorter while the worker is busy and needs the
+     * memory. On an idle worker, the most recently used child stays longer: interactive jobs arrive minutes apart, and
+     * that child has already compiled their code.
      */
     synchronized void retire(boolean isQuiet) {
         long now = System.nanoTime();
@@ -131,7 +134,10 @@ final class ExecutorPool implements ChildProcess.Owner {
         });
     }
 
-    /** Whether new ones go on warming up: while the worker has work, that would take seconds of a core from it. */
+    /**
+     * Pauses or resumes the warm-up of spares. On a busy worker, warming up would take seconds of CPU time from
+     * attempts.
+     */
     synchronized void allowWarmUp(boolean isQuiet) {
         if (isQuiet == !warmUpPaused) {
             return;
@@ -154,7 +160,7 @@ final class ExecutorPool implements ChildProcess.Owner {
         return context.directory().resolve(WorkerDirectory.WARM_UP);
     }
 
-    /** Starts what is missing. For a time at which nothing runs. */
+    /** Starts the missing spares. Call this only while the worker is idle. */
     synchronized void refill() {
         fresh.removeIf(spare -> !spare.isAlive());
         while (!closed && fresh.size() + starting < idlePolicy.spares()) {
@@ -198,7 +204,7 @@ final class ExecutorPool implements ChildProcess.Owner {
 
     @Override
     public void event(ChildProcess child, ExecutorEvent event) {
-        // it has no job to speak of
+        // A pooled child has no job, so its events are ignored.
     }
 
     @Override
@@ -206,7 +212,7 @@ final class ExecutorPool implements ChildProcess.Owner {
         used.removeIf(one -> one.child.equals(child));
     }
 
-    /** Ends all. */
+    /** Kills all pooled children. */
     synchronized void close() {
         closed = true;
         fresh.forEach(ChildProcess::kill);

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The jobs whose children have nothing to do, the longest idle first. Each child may take a whole heap, so only a few are
- * kept. Thread-safe.
+ * The open jobs whose children are idle, longest idle first. Each child may hold a full heap, so only a few are kept.
+ * Thread-safe.
  */
 final class IdleChildren {
 
@@ -18,7 +18,7 @@ final class IdleChildren {
         this.maxIdle = maxIdle;
     }
 
-    /** A child became idle. Returns the job whose child has to go for it, if there are too many now. */
+    /** Records that a job's child is idle. If there are now too many, returns the job whose child must exit. */
     synchronized Optional<JobExecutor> add(JobExecutor job) {
         jobs.remove(job);
         jobs.add(job);
@@ -31,7 +31,7 @@ final class IdleChildren {
         return goes;
     }
 
-    /** A child is busy again, or gone. */
+    /** Records that a job's child is busy again or has exited. */
     synchronized void remove(JobExecutor job) {
         jobs.remove(job);
     }

@@ -40,23 +40,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One job and its child JVM, which is had with the first attempt, ready or started for it, and again after it has died. The
- * object's lock guards its state; the listener is called without it.
+ * Manages a job's executor JVM. The first attempt takes a child from the pool or starts one, and so does the first
+ * attempt after the child has exited. This object's monitor guards its state. The listener is called without holding
+ * it.
  */
 final class JobExecutor implements ChildProcess.Owner {
     private static final Logger LOG = LoggerFactory.getLogger(JobExecutor.class);
 
     private final ChildExecutor.Resources resources;
     private final AttemptListener listener;
-    /** The steps of the job that are known; most jobs have one, which is the job itself. */
+    /** The known steps of the job, by id. Most jobs have one step, whose id is the job's. */
     private final Map<String, StepState> steps = new LinkedHashMap<>();
-    /** Steps that the child is to close, and what waits for that. */
+    /** The steps that the child has been told to close, with the futures that wait for its confirmation. */
     private final Map<String, CompletableFuture<Void>> forgotten = new HashMap<>();
 
     private final Map<AttemptRef, Assignment> running = new LinkedHashMap<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final JobLauncher launcher;
-    /** Of the step that was described last: all have the same request. */
+    /** The most recently described step. All steps have the same request. */
     private JobDescription description;
 
     private @Nullable ChildProcess child;
@@ -64,16 +65,16 @@ final class JobExecutor implements ChildProcess.Owner {
     private @Nullable AttemptRef killedFor;
     private boolean launching;
     private boolean closing;
-    /** Children that were told to end because they were idle, and have not ended yet. */
+    /** The number of former children that have not yet exited or returned to the pool. */
     private int retiring;
-    /** Counts the changes between idle and busy. */
+    /** Counts the changes between idle and busy, so that a stale idle timer is ignored. */
     private long idleTurn;
 
-    /** Of {@link #running}, those whose user code the child has begun to run. */
+    /** The attempts in {@link #running} that the child has started. */
     private final Set<AttemptRef> begun = new HashSet<>();
-    /** Empty for built-in programs, which remember nothing. */
+    /** The tasks that the current child has run. It stays empty for built-in jobs, which have no static state. */
     private final TaskHistory seen = new TaskHistory();
-    /** The number of the present child, or the last one, among all of the worker. */
+    /** The worker-wide sequence number of the current or last child. */
     private int number;
 
     JobExecutor(JobDescription description, ChildExecutor.Resources resources, AttemptListener listener) {
@@ -92,7 +93,7 @@ final class JobExecutor implements ChildProcess.Owner {
         steps.put(description.getJob(), new StepState(description));
     }
 
-    /** The same job as it is known now, for an attempt that gets a child of its own. */
+    /** Returns a new executor for the same job, for an attempt that runs in its own child. */
     synchronized JobExecutor forOne(
             AttemptRef attempt, ChildExecutor.Resources ownResources, AttemptListener ownListener) {
         launcher.keepFor(this);
@@ -120,17 +121,19 @@ final class JobExecutor implements ChildProcess.Owner {
         }
     }
 
-    /** Whether it has only been one job so far, and no steps of one. */
+    /** Returns whether the job is still on its first step. */
     synchronized boolean isOneStep() {
         return !description.hasStep();
     }
 
-    /** Whether no step is known, as between two of them. */
+    /** Returns whether no step is open, as happens between two steps. */
     synchronized boolean isWithoutSteps() {
         return steps.isEmpty();
     }
 
-    /** Lets go of one step, while the child stays for others; completes when nothing of it runs any more. */
+    /**
+     * Closes one step and keeps the child for other steps. The future completes when no attempt of the step is running.
+     */
     synchronized CompletableFuture<Void> forget(String step) {
         steps.remove(step);
         seen.forget(step);
@@ -165,8 +168,8 @@ final class JobExecutor implements ChildProcess.Owner {
     }
 
     /**
-     * Whether an attempt finds no static state that knows its records. An idle child that has such state is ended for it, so that
-     * the next one is new.
+     * Returns whether an attempt would get static state that has not seen its records. Stops an idle child that has
+     * seen them, so that a new child is started.
      */
     synchronized boolean isNewTo(AttemptRef attempt) {
         if (!seen.hasSeen(attempt, stepOf(attempt).description())) {
@@ -182,7 +185,7 @@ final class JobExecutor implements ChildProcess.Owner {
         }
     }
 
-    /** Runs in a thread of its own: fetching artifacts and forking may take long. */
+    /** Runs in its own thread, because fetching artifacts and starting a process can be slow. */
     private void launch() {
         try {
             JobDescription described;
@@ -208,7 +211,7 @@ final class JobExecutor implements ChildProcess.Owner {
         killedFor = null;
         exitReport = null;
         boolean isNew = !started.hasBegun();
-        started.begin(this); // before it is given work: its answer is for this job
+        started.begin(this); // Before sending work, so that its events come here.
         if (isNew) {
             started.send(ExecutorCommand.newBuilder().setSetup(setup).build());
         }
@@ -254,7 +257,7 @@ final class JobExecutor implements ChildProcess.Owner {
         }
     }
 
-    /** A thread cannot be killed; the JVM can. The other attempts in it are given back. */
+    /** Kills the JVM, because a thread cannot be killed. The child's other attempts are released. */
     private synchronized void killFor(@Nullable ChildProcess asked, AttemptRef attempt) {
         if (asked != null && asked.equals(child) && running.containsKey(attempt)) {
             killedFor = attempt;
@@ -286,7 +289,7 @@ final class JobExecutor implements ChildProcess.Owner {
         return launcher.releaseWhen(closed, this);
     }
 
-    /** One that does not say in time what is left in it is not to be used again. */
+    /** Stops a child that has not reported its leak check in time. It cannot be reused. */
     private synchronized void endIfStillHere(ChildProcess asked) {
         if (asked.equals(child)) {
             asked.end();
@@ -294,7 +297,10 @@ final class JobExecutor implements ChildProcess.Owner {
         }
     }
 
-    /** The child has closed this job. If nothing is left of it, another job may have the child. */
+    /**
+     * Handles the child's confirmation that it has closed a step or job. If the job leaked nothing, returns the child
+     * to the pool.
+     */
     private void closedIn(ChildProcess from, JobClosed answer) {
         synchronized (this) {
             CompletableFuture<Void> step = forgotten.remove(answer.getJob());
@@ -327,7 +333,7 @@ final class JobExecutor implements ChildProcess.Owner {
         completeIfClosed();
     }
 
-    /** If the child has nothing to do: lets it wait a while for more, unless too many children wait already. */
+    /** If the child is idle, starts its idle timer. Stops the longest idle child if too many are idle. */
     private void noticeIdle() {
         synchronized (this) {
             if (!isIdle()) {
@@ -336,11 +342,11 @@ final class JobExecutor implements ChildProcess.Owner {
             long turn = ++idleTurn;
             after(resources.idleMillis(), () -> retire(turn));
         }
-        // Without the lock, since the child that has to go may be that of another job.
+        // Without the lock, because the child to stop may belong to another job.
         resources.idle().add(this).ifPresent(JobExecutor::retireIfIdle);
     }
 
-    /** Whether attempts run or wait. */
+    /** Returns whether any attempt is running or queued. */
     synchronized boolean isBusy() {
         return !running.isEmpty();
     }
@@ -355,7 +361,7 @@ final class JobExecutor implements ChildProcess.Owner {
         }
     }
 
-    /** Ends the child, which may hold a whole heap; the next attempt gets another one. */
+    /** Stops an idle child to free its heap. The next attempt gets a new child. */
     private synchronized void retireIfIdle() {
         ChildProcess idle = child;
         if (idle != null && isIdle()) {
@@ -385,7 +391,7 @@ final class JobExecutor implements ChildProcess.Owner {
     @Override
     public void event(ChildProcess from, ExecutorEvent event) {
         if (!EventFrames.subject(event).map(this::isRunning).orElse(true)) {
-            return; // User code can send any event. It must not speak for the attempts of other jobs.
+            return; // User code can forge events. It must not report on the attempts of other jobs.
         }
         switch (event.getEventCase()) {
             case STARTED -> {
@@ -406,10 +412,10 @@ final class JobExecutor implements ChildProcess.Owner {
                 synchronized (this) {
                     exitReport = event.getLastWords();
                 }
-                killLater(from); // a shutdown hook of user code might never end
+                killLater(from); // A shutdown hook of user code might never return.
             }
             case RESOURCES, EVENT_NOT_SET -> {
-                // nothing that this build knows
+                // ChildProcess handles RESOURCES, and unknown events are ignored.
             }
         }
     }

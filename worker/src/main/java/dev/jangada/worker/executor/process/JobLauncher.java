@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets the child JVMs of one job on one worker. In a sandbox they all share one {@link SandboxDirectory}, which no other job sees. The
- * first child may be a spare, whose directory the job adopts. Later ones are started for the job, because a spare could not see its files.
- * Thread-safe.
+ * Obtains the child JVMs of one job on one worker. With a sandbox, they share one {@link SandboxDirectory} that no
+ * other job can see. The first child may be a spare, whose directory the job adopts. Later children are started for the
+ * job, because a spare cannot see its files. Thread-safe.
  */
 final class JobLauncher {
     private static final Logger LOG = LoggerFactory.getLogger(JobLauncher.class);
@@ -31,13 +31,13 @@ final class JobLauncher {
     private final String job;
     private final ExecutorContext context;
 
-    /** The executors that need the directory: the job's main one, and those of attempts that run alone. */
+    /** The executors that need the directory: the job's main executor, and those of isolated attempts. */
     private final Set<JobExecutor> users = ConcurrentHashMap.newKeySet();
 
-    /** Written under the lock. Read without it, because launching holds the lock for long. */
+    /** Written under the lock. Read without it, because a launch holds the lock for a long time. */
     private volatile @Nullable SandboxDirectory directory;
 
-    /** A child, and the first message that it needs if it is new. */
+    /** A child, and the setup message that it needs if it is new. */
     record Launched(ChildProcess child, ExecutorSetup setup) {}
 
     JobLauncher(String job, ExecutorContext context) {
@@ -45,7 +45,7 @@ final class JobLauncher {
         this.context = context;
     }
 
-    /** Keeps the job's directory until an executor has closed, even if that never launches a child. Does not block. */
+    /** Keeps the job's directory until an executor has closed, even if it never launches a child. Does not block. */
     void keepFor(JobExecutor user) {
         users.add(user);
     }
@@ -83,7 +83,7 @@ final class JobLauncher {
             return spare;
         }
         if (!own.retain()) {
-            return null; // It has just died.
+            return null; // The spare has just exited.
         }
         try {
             assign(own);
@@ -94,7 +94,7 @@ final class JobLauncher {
         }
     }
 
-    /** Takes over the caller's reference. */
+    /** Assigns a sandbox directory to the job, and takes over the caller's reference. */
     private void assign(@Nullable SandboxDirectory own) throws IOException {
         if (own != null) {
             try {
@@ -128,7 +128,7 @@ final class JobLauncher {
         return own == null ? context.directory() : own.writable();
     }
 
-    /** Moves the log of an attempt that has ended to the worker's logs. */
+    /** Moves the log of a finished attempt from the sandbox to the worker's logs. */
     void keepLog(AttemptRef attempt) {
         SandboxDirectory own = directory;
         if (own != null) {
@@ -136,7 +136,7 @@ final class JobLauncher {
         }
     }
 
-    /** Moves the report of a JVM that has crashed, if there is one, beside its log. */
+    /** Moves a JVM crash report, if there is one, next to the executor's log. */
     void keepCrashReport(Path executorLog) {
         SandboxDirectory own = directory;
         if (own != null) {
@@ -144,14 +144,17 @@ final class JobLauncher {
         }
     }
 
-    /** Which record user code of an attempt was given last, if the job lets records be skipped. */
+    /** Returns the last record that an attempt passed to user code, if the job may skip records. */
     Optional<PoisonRecord> lastRecord(AttemptRef attempt) {
         return CurrentRecordFile.read(
                 JobDirectory.of(root(directory), context.worker().getEpoch(), attempt.getJob())
                         .mark(attempt));
     }
 
-    /** Deletes the job's files from the sandbox of an executor's child; returns whether that child may now serve another job. */
+    /**
+     * Deletes the job's files from the sandbox of an executor's child. Returns whether that child may now run another
+     * job.
+     */
     synchronized boolean vacate(JobExecutor user) {
         SandboxDirectory own = directory;
         if (own == null) {
@@ -169,9 +172,12 @@ final class JobLauncher {
         }
     }
 
-    /** Returns a future that completes when an executor has closed, and the job's directory is given up if no other needs it. */
+    /**
+     * Releases an executor's use of the job's directory once {@code closed} completes. The last release deletes the
+     * directory.
+     */
     CompletableFuture<Void> releaseWhen(CompletableFuture<Void> closed, JobExecutor user) {
-        // Not in the thread that completes it, which holds the executor's lock.
+        // Run asynchronously, because the completing thread holds the executor's lock.
         return closed.thenRunAsync(() -> release(user));
     }
 

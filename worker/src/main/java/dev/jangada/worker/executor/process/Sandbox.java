@@ -19,12 +19,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Keeps executors from the worker's key, from other directories that are named, from the files of other jobs, and from all other processes,
- * by bubblewrap. Everything else they see as the worker does, for jobs name their own inputs and outputs. Thread-safe.
+ * Isolates executors with bubblewrap. It hides the worker's key, other configured directories, other jobs' files, and
+ * all other processes. Executors see everything else as the worker does, because jobs choose their own inputs and
+ * outputs. Thread-safe.
  */
 public final class Sandbox {
 
-    /** None was asked for. */
+    /** No sandbox, because none was requested. */
     public static final Sandbox NONE = none("start it without --sandbox none or --executor in-process");
 
     private static final long TRIAL_SECONDS = 20;
@@ -34,10 +35,10 @@ public final class Sandbox {
     private final boolean isEnabled;
 
     /**
-     * What one executor sees of its worker.
+     * The part of a worker's files that one executor sees.
      *
-     * @param hidden directories that it can pass through, but not list
-     * @param mounts bubblewrap's options for what it sees in them
+     * @param hidden directories that it can traverse but not list
+     * @param mounts the bubblewrap options for the paths that it sees inside them
      */
     private record View(List<Path> hidden, List<String> mounts) {
         static final View ALL = new View(List.of(), List.of());
@@ -48,7 +49,8 @@ public final class Sandbox {
             mounts.addAll(bind("--ro-bind", own.jars()));
             mounts.addAll(bind("--ro-bind", own.warmUpSignals()));
             mounts.addAll(bind(
-                    "--ro-bind-try", own.worker().resolve(WorkerMarker.FILE))); // By it, outputs there are refused.
+                    // Needed to reject outputs in this directory.
+                    "--ro-bind-try", own.worker().resolve(WorkerMarker.FILE)));
             mounts.addAll(List.of(
                     "--bind",
                     own.sharedCache().toString(),
@@ -70,34 +72,42 @@ public final class Sandbox {
         return new Sandbox(view -> List.of(), reason, false);
     }
 
-    /** The words before an executor's command, for the files that exist now; none if there is no sandbox. */
+    /**
+     * Returns the command prefix that runs an executor in the sandbox, based on the files that exist now. It is empty
+     * if there is no sandbox.
+     */
     public List<String> wrapper() {
         return wrapper.apply(View.ALL);
     }
 
-    /** The same for an executor that sees nothing of its worker's directory and memory but {@code own}. */
+    /** Returns the command prefix for an executor that sees only {@code own} of the worker's directory and memory. */
     List<String> wrapper(SandboxDirectory own) {
         return wrapper.apply(View.of(own));
     }
 
-    /** Whether executors run in bubblewrap, even if with a {@link #warning}. */
+    /** Returns whether executors run in bubblewrap, even if there is a {@link #warning}. */
     boolean isEnabled() {
         return isEnabled;
     }
 
-    /** Why there is none, or how jobs get around it, with the remedy; else empty. */
+    /**
+     * Returns why there is no sandbox or how jobs could escape it, with the remedy. Returns an empty string if the
+     * sandbox is sound.
+     */
     public String warning() {
         return warning;
     }
 
-    /** One in which the existing files or directories {@code hidden} can't be read, if a trial shows that this system allows it. */
+    /**
+     * Returns a sandbox that hides the given files and directories. If a trial run fails on this system, the result is
+     * disabled and has a {@link #warning}.
+     */
     public static Sandbox hiding(List<Path> named) {
-        // Once: later a job may have bent a link.
+        // Resolve links once, now, because a job could change them later.
         List<Path> hidden = named.stream().map(Sandbox::real).toList();
         Sandbox apart = tried((program, view) -> wrapper(program, hidden, view, true));
-        // Containers cover parts of /proc, and then Linux mounts no new one. From another user namespace, jobs still
-        // reach neither
-        // memory, variables nor files of other processes.
+        // Containers mask parts of /proc, and Linux then refuses to mount a new one. The separate user namespace still
+        // keeps jobs from the memory, environment and files of other processes.
         Sandbox sandbox =
                 apart.warning.isEmpty() ? apart : tried((program, view) -> wrapper(program, hidden, view, false));
         return hidden.stream()
@@ -112,9 +122,9 @@ public final class Sandbox {
     }
 
     /**
-     * One for a worker itself, whose user also owns the {@code cluster}'s other files: of those it can change only its {@code own} directory,
-     * and of all {@code keys} it sees only {@code ownKeys}. A worker writes, moves and deletes where its jobs can put links, so what they
-     * must not change, it must not be able to.
+     * Returns a sandbox for a worker whose user also owns the other files of a local {@code cluster}. The worker can
+     * write only to its {@code own} directory there, and sees only {@code ownKeys} among the {@code keys}. This is
+     * needed because jobs can plant links where the worker writes, moves and deletes files.
      */
     public static Sandbox aroundWorker(Path cluster, Path own, Path keys, Path ownKeys) {
         return tried((program, view) -> {
@@ -139,7 +149,7 @@ public final class Sandbox {
         try {
             return path.toRealPath();
         } catch (IOException e) {
-            return path.toAbsolutePath(); // it is not there, or not for this user
+            return path.toAbsolutePath(); // The path is missing or inaccessible.
         }
     }
 
@@ -174,27 +184,30 @@ public final class Sandbox {
         }
     }
 
-    /** Not with --die-with-parent: that ends the child with the thread that has started it. Executors end with their pipe. */
+    /**
+     * Does not use --die-with-parent, which kills the child when the starting thread ends. Executors exit when their
+     * pipe closes.
+     */
     private static List<String> wrapper(Path program, List<Path> hidden, View view, boolean hidesProcesses) {
         List<String> words = new ArrayList<>(List.of(program.toString(), "--unshare-user", "--new-session"));
         words.addAll(List.of("--cap-drop", "ALL", "--dev-bind", "/", "/"));
         if (hidesProcesses) {
             words.addAll(List.of("--unshare-pid", "--proc", "/proc"));
         }
-        if (System.getProperty("user.name").equals("root")) { // who owns the disks' devices
+        if (System.getProperty("user.name").equals("root")) { // Root owns the disk devices.
             words.addAll(List.of("--dev", "/dev", "--bind-try", "/dev/shm", "/dev/shm", "--remount-ro", "/dev"));
         }
         List<String> sealing = new ArrayList<>();
         mounts(hidden, view).forEach((path, how) -> {
             words.addAll(how);
             words.add(path.toString());
-            if (how.contains("--tmpfs")) { // what a job wrote there would vanish
+            if (how.contains("--tmpfs")) { // Data that a job wrote there would be lost.
                 sealing.addAll(List.of("--remount-ro", path.toString()));
             }
         });
         words.addAll(view.mounts());
         words.addAll(sealing);
-        if (Files.isWritable(Path.of("/tmp"))) { // where each JVM maps a file, and dies if that is cut short
+        if (Files.isWritable(Path.of("/tmp"))) { // Each JVM maps a file there, and crashes if it is truncated.
             String counters = "/tmp/hsperfdata_" + System.getProperty("user.name");
             words.addAll(List.of("--tmpfs", counters, "--remount-ro", counters));
         }
@@ -202,15 +215,15 @@ public final class Sandbox {
         return words;
     }
 
-    /** Bubblewrap's options for each path that is hidden or protected. */
+    /** Returns the bubblewrap options for each hidden or protected path. */
     private static Map<Path, List<String>> mounts(List<Path> hidden, View view) {
-        // Sorted, so that a directory is mounted before what lies in it.
+        // Sorted, so that a directory is mounted before its contents.
         Map<Path, List<String>> mounts = new TreeMap<>();
         for (Path code : ownCode()) {
             mounts.put(code, List.of("--ro-bind", code.toString()));
         }
-        // Not just empty: a job would count no words there, and succeed.
-        // What is gone needs no hiding, such as the directory of a master that was replaced.
+        // Make hidden paths unreadable rather than empty, or a job would read no input there and succeed. Paths that no
+        // longer exist, such as the directory of a replaced master, need no hiding.
         for (Path path : Stream.concat(hidden.stream(), view.hidden().stream())
                 .filter(each -> !Files.notExists(each))
                 .toList()) {
@@ -223,7 +236,8 @@ public final class Sandbox {
         }
         List<Path> guarded = List.copyOf(mounts.keySet());
         for (Path path : guarded) {
-            // A mount point can't be renamed: else a job could move what is hidden to where the next one finds it.
+            // Make each ancestor a mount point, which cannot be renamed. Otherwise a job could move a hidden path to
+            // where the next job can read it.
             for (Path above = path.getParent(); above != null && above.getParent() != null; above = above.getParent()) {
                 if (Files.isWritable(above.getParent()) && !above.equals(Path.of("/dev"))) {
                     mounts.putIfAbsent(above, List.of("--bind", above.toString()));
@@ -239,7 +253,7 @@ public final class Sandbox {
         return mounts;
     }
 
-    /** What the worker runs at its next start, outside of any sandbox. */
+    /** Returns the code that the worker will run outside any sandbox at its next start. Jobs must not modify it. */
     private static List<Path> ownCode() {
         Stream<Path> installed = Stream.ofNullable(System.getProperty("jangada.home"))
                 .flatMap(home -> Stream.concat(

@@ -5,19 +5,19 @@ import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.worker.shuffle.MapOutputTable;
 
 /**
- * Holds what is known of one step of a job.
+ * The worker's copy of one step's state, from which a new child JVM is brought up to date.
  *
- * @param description the step as it was described last
- * @param outputs where its map outputs lie
+ * @param description the latest description of the step
+ * @param outputs the locations of its map outputs
  */
 record StepState(JobDescription description, MapOutputTable outputs) {
 
-    /** A step of which no map outputs are known yet. */
+    /** Creates the state of a step that has no map outputs yet. */
     StepState(JobDescription description) {
         this(description, new MapOutputTable(description.getJob()));
     }
 
-    /** Tells a child all of it. */
+    /** Sends the description and all map outputs to a child. */
     void sendTo(ChildProcess child) {
         child.send(ExecutorCommand.newBuilder().setDescribe(description).build());
         if (outputs.version() > 0) {

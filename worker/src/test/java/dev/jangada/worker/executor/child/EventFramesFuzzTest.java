@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever a child writes: events, then the end or an exception that says what is wrong. */
+/** Any output of a child yields events, followed by the end of the stream or a descriptive exception. */
 class EventFramesFuzzTest {
     static Stream<byte[]> outputs() throws IOException {
         ByteArrayOutputStream events = new ByteArrayOutputStream();

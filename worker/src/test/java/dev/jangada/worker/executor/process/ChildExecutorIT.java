@@ -102,7 +102,7 @@ class ChildExecutorIT {
                 .attempt(attempt);
     }
 
-    /** The oldest first, which the order of their numbers is not once these have gone round. */
+    /** Returns the children, oldest first. Process ids are not in that order after they wrap around. */
     static List<ProcessHandle> children() {
         return ProcessHandle.current()
                 .children()
@@ -406,7 +406,7 @@ class ChildExecutorIT {
         executor.start(assignMap(0));
         executor.start(assignMap(1));
         await().atMost(Duration.ofMinutes(1)).until(() -> listener.signs.getOrDefault(map(1), 0) >= 6);
-        // For what came before the user code.
+        // Lets the code before the user function finish.
         int ofTheHangingOne = listener.signs.getOrDefault(map(0), 0);
         await().atMost(Duration.ofMinutes(1)).until(() -> listener.signs.getOrDefault(map(1), 0) >= 12);
 

@@ -16,7 +16,7 @@ class CrashAttributionTest {
         return CrashAttribution.of(new ChildDeath(exitCode, null, stray, 1 << 20, 1), Set.of(WAITS), Set.of());
     }
 
-    /** As that of a worker whose program was moved: nothing that the job did. */
+    /** Exits like the child of a worker whose installation was moved. The job is not at fault. */
     @Test
     void anExecutorThatDoesNotStartIsTheWorkersFault() {
         CrashAttribution died = beforeAnyBegan(1, null);

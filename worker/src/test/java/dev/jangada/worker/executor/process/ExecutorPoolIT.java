@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Child JVMs that are there before a job, and that serve another one after it. */
+/** Tests child JVMs that are started before a job, and that are reused after it. */
 class ExecutorPoolIT {
     /** More than it takes to look at a child. */
     private static final Duration A_LOOK = Duration.ofSeconds(2);
@@ -61,7 +61,7 @@ class ExecutorPoolIT {
                 .build();
     }
 
-    /** The same as a program of ours. */
+    /** The same job as a built-in job. */
     private static JobDescription builtIn(String job, String what) {
         JobDescription described = misbehaving(job, what);
         return described.toBuilder()
@@ -233,7 +233,7 @@ class ExecutorPoolIT {
                 .sum();
     }
 
-    /** An answer that comes at once was lost when the child still belonged to nobody. */
+    /** Regression: an immediate response was lost while the child had no owner. */
     @Test
     void manyJobsInOneChildAllGetTheirAnswers() throws Exception {
         ProcessHandle first = childOfJob(builtIn("job-1", "behave"));

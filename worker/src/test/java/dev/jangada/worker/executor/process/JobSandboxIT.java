@@ -74,7 +74,7 @@ class JobSandboxIT {
         }
     }
 
-    /** Speaks for another job, and claims that its JVM is free for the next one. */
+    /** Forges events for another job, and claims that its JVM can be reused. */
     public static final class Forger implements JobDefinition {
         @Override
         public void define(JobBuilder job) {
@@ -147,7 +147,7 @@ class JobSandboxIT {
                 TestJobs.describe(request, 2, reduces).toBuilder().setJob(job).build());
     }
 
-    /** Returns what the attempt has printed. */
+    /** Returns the attempt's output. */
     private String run(Assignment assignment) throws IOException {
         executor.start(assignment);
         AttemptRef attempt = assignment.getAttempt();

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Remembers what it was told. */
+/** Records the events that it receives. */
 final class RecordingListener implements AttemptListener {
 
     public final List<AttemptRef> started = new CopyOnWriteArrayList<>();
@@ -30,7 +30,7 @@ final class RecordingListener implements AttemptListener {
 
     @Override
     public void progress(AttemptRef attempt, double fraction) {
-        // not looked at
+        // Not used by these tests.
     }
 
     @Override

@@ -56,7 +56,7 @@ class SandboxIT {
         assertThat(worker.inputReader(StandardCharsets.UTF_8).lines()).containsExactly("ran");
     }
 
-    /** Else bubblewrap makes it anew to mount something there, or fails where it may not, and with it every job. */
+    /** Otherwise bubblewrap recreates it as a mount point, or fails for lack of permission, which fails every job. */
     @Test
     void aHiddenDirectoryMayGoAndComeBack(@TempDir Path parent) throws Exception {
         Path master = Files.createDirectory(parent.resolve("m3"));

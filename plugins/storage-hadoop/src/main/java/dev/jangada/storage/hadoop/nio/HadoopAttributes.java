@@ -6,7 +6,7 @@ import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.hdfs.protocol.HdfsFileStatus;
 import org.jspecify.annotations.Nullable;
 
-/** Shows what Hadoop knows of a file. */
+/** Adapts Hadoop's {@code FileStatus} to {@code java.nio}. */
 record HadoopAttributes(FileStatus status) implements BasicFileAttributes {
 
     @Override
@@ -49,7 +49,7 @@ record HadoopAttributes(FileStatus status) implements BasicFileAttributes {
         return status.getLen();
     }
 
-    /** In HDFS the number of the inode, which no other file ever has. */
+    /** Returns the HDFS inode number, which is never reused, or null on other file systems. */
     @Override
     public @Nullable Object fileKey() {
         return status instanceof HdfsFileStatus file ? file.getFileId() : null;

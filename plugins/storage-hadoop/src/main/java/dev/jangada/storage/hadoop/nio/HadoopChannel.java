@@ -8,16 +8,16 @@ import java.nio.channels.FileLock;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
 
-/** A channel that can do nothing yet: the base of those that read and those that write. */
+/** The base class of the read and write channels. Operations are unsupported unless a subclass overrides them. */
 abstract class HadoopChannel extends FileChannel {
 
-    /** As many bytes as a buffer has room for or holds, between an array and the buffer. */
+    /** Reads into or writes from a range of an array, and returns the number of bytes transferred. */
     @FunctionalInterface
     interface Transfer {
         int run(byte[] bytes, int offset, int length) throws IOException;
     }
 
-    /** Works on the array behind a buffer, and moves the buffer's position. */
+    /** Runs a transfer on a buffer's backing array, and advances the buffer's position. */
     static int transfer(ByteBuffer buffer, Transfer transfer) throws IOException {
         if (!buffer.hasArray()) {
             throw new UnsupportedOperationException("only buffers with an array");

@@ -16,7 +16,7 @@ import org.apache.hadoop.hdfs.protocol.AlreadyBeingCreatedException;
 import org.apache.hadoop.ipc.RemoteException;
 import org.apache.hadoop.security.AccessControlException;
 
-/** Translates the errors of Hadoop to those that {@code java.nio} has for the same. */
+/** Translates Hadoop exceptions to their {@code java.nio} equivalents. */
 final class HadoopErrors {
 
     private HadoopErrors() {}
@@ -48,13 +48,13 @@ final class HadoopErrors {
         return same;
     }
 
-    /** Why an operation failed, as the end of a sentence. */
+    /** Returns the reason for a failure, as a clause for a message. */
     static String reason(IOException e) {
         String reason = translated(e, "") instanceof FileSystemException known ? known.getReason() : null;
         return reason == null ? firstLine(e) : reason;
     }
 
-    /** Messages from a name node go on with its stack trace. */
+    /** Drops the stack trace that a NameNode appends to its messages. */
     private static String firstLine(IOException e) {
         String message = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
         return message.lines().findFirst().orElse("");

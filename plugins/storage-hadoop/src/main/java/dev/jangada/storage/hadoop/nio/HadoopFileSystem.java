@@ -17,7 +17,10 @@ import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileContext;
 import org.jspecify.annotations.Nullable;
 
-/** Shows one of Hadoop's file systems as one of {@code java.nio}, as far as inputs and outputs need it. Thread-safe. */
+/**
+ * Adapts a Hadoop file system to {@code java.nio}. Supports only the operations that inputs and outputs need.
+ * Thread-safe.
+ */
 final class HadoopFileSystem extends FileSystem {
 
     private final org.apache.hadoop.fs.FileSystem hadoop;
@@ -37,7 +40,7 @@ final class HadoopFileSystem extends FileSystem {
         return hadoop;
     }
 
-    /** The interface of Hadoop that knows renames of one step; not every file system has it. */
+    /** Returns the Hadoop interface that has atomic renames. Not every file system supports it. */
     synchronized FileContext context() throws IOException {
         FileContext known = context;
         if (known == null) {
@@ -53,7 +56,7 @@ final class HadoopFileSystem extends FileSystem {
         return known;
     }
 
-    /** Scheme and authority, as every absolute path begins. */
+    /** Returns the scheme and authority with which every absolute path starts. */
     String prefix() {
         return prefix;
     }
@@ -63,7 +66,7 @@ final class HadoopFileSystem extends FileSystem {
         return provider;
     }
 
-    /** A path; an absolute one may begin with {@link #prefix}. */
+    /** Returns a path. An absolute path may start with {@link #prefix}. */
     @Override
     public HadoopPath getPath(String first, String... more) {
         String plain = first.startsWith(prefix + "/") ? first.substring(prefix.length()) : first;

@@ -37,8 +37,9 @@ import org.apache.hadoop.fs.permission.FsPermission;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Works on the files of one Hadoop file system with the meaning that {@link java.nio.file.Files} gives its methods, where Hadoop's own
- * differ: nothing creates missing parents, and who creates a directory knows that nobody else did. Thread-safe.
+ * Implements the operations of {@link java.nio.file.Files} on one Hadoop file system. Where Hadoop's semantics differ,
+ * this class follows {@code java.nio}: missing parents are not created, and creating an existing directory fails.
+ * Thread-safe.
  */
 final class HadoopFileSystemProvider extends FileSystemProvider {
 
@@ -48,7 +49,7 @@ final class HadoopFileSystemProvider extends FileSystemProvider {
         this.files = files;
     }
 
-    /** An operation of Hadoop. */
+    /** A Hadoop call on a path. */
     @FunctionalInterface
     private interface Operation<T> {
         T run(org.apache.hadoop.fs.Path path) throws IOException;
@@ -83,7 +84,8 @@ final class HadoopFileSystemProvider extends FileSystemProvider {
             try {
                 return new HadoopWriteChannel(run(path, file -> create(file, false)));
             } catch (java.nio.file.FileAlreadyExistsException e) {
-                // then it is opened, and perhaps another process has it open: nothing is locked before bytes come
+                // Open the existing file. Another process may have it open, so the lease is taken only at the first
+                // write.
             }
         }
         long length = status(path).getLen();
@@ -126,7 +128,10 @@ final class HadoopFileSystemProvider extends FileSystemProvider {
         };
     }
 
-    /** Makes it under another name and renames it: Hadoop takes a directory that is there for one that it has made. */
+    /**
+     * Creates the directory under a temporary name and renames it, because Hadoop's mkdir succeeds on an existing
+     * directory.
+     */
     @Override
     public void createDirectory(Path directory, FileAttribute<?>... attributes) throws IOException {
         Path draft = directory.resolveSibling(".jangada-~new-" + UUID.randomUUID());
@@ -153,7 +158,10 @@ final class HadoopFileSystemProvider extends FileSystemProvider {
         }
     }
 
-    /** Renames in one step, with {@code ATOMIC_MOVE} as POSIX does, which replaces a file or an empty directory; else nothing is replaced. */
+    /**
+     * Renames atomically. With {@code ATOMIC_MOVE} it replaces a file or an empty directory, as POSIX does. Otherwise
+     * it replaces nothing.
+     */
     @Override
     public void move(Path source, Path target, CopyOption... options) throws IOException {
         Options.Rename how = Arrays.asList(options).contains(StandardCopyOption.ATOMIC_MOVE)

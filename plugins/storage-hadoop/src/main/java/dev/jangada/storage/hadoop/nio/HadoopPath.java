@@ -11,12 +11,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.hadoop.fs.FileStatus;
 import org.jspecify.annotations.Nullable;
 
-/** Names a file of a Hadoop file system. Has the names of a path of the machine, which calculates with them. Thread-safe. */
+/** A path in a Hadoop file system. Name operations are delegated to a path of the default file system. Thread-safe. */
 final class HadoopPath implements Path {
 
     private final HadoopFileSystem files;
     private final Path names;
-    /** What a listing has told of the file, for the first who asks. */
+    /**
+     * The status from the directory listing that produced this path. It saves one request, and is used at most once.
+     */
     private final AtomicReference<@Nullable FileStatus> listed = new AtomicReference<>();
 
     HadoopPath(HadoopFileSystem files, Path names) {
@@ -134,7 +136,7 @@ final class HadoopPath implements Path {
         return with(names.toAbsolutePath());
     }
 
-    /** The path without {@code ..}: there are no links. */
+    /** Returns the normalized absolute path. This file system has no symbolic links. */
     @Override
     public Path toRealPath(LinkOption... options) {
         return with(names.toAbsolutePath().normalize());
@@ -160,7 +162,7 @@ final class HadoopPath implements Path {
         return names.hashCode();
     }
 
-    /** With scheme and authority if it is absolute, so that it names the file anywhere. */
+    /** Returns the path. An absolute path includes the scheme and authority, so it is valid in any process. */
     @Override
     public String toString() {
         return isAbsolute() ? files.prefix() + names : names.toString();

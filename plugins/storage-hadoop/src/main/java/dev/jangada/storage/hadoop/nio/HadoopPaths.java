@@ -18,16 +18,19 @@ import org.apache.hadoop.hdfs.HdfsConfiguration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resolves paths with a scheme by the configuration of an installation. Throws {@link UncheckedIOException} if a file system can't be
- * reached, and {@link IllegalArgumentException} if a text is no path. Thread-safe.
+ * Resolves URIs to paths, using the configuration of a Hadoop installation. Throws {@link UncheckedIOException} if a
+ * file system is unreachable, and {@link IllegalArgumentException} if a path is malformed. Thread-safe.
  */
 public final class HadoopPaths implements Function<String, Path> {
 
     /**
-     * A name node has a file complete when a data node has told of its last block. Who asks too early asks again, by default after 0.4 s
-     * and up to 5 times. Parts are often small, so here it is after 20 ms and up to 10 times. And a name node that does not answer is asked
-     * again, so that the attempts of a task outlast its restart: 10 times in about 11 s, at each layer of the client that retries.
-     * What hdfs-site.xml says holds instead.
+     * Retry settings. Values in hdfs-site.xml take precedence.
+     *
+     * <p>Closing a file polls the NameNode until a DataNode has reported the last block. Hadoop waits 0.4 s at first
+     * and polls up to 5 times. Parts are often small, so these settings wait 20 ms and poll up to 10 times.
+     *
+     * <p>Calls to an unavailable NameNode are retried 10 times in about 11 s, at each layer of the client that retries.
+     * A task's attempts thus survive a NameNode restart.
      */
     private static final Map<String, String> TIMEOUT = Map.of(
             "dfs.client.block.write.locateFollowingBlock.initial.delay.ms", "20",
@@ -36,9 +39,9 @@ public final class HadoopPaths implements Function<String, Path> {
             "dfs.client.retry.policy.spec", "500,6,2000,4");
 
     /**
-     * Timeouts for servers that fall silent. A call to a name node is tried 12 times, so with these it fails within the default attempt
-     * timeout. Hadoop's own defaults are 120 s for an answer (older versions wait for ever), 15 minutes for a connection, and 8 minutes
-     * for a write to a data node. The site files take precedence.
+     * Timeouts for unresponsive servers. A NameNode call is tried 12 times, so with these values it fails within the
+     * default attempt timeout. Hadoop's defaults are 120 s for a response (unlimited in older versions), 15 minutes for
+     * a connection, and 8 minutes for a write to a DataNode. The site files take precedence.
      */
     private static final Map<String, String> TIMEOUTS = Map.of(
             "ipc.client.rpc-timeout.ms", "40000",
@@ -49,12 +52,14 @@ public final class HadoopPaths implements Function<String, Path> {
     private static final Set<String> DEFAULT_FILES = Set.of("core-default.xml", "hdfs-default.xml");
 
     private final Configuration configuration;
-    /** By what users write, such as {@code hdfs:///}, and by their own addresses. */
+    /**
+     * File systems by the URI that the user wrote, such as {@code hdfs:///}. The next map is keyed by server address.
+     */
     private final Map<URI, HadoopFileSystem> written = new ConcurrentHashMap<>();
 
     private final Map<String, HadoopFileSystem> fileSystems = new ConcurrentHashMap<>();
 
-    /** Loaded by name. */
+    /** Called by reflection from {@code HadoopInstallation}. */
     public HadoopPaths() {
         configuration = withOwnClasses(HdfsConfiguration::new);
         configuration.setClassLoader(HadoopPaths.class.getClassLoader());
@@ -76,7 +81,7 @@ public final class HadoopPaths implements Function<String, Path> {
         if (slash <= colon || slash == text.length()) {
             throw new IllegalArgumentException("it has no directory");
         }
-        // Not parsed as a URI: names may have characters that have a meaning there.
+        // The path is not parsed as a URI, because file names may contain reserved characters.
         String scheme = text.substring(0, colon).toLowerCase(Locale.ROOT);
         URI place = URI.create(scheme + text.substring(colon, slash) + "/");
         return written.computeIfAbsent(place, this::connect).getPath(text.substring(slash));
@@ -94,18 +99,21 @@ public final class HadoopPaths implements Function<String, Path> {
         });
     }
 
-    /** What all names of a host have in common, so that a file has one path however its host is called. */
+    /** Returns a key that is equal for all names of a server, so that each file has one path. */
     private static String server(URI uri) {
         String host = uri.getHost() == null ? "" : uri.getHost();
         try {
             host = InetAddress.getByName(host).getHostAddress();
         } catch (UnknownHostException e) {
-            // the name of a group of name nodes, which hdfs-site.xml explains
+            // The host is a logical name service, which hdfs-site.xml defines.
         }
         return uri.getScheme() + "://" + host + ":" + uri.getPort();
     }
 
-    /** Hadoop looks for its plugins with the thread's class loader, which may be a job's. */
+    /**
+     * Runs code with this class's loader as the context class loader. Hadoop finds its plugins through that loader,
+     * which may otherwise be a job's.
+     */
     static <T> T withOwnClasses(Supplier<T> what) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();

@@ -7,13 +7,16 @@ import org.apache.hadoop.fs.FSDataInputStream;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 
-/** Reads a file. One stream goes on where the last read ended: a read at a position of its own would connect anew. Thread-safe. */
+/**
+ * Reads a Hadoop file. All reads share one stream, because each of Hadoop's positioned reads opens a new connection.
+ * Thread-safe.
+ */
 final class HadoopReadChannel extends HadoopChannel {
 
     private final FileSystem files;
     private final Path path;
     private final FSDataInputStream in;
-    /** When it was opened. */
+    /** The file's length when it was opened. */
     private final long length;
 
     private long position;
@@ -58,7 +61,7 @@ final class HadoopReadChannel extends HadoopChannel {
         return this;
     }
 
-    /** The length now. */
+    /** Returns the file's current length. */
     @Override
     public long size() throws IOException {
         try {

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import org.apache.hadoop.fs.FSDataOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes to the end of a file. {@link #force} may be called by another thread than the one that writes. */
+/** Appends to a Hadoop file. One thread writes; another thread may call {@link #force}. */
 final class HadoopWriteChannel extends HadoopChannel {
 
     /** Opens an existing file. */
@@ -18,13 +18,13 @@ final class HadoopWriteChannel extends HadoopChannel {
     private volatile @Nullable FSDataOutputStream out;
     private volatile long length;
 
-    /** Writes a file that was just created. */
+    /** Creates a channel for a newly created file. */
     HadoopWriteChannel(FSDataOutputStream created) {
         this(0, () -> created);
         this.out = created;
     }
 
-    /** Writes behind the bytes that a file has; opens it with the first of them. */
+    /** Creates a channel that appends to an existing file. The file is opened at the first write. */
     HadoopWriteChannel(long length, Opening opening) {
         this.length = length;
         this.opening = opening;
@@ -47,7 +47,7 @@ final class HadoopWriteChannel extends HadoopChannel {
         return count;
     }
 
-    /** Has all replicas write to their disks. */
+    /** Syncs the file to disk on all replicas. */
     @Override
     public void force(boolean metaData) throws IOException {
         FSDataOutputStream to = out;
@@ -73,7 +73,7 @@ final class HadoopWriteChannel extends HadoopChannel {
             try {
                 to.close();
             } catch (IOException e) {
-                // Hadoop throws the same object again that a write has thrown, which can't suppress itself.
+                // Hadoop rethrows the exception object of a failed write, and an exception cannot suppress itself.
                 throw new IOException(HadoopErrors.reason(e), e);
             }
         }

@@ -1,6 +1,6 @@
 /**
- * Adapts file systems of Hadoop to {@code java.nio}. Loaded together with the jars of an installation, by a class loader that shares
- * nothing but the JDK with ours.
+ * Adapts Hadoop file systems to {@code java.nio}. This package is loaded with the jars of a Hadoop installation, in a
+ * class loader that shares only the JDK and SLF4J with Jangada. It must not use other Jangada classes.
  */
 @NullMarked
 package dev.jangada.storage.hadoop.nio;

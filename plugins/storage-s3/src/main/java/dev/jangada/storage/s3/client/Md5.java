@@ -4,12 +4,12 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
-/** Computes what stores compare the bytes of a request with before they take them. */
+/** Computes the {@code Content-MD5} header, with which the store verifies a request body. */
 final class Md5 {
 
     private Md5() {}
 
-    /** The MD5 of the first bytes of an array, as a header has it. */
+    /** Returns the Base64-encoded MD5 of the first {@code length} bytes. */
     static String of(byte[] bytes, int length) {
         try {
             MessageDigest digest = MessageDigest.getInstance("MD5");

@@ -19,13 +19,15 @@ import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
-/** Creates the client for S3 from the environment and the files that all programs for AWS read. */
+/** Creates the S3 client from the standard AWS environment variables and configuration files. */
 public final class S3Clients {
 
-    /** Variable of the environment: whether the bucket is named in the path, as it is at endpoints other than Amazon's. */
+    /**
+     * The environment variable that turns path-style addressing on or off. By default it is on for custom endpoints.
+     */
     public static final String PATH_STYLE = "JANGADA_S3_PATH_STYLE";
 
-    /** Tries of a request, with pauses that double up to 20 s. */
+    /** The number of tries per request. The backoff doubles, up to 20 s. */
     private static final int TRIES = 8;
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
@@ -37,7 +39,7 @@ public final class S3Clients {
     private S3Clients() {}
 
     public static S3Client create() throws StorageException {
-        // The SDK looks for plugins with the thread's class loader, which may be a job's.
+        // The SDK finds its plugins through the context class loader, which may be a job's.
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(S3Clients.class.getClassLoader());
@@ -61,12 +63,12 @@ public final class S3Clients {
         }
     }
 
-    /** Parts are uploaded with an MD5, which all stores know; newer checksums are refused by some. */
+    /** Returns a client builder. Uploads use MD5 checksums, because some stores reject the newer algorithms. */
     static S3ClientBuilder builder() {
         return builder(SILENCE);
     }
 
-    /** The same, with the time after which a request fails if no byte is sent or received. */
+    /** Returns a client builder whose requests fail if no byte is sent or received for the given time. */
     static S3ClientBuilder builder(Duration silence) {
         return S3Client.builder()
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
@@ -77,20 +79,20 @@ public final class S3Clients {
                                 .socketTimeout(silence)
                                 .build(),
                         silence))
-                // Stores need not read an empty part: some then close while its last chunk comes, others never ask for
-                // it to be sent.
+                // A store need not read an empty body. Some close the connection during the last chunk, and others
+                // never send "100 Continue".
                 .serviceConfiguration(
                         settings -> settings.chunkedEncodingEnabled(false).expectContinueEnabled(false))
                 .overrideConfiguration(S3Clients::tryAgain);
     }
 
-    /** Sets how often a request is tried; also for who configures a client anew, which forgets what was set. */
+    /** Sets the retry strategy. Call this again when you replace a client's override configuration. */
     static void tryAgain(ClientOverrideConfiguration.Builder settings) {
         settings.retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
                 .maxAttempts(TRIES)
                 .circuitBreakerEnabled(
-                        false) // which would end all retries of a process once many requests are throttled
-                .retryOnExceptionOrCauseInstanceOf(XMLStreamException.class) // an answer that has broken off
+                        false) // It would stop all retries once many requests are throttled.
+                .retryOnExceptionOrCauseInstanceOf(XMLStreamException.class) // A truncated response.
                 .treatAsThrottling(S3Errors::isThrottling)
                 .backoffStrategy(reported(StorageRetries.Cause.FAILED, FIRST_PAUSE))
                 .throttlingBackoffStrategy(reported(StorageRetries.Cause.THROTTLED, FIRST_THROTTLED_PAUSE))
@@ -108,11 +110,14 @@ public final class S3Clients {
         };
     }
 
-    /** Where none is set, any will do: stores other than Amazon's don't care, and Amazon's answer names the right one. */
+    /**
+     * Returns the configured region, or a default. Other stores ignore the region, and Amazon's error response names
+     * the correct one.
+     */
     private static Region region() {
         boolean isForeign = System.getenv("AWS_ENDPOINT_URL_S3") != null || System.getenv("AWS_ENDPOINT_URL") != null;
         try {
-            // The whole chain asks the machine that it runs on, which takes seconds where none answers.
+            // The default chain queries the instance metadata service, which takes seconds outside AWS.
             return isForeign
                     ? new AwsRegionProviderChain(new SystemSettingsRegionProvider(), new AwsProfileRegionProvider())
                             .getRegion()

@@ -8,7 +8,7 @@ import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
 
-/** Turns errors of the SDK into sentences for people. */
+/** Classifies SDK exceptions and translates them to user-facing messages. */
 public final class S3Errors {
 
     private static final int PRECONDITION_FAILED = 412;
@@ -24,12 +24,12 @@ public final class S3Errors {
 
     private S3Errors() {}
 
-    /** Whether there is no such object, upload, or bucket. */
+    /** Returns whether the object, upload or bucket does not exist. */
     public static boolean isAbsent(SdkException e) {
         return status(e) == HttpURLConnection.HTTP_NOT_FOUND;
     }
 
-    /** Whether the store has seen that something lies there, or that somebody else is writing there this moment. */
+    /** Returns whether a conditional write failed because the object exists or is being written concurrently. */
     static boolean isWriteRefused(SdkException e) {
         return isConditionFailed(e) || status(e) == HttpURLConnection.HTTP_CONFLICT;
     }
@@ -38,7 +38,7 @@ public final class S3Errors {
         return status(e) == PRECONDITION_FAILED;
     }
 
-    /** Also by the status alone: an answer about the head of an object has no code. */
+    /** Returns whether the store is throttling. Also checks the status, because a HEAD response has no error code. */
     static boolean isThrottling(Throwable e) {
         return e instanceof AwsServiceException answer
                 && (answer.isThrottlingException() || answer.statusCode() == HttpURLConnection.HTTP_UNAVAILABLE);
@@ -52,7 +52,7 @@ public final class S3Errors {
         return status(e) == RANGE_NOT_SATISFIABLE;
     }
 
-    /** The status of the store's answer, or 0 if there was none. */
+    /** Returns the HTTP status, or 0 if there was no response. */
     private static int status(SdkException e) {
         return e instanceof AwsServiceException answer ? answer.statusCode() : 0;
     }
@@ -63,15 +63,15 @@ public final class S3Errors {
                 : Optional.empty();
     }
 
-    /** The store's own name for the error; empty where its answer has none, as all answers about the head of an object. */
+    /** Returns the store's error code, or an empty string if the response has none, as for HEAD requests. */
     private static String code(SdkException e) {
         return details(e).map(AwsErrorDetails::errorCode).orElse("");
     }
 
     /**
-     * A failed operation as a sentence.
+     * Translates a failed request to an exception with a user-facing message.
      *
-     * @param tried what was tried, with the place
+     * @param tried the start of the message, such as "Cannot read s3://bucket/key"
      */
     public static StorageException failure(String tried, S3Location location, SdkException e) {
         int status = status(e);
@@ -85,7 +85,7 @@ public final class S3Errors {
         return StorageException.permanent(tried + ": " + reason(location, e) + ".", e);
     }
 
-    /** Why the store refused, and what to do. */
+    /** Explains why the store rejected a request, and what to do. */
     private static String reason(S3Location location, SdkException e) {
         String code = code(e);
         int status = status(e);

@@ -5,10 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Names an object, or all objects whose keys begin alike.
+ * The location of an object, or a key prefix, in a bucket.
  *
- * @param bucket the bucket
- * @param key the key, or what keys begin with; nothing is percent-decoded
+ * @param bucket the bucket name
+ * @param key the key or key prefix; it is not percent-decoded
  */
 public record S3Location(String bucket, String key) {
 
@@ -27,7 +27,7 @@ public record S3Location(String bucket, String key) {
         return new S3Location(bucket, otherKey);
     }
 
-    /** What the keys of objects in a directory begin with, if this is one. */
+    /** Returns the key as a directory prefix, which is empty or ends with a slash. */
     public String directory() {
         return key.isEmpty() || key.endsWith("/") ? key : key + "/";
     }

@@ -18,7 +18,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 /** Reads, lists, writes and deletes whole objects. Thread-safe. */
 public final class S3Objects {
 
-    /** Metadata of our objects: which job and attempt has written them. */
+    /** The metadata key of the <em>mark</em>, which names the job and attempt that wrote an object. */
     static final String MARK = "jangada";
 
     private final S3Client client;
@@ -31,14 +31,14 @@ public final class S3Objects {
         return client;
     }
 
-    /** All objects whose keys begin like this, by the bytes of their keys; asks for more while they are gone through. */
+    /** Lists the objects with a key prefix, in the byte order of their keys. Pages are fetched during iteration. */
     public Iterable<S3Object> list(S3Location location, String prefix) {
         return client.listObjectsV2Paginator(
                         request -> request.bucket(location.bucket()).prefix(prefix))
                 .contents();
     }
 
-    /** What the store knows about an object; empty if there is none. */
+    /** Returns an object's metadata, or empty if the object does not exist. */
     public Optional<HeadObjectResponse> head(S3Location location) throws StorageException {
         try {
             return Optional.of(client.headObject(
@@ -52,7 +52,10 @@ public final class S3Objects {
         }
     }
 
-    /** The refusal of a HEAD does not say whether rights, credentials or the clock are wrong; that of a GET does. */
+    /**
+     * Repeats a forbidden HEAD request as a GET. Only the GET response says whether permissions, credentials or the
+     * clock are wrong.
+     */
     private SdkException explained(S3Location location, SdkException refusal) {
         try {
             client.getObject(request -> request.bucket(location.bucket()).key(location.key()))
@@ -63,12 +66,14 @@ public final class S3Objects {
         }
     }
 
-    /** The mark of the object that lies there: empty text if it has none, and nothing if there is no object. */
+    /**
+     * Returns an object's mark. The result is an empty string for an unmarked object, and empty if there is no object.
+     */
     public Optional<String> mark(S3Location location) throws StorageException {
         return head(location).map(S3Objects::mark);
     }
 
-    /** Some servers send names of headers in capitals. */
+    /** Returns the mark in a response. Ignores the case of the header name, because some servers capitalize it. */
     public static String mark(HeadObjectResponse head) {
         return head.metadata().entrySet().stream()
                 .filter(entry -> entry.getKey().equalsIgnoreCase(MARK))
@@ -77,7 +82,7 @@ public final class S3Objects {
                 .orElse("");
     }
 
-    /** All bytes of a small object; empty if there is none. */
+    /** Reads a small object, or returns empty if it does not exist. */
     public Optional<byte[]> get(S3Location location) throws StorageException {
         try {
             return Optional.of(client.getObject(
@@ -90,7 +95,10 @@ public final class S3Objects {
         }
     }
 
-    /** The JDK's client takes a connection that is closed early for the end of the answer. The SDK asks again on what is thrown here. */
+    /**
+     * Reads a response body and checks its length, because the JDK's client treats a closed connection as the end. The
+     * SDK retries the exception thrown here.
+     */
     private static byte[] whole(GetObjectResponse answer, InputStream body) {
         try {
             byte[] bytes = body.readAllBytes();
@@ -104,16 +112,16 @@ public final class S3Objects {
     }
 
     /**
-     * Writes an object unless there is one.
+     * Writes an object unless it already exists.
      *
-     * @return the bytes that lie there now, which another process may have written first
+     * @return the object's content, which another process may have written first
      */
     public byte[] putOnce(S3Location location, byte[] bytes) throws StorageException {
         try {
             put(location, bytes);
             return bytes;
         } catch (SdkException e) {
-            // The answer to a first try may have been lost.
+            // An earlier try may have succeeded although its response was lost.
             Optional<byte[]> there = get(location);
             if (there.isPresent()) {
                 return there.get();
@@ -131,7 +139,7 @@ public final class S3Objects {
                 RequestBody.fromBytes(bytes));
     }
 
-    /** Whether the store writes over an object although it was told not to. */
+    /** Tests whether the store ignores {@code If-None-Match} and overwrites an existing object. */
     public boolean overwrites(S3Location location, byte[] sameBytes) throws StorageException {
         try {
             put(location, sameBytes);
@@ -144,7 +152,7 @@ public final class S3Objects {
         }
     }
 
-    /** Deletes an object, if it is there. */
+    /** Deletes an object if it exists. */
     public void delete(S3Location location) throws StorageException {
         try {
             client.deleteObject(request -> request.bucket(location.bucket()).key(location.key()));
@@ -153,7 +161,10 @@ public final class S3Objects {
         }
     }
 
-    /** Deletes an object whose mark passes, and no other that may take its place meanwhile. */
+    /**
+     * Deletes an object if its mark satisfies the predicate. Does not delete a different object that replaces it
+     * concurrently.
+     */
     public void delete(S3Location location, Predicate<String> isOurs) throws StorageException {
         Optional<HeadObjectResponse> head = head(location);
         if (head.isPresent() && isOurs.test(mark(head.get()))) {

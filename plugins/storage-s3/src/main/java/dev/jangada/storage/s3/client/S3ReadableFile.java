@@ -21,22 +21,23 @@ import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 
 /**
- * An object open for reading. What is announced comes with one request, and a connection that breaks is replaced by another one
- * that goes on where it ended. All requests read the same content, that of the first answer. Thread-safe.
+ * An S3 object that is open for reading. A range announced by {@link #expect} is fetched with one request. If the
+ * connection breaks, the read resumes on a new one. All requests are conditional on the ETag of the first response.
+ * Thread-safe.
  */
 public final class S3ReadableFile implements ReadableFile {
 
-    /** So much behind an announced range comes with it: the last record may end there. */
+    /** The bytes requested beyond an announced range, because the last record may extend past it. */
     private static final int BEHIND = 64 << 10;
-    /** So much is read and forgotten rather than asked for anew. */
+    /** The largest gap that is read and discarded instead of starting a new request. */
     private static final int MAX_SKIPPED = 256 << 10;
-    /** How often in a row a connection may break before a byte has come. */
+    /** The limit on consecutive broken connections that deliver no data. */
     private static final int MAX_BROKEN = 5;
 
     private static final long FIRST_PAUSE_MILLIS = 100;
     private static final Pattern RANGE = Pattern.compile("bytes (\\d+)-(\\d+)/(\\d+)");
 
-    /** As many threads as readers have files open ahead, which is a few for each task. */
+    /** Runs prefetch requests. Each task prefetches only a few files, which bounds the number of threads. */
     private static final ExecutorService AHEAD = Executors.newCachedThreadPool(work -> {
         Thread thread = new Thread(null, work, "s3-open-ahead", 0, false);
         thread.setContextClassLoader(S3ReadableFile.class.getClassLoader());
@@ -50,12 +51,12 @@ public final class S3ReadableFile implements ReadableFile {
 
     private long expectedFrom;
     private long expectedTo;
-    /** That of the first answer, and of all others. */
+    /** The ETag of the first response. All later responses must match it. */
     private @Nullable String etag;
 
     private long length;
     private @Nullable ResponseInputStream<GetObjectResponse> body;
-    /** Where the next byte of the body lies in the object, and where the body ends. */
+    /** The object offset of the response body's next byte. {@code bodyEnd} is the offset of its end. */
     private long position;
 
     private long bodyEnd;
@@ -68,7 +69,7 @@ public final class S3ReadableFile implements ReadableFile {
         this.location = location;
     }
 
-    /** Makes the first request in another thread; if that fails, the reader makes it again. */
+    /** Makes the first request in the background. If it fails, the reader repeats it. */
     public void fetchAhead(long bytes) {
         expect(0, bytes);
         ahead = AHEAD.submit(StorageRetries.onBehalf(this::fetchMetadataUnlessClosed));
@@ -95,7 +96,7 @@ public final class S3ReadableFile implements ReadableFile {
         return S3Version.of(fetchMetadata()) == version;
     }
 
-    /** Learns what lies there, with the first request for its bytes if some were announced. */
+    /** Fetches the ETag and length. If a range was announced, the first GET provides them and saves a HEAD request. */
     private String fetchMetadata() throws StorageException {
         if (etag == null && expectedTo > expectedFrom) {
             ask(expectedFrom, expectedTo + BEHIND);
@@ -145,7 +146,7 @@ public final class S3ReadableFile implements ReadableFile {
         }
     }
 
-    /** Fills the buffer as far as the body goes. */
+    /** Fills the buffer, or reads to the end of the response body. */
     private int readBody(ResponseInputStream<?> in, long from, byte[] buffer, int offset, int count)
             throws IOException {
         in.skipNBytes(from - position);
@@ -157,7 +158,10 @@ public final class S3ReadableFile implements ReadableFile {
         return read;
     }
 
-    /** Asks for a range, which may go beyond the end; there is no body if all of it lies there. */
+    /**
+     * Requests a range, which may extend past the end of the object. There is no body if the whole range is past the
+     * end.
+     */
     private void ask(long from, long to) throws StorageException {
         end();
         GetObjectRequest request = GetObjectRequest.builder()
@@ -205,7 +209,10 @@ public final class S3ReadableFile implements ReadableFile {
                         + " is not there any more: it was removed after the job was planned; restore it, and run the job again.");
     }
 
-    /** Reads the little that is left, so that the connection can be used again, or else gives it up. */
+    /**
+     * Ends the current response. Drains a short remainder so that the connection can be reused, and otherwise aborts
+     * it.
+     */
     private void end() {
         ResponseInputStream<GetObjectResponse> old = body;
         body = null;
@@ -219,7 +226,7 @@ public final class S3ReadableFile implements ReadableFile {
                 return;
             }
         } catch (IOException | SdkException broken) {
-            // then it is of no use any more
+            // The connection is unusable, so abort it.
         }
         old.abort();
     }

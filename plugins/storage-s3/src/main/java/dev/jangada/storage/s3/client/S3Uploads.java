@@ -15,10 +15,10 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 
-/** Writes objects that appear when they are told to, once or never. Thread-safe. */
+/** Starts, completes and aborts multipart uploads. An upload becomes an object at most once. Thread-safe. */
 public final class S3Uploads {
 
-    /** How often a completion is tried that the store refuses though nothing lies there. */
+    /** The number of tries for a completion that fails although no conflicting object exists. */
     private static final int TRIES = 5;
 
     private static final long FIRST_PAUSE_MILLIS = 50;
@@ -31,7 +31,7 @@ public final class S3Uploads {
         this.client = objects.client();
     }
 
-    /** Begins an upload whose object will carry a mark. */
+    /** Starts an upload whose object will have the given mark. */
     public OpenUpload begin(S3Location location, String mark) throws StorageException {
         try {
             String id = client.createMultipartUpload(request -> request.bucket(location.bucket())
@@ -45,10 +45,10 @@ public final class S3Uploads {
     }
 
     /**
-     * Uploads a part, which the store compares with its checksum.
+     * Uploads a chunk with its MD5, which the store verifies.
      *
-     * @param number from 1
-     * @return its ETag
+     * @param number the chunk's number, from 1
+     * @return the chunk's ETag
      */
     String send(OpenUpload upload, int number, byte[] bytes, int length) throws StorageException {
         try {
@@ -70,15 +70,15 @@ public final class S3Uploads {
                 .eTag();
     }
 
-    /** Makes an upload an object, unless it is one already. */
+    /** Completes an upload, unless it is already complete. */
     public void complete(OpenUpload upload, String mark) throws StorageException {
         settle(upload, mark, null, () -> completeParts(upload, upload.etags(), null));
     }
 
     /**
-     * Makes an upload an object with this content, unless it is one already.
+     * Uploads the content and completes the upload, unless it is already complete.
      *
-     * @param replaces the ETag of the object that must lie there; null if none may
+     * @param replaces the ETag that the existing object must have, or null if no object may exist
      */
     public void complete(OpenUpload upload, String mark, byte[] content, @Nullable String replaces)
             throws StorageException {
@@ -107,8 +107,8 @@ public final class S3Uploads {
     }
 
     /**
-     * Runs what makes an object appear. No error says that it did not: the answer may be lost, or another publisher may be at the
-     * same upload. So what lies there tells.
+     * Runs a completion. An error does not prove that it failed: the response may be lost, or another publisher may
+     * have completed the same upload. After an error, the object's mark decides.
      */
     private void settle(OpenUpload upload, String mark, @Nullable String replaces, Runnable completion)
             throws StorageException {
@@ -146,7 +146,7 @@ public final class S3Uploads {
         }
     }
 
-    /** Ends an upload, so that it never becomes an object; does nothing if it has become one, or was ended before. */
+    /** Aborts an upload so that it never becomes an object. Does nothing if it is already completed or aborted. */
     public void abort(OpenUpload upload) throws StorageException {
         try {
             client.abortMultipartUpload(
@@ -160,7 +160,7 @@ public final class S3Uploads {
         }
     }
 
-    /** Whether the store completes an upload over an object although it was told to replace none, or another. */
+    /** Tests whether the store ignores the condition of a completion and overwrites an existing object. */
     public boolean overwrites(S3Location location, String mark, byte[] sameBytes, @Nullable String otherEtag)
             throws StorageException {
         OpenUpload upload = begin(location, mark);

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** Tells by a number which content of an object is meant: 8 bytes of the digest of its ETag. */
+/** Derives an object's version number from the first 8 bytes of the SHA-256 of its ETag. */
 public final class S3Version {
 
     private S3Version() {}
@@ -14,7 +14,7 @@ public final class S3Version {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256")
                     .digest(etag.replace("\"", "").getBytes(StandardCharsets.UTF_8));
-            return ByteBuffer.wrap(digest).getLong() | 1; // 0 stands for any version
+            return ByteBuffer.wrap(digest).getLong() | 1; // 0 means any version
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java has SHA-256", e);
         }

@@ -7,10 +7,13 @@ import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** Uploads bytes as they come, in parts, and leaves the upload open. Owned by one thread. */
+/** Streams bytes into a multipart upload, and leaves the upload open. Owned by one thread. */
 public final class UploadStream {
 
-    /** An upload has at most 10,000 parts, of which only the last may be short: these begin small, and make 500 GB in all. */
+    /**
+     * The initial chunk size. An upload has at most 10,000 chunks, so the size doubles periodically, for about 500 GB
+     * in total.
+     */
     private static final int SMALLEST_PART = 8 << 20;
 
     private static final int PARTS_OF_A_SIZE = 2_000;
@@ -60,7 +63,7 @@ public final class UploadStream {
         return open;
     }
 
-    /** Uploads what is left, if only an empty part. */
+    /** Uploads the buffered bytes. An empty stream uploads one empty chunk. */
     public OpenUpload finish(long records) throws StorageException {
         OpenUpload open = upload;
         if (buffered > 0 || open == null) {
@@ -69,7 +72,7 @@ public final class UploadStream {
         return new OpenUpload(location, open.id(), etags, new OpenUpload.Content(records, bytes, (int) crc.getValue()));
     }
 
-    /** Ends the upload: it never becomes an object. */
+    /** Aborts the upload so that it never becomes an object. */
     public void abort() throws StorageException {
         if (upload != null) {
             uploads.abort(upload);

@@ -22,15 +22,16 @@ import software.amazon.awssdk.http.HttpExecuteResponse;
 import software.amazon.awssdk.http.SdkHttpClient;
 
 /**
- * Adds a timeout for sending to an HTTP client, and reports each answer as progress. Thread-safe.
+ * Adds a write timeout to an HTTP client, and reports each response as progress. Thread-safe.
  *
- * <p>The socket timeout of the JDK applies only to reads: a write to a store that has stopped reading blocks for ever.
- * Closing a TLS socket waits for that write, too. So a request with a body is sent by another thread, which is abandoned
- * when it takes no bytes from the body for the length of the timeout. A slow upload never times out.
+ * <p>The JDK's socket timeout applies only to reads. A write to a store that has stopped reading blocks forever, and so
+ * does closing its TLS socket. A request with a body is therefore sent by another thread. That thread is abandoned if
+ * it takes no bytes from the body for the duration of the timeout. An upload that is slow but progressing never times
+ * out.
  */
 final class WriteTimeoutHttpClient implements SdkHttpClient {
 
-    /** Includes abandoned threads, which end when the kernel gives up their connections. */
+    /** The thread limit. It includes abandoned threads, which end when the kernel drops their connections. */
     private static final int MAX_THREADS = 1_024;
 
     private static final ExecutorService THREADS =
@@ -132,7 +133,9 @@ final class WriteTimeoutHttpClient implements SdkHttpClient {
             }
         }
 
-        /** The caller reuses the body's buffer after a timeout, so an abandoned sender must not read on. */
+        /**
+         * Records progress, and fails once the request is abandoned, because the caller then reuses the body's buffer.
+         */
         private final class WatchedBody extends FilterInputStream {
             WatchedBody(InputStream body) {
                 super(body);

@@ -5,13 +5,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The uploads of a job itself, begun before its first task. Who ends that of the manifest has made sure that no publisher, however
- * late, publishes the output.
+ * The uploads that belong to the job itself, started before its first task. Once the manifest's upload is aborted, no
+ * publisher can publish the output.
  *
- * @param claim says that no other job publishes there
- * @param manifest lists the parts
- * @param success says to readers that don't know manifests that the output is complete
- * @param replaces the output that the job has found and is to replace, if any
+ * @param claim the object that reserves the output for this job
+ * @param manifest the object that lists the parts
+ * @param success the object that marks the output as complete for readers that ignore manifests
+ * @param replaces the existing output that the job will replace, if any
  */
 record JobUploads(
         OpenUpload claim,
@@ -20,9 +20,9 @@ record JobUploads(
         @Nullable Replaced replaces) {
 
     /**
-     * Identifies an old output by the ETags of these three objects.
+     * Identifies an existing output by the ETags of its claim, manifest and success marker.
      *
-     * @param successor of all jobs that have found this output, only one can complete its upload to this key
+     * @param successor an upload that only one of the jobs that found this output can complete
      */
     record Replaced(String claim, String manifest, String success, OpenUpload successor) {}
 

@@ -17,7 +17,7 @@ import java.util.zip.CRC32C;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** Reads and discards what a job and its attempts have noted about their uploads. */
+/** Writes, reads and discards the {@link PendingUploads upload records} of a job and its attempts. */
 final class PendingUploadStore {
 
     private final S3OutputLayout layout;
@@ -36,10 +36,10 @@ final class PendingUploadStore {
     }
 
     /**
-     * Notes what an attempt has uploaded.
+     * Stores an attempt's upload record.
      *
-     * @return the checksum of the note
-     * @throws StorageException if the job is over
+     * @return the record's checksum
+     * @throws StorageException if the job has ended
      */
     int commit(String partName, int attempt, List<OpenUpload> uploaded) throws StorageException {
         S3Location location = layout.attemptRecord(partName, attempt);
@@ -48,7 +48,7 @@ final class PendingUploadStore {
             throw StorageException.temporary(
                     "Attempt " + attempt + " of " + partName + " was started before; start another attempt.", null);
         }
-        if (objects.head(layout.jobRecord()).isEmpty()) { // An abort has not seen the ticket.
+        if (objects.head(layout.jobRecord()).isEmpty()) { // The abort missed this record.
             objects.delete(location);
             throw layout.gone();
         }
@@ -62,9 +62,9 @@ final class PendingUploadStore {
     }
 
     /**
-     * The files of a winning part, with their uploads.
+     * Returns the files of a committed part, with their uploads.
      *
-     * @throws StorageException if they are not what the masters have committed
+     * @throws StorageException if they do not match the summary that the masters committed
      */
     List<CommittedUpload> winners(PartSummary part) throws StorageException {
         S3Location location = layout.attemptRecord(part.name(), part.attempt());
@@ -95,27 +95,27 @@ final class PendingUploadStore {
     }
 
     /**
-     * Pairs a file of the output with the upload that becomes it.
+     * A file of the output, and the upload that will become it.
      *
-     * @param file as the manifest is to have it
+     * @param file the file's entry in the manifest
      */
     record CommittedUpload(PartSummary file, OpenUpload upload) {}
 
-    /** What follows the names of the job's parts. */
+    /** Returns the suffix of the job's part names, which is empty unless the job replaces an output. */
     String suffix() throws StorageException {
         return job().orElseThrow(layout::gone).replaces() == null ? "" : layout.suffix();
     }
 
-    /** The uploads of the job itself; empty before it is prepared and after its end. */
+    /** Returns the job's own uploads, or empty if the job is not prepared or has ended. */
     Optional<JobUploads> job() throws StorageException {
         return read(layout.jobRecord()).map(JobUploads::of);
     }
 
     /**
-     * Ends the uploads of all attempts but the winners, and deletes all private objects but the job's own ticket.
+     * Aborts the uploads of all uncommitted attempts, and deletes all private objects except the job's own record.
      *
-     * @param winners the tickets of attempts whose uploads are objects of the output
-     * @param deletesObjects whether what others have completed is deleted, too
+     * @param winners the upload records of the attempts whose objects are in the output
+     * @param deletesObjects whether to also delete objects that the other attempts' uploads have become
      */
     void discard(Set<S3Location> winners, boolean deletesObjects) throws StorageException {
         ParallelRequests.each(attempts(), ParallelRequests.DEFAULT_PARALLELISM, pending -> {

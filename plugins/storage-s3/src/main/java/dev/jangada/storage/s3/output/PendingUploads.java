@@ -15,10 +15,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notes open uploads, so that a publisher can complete them and an abort end them.
+ * An <em>upload record</em>: a stored list of open uploads, which lets a publisher complete them or an abort cancel
+ * them.
  *
- * @param uploads in an order that the writer chooses
- * @param replaces the ETags of the objects that the first of them are to replace; empty if they replace nothing
+ * @param uploads the uploads, in an order that the writer chooses
+ * @param replaces the ETags of the objects that the first uploads will replace; empty if they replace nothing
  */
 record PendingUploads(List<OpenUpload> uploads, List<String> replaces) {
 
@@ -70,9 +71,9 @@ record PendingUploads(List<OpenUpload> uploads, List<String> replaces) {
     }
 
     /**
-     * What {@link #encode} wrote.
+     * Parses the output of {@link #encode}.
      *
-     * @throws StorageException if it is something else
+     * @throws StorageException if the bytes are anything else
      */
     static PendingUploads decode(byte[] bytes, S3Location location) throws StorageException {
         try (JsonParser json = JSON.createParser(bytes)) {

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** Keeps checkpoints among the private objects of a job. */
+/** Stores checkpoint files under the job's private key prefix. */
 final class S3CheckpointFiles implements CheckpointFiles {
 
     private final S3OutputLayout layout;
@@ -48,13 +48,13 @@ final class S3CheckpointFiles implements CheckpointFiles {
             @Override
             public void commit() throws StorageException {
                 uploads.complete(stream.finish(0), layout.mark());
-                if (objects.head(layout.jobRecord()).isEmpty()) { // Whoever has cleaned up has not seen the object.
+                if (objects.head(layout.jobRecord()).isEmpty()) { // The job's cleanup missed this object.
                     objects.delete(location(name));
                     throw layout.gone();
                 }
             }
 
-            /** The upload is still open after a commit, too, if another attempt was faster. */
+            /** Aborts the upload. It is still open after a commit if another attempt wrote the file first. */
             @Override
             public void close() throws StorageException {
                 stream.abort();

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** A job's output in a bucket. Holds no state of its own beyond the names, so any number of processes may hold one. */
+/** A job's output in an S3 bucket. All state is in the store, so any number of processes may create an instance. */
 public final class S3OutputArea implements OutputArea {
 
-    /** No object has it. */
+    /** An ETag that no object has. */
     private static final String WRONG_ETAG = "\"00000000000000000000000000000000\"";
 
     private final S3OutputLayout layout;
@@ -70,7 +70,7 @@ public final class S3OutputArea implements OutputArea {
                 + "), so two jobs could mix their outputs; " + remedy + ".");
     }
 
-    /** Begins the job's own uploads, unless another attempt is faster; returns the note about them. */
+    /** Starts the job's own uploads, unless another attempt does so first. Returns the stored upload record. */
     private byte[] begin(JobUploads.@Nullable Replaced old) throws StorageException {
         JobUploads mine = new JobUploads(
                 uploads.begin(layout.claim(), layout.mark()),
@@ -91,7 +91,7 @@ public final class S3OutputArea implements OutputArea {
         }
     }
 
-    /** Refuses what lies there and is not to be replaced; returns whether something is. */
+    /** Returns whether an output exists at the path, and throws if it exists and may not be replaced. */
     private boolean checkVacant(boolean overwrite) throws StorageException {
         S3Location directory = layout.output();
         String key = directory.key();
@@ -138,7 +138,7 @@ public final class S3OutputArea implements OutputArea {
     @Override
     public byte[] createWriteOnce(String name, byte[] content) throws StorageException {
         byte[] there = objects.putOnce(layout.writeOnce(name), content);
-        if (objects.head(layout.jobRecord()).isEmpty()) { // Who has cleaned up has not seen the note.
+        if (objects.head(layout.jobRecord()).isEmpty()) { // The job's cleanup missed this object.
             objects.delete(layout.writeOnce(name));
             throw layout.gone();
         }

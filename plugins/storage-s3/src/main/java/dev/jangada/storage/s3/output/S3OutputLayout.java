@@ -9,16 +9,16 @@ import java.util.List;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
- * Locates the objects of one job's output. {@code docs/internals/formats/output-s3.md} has the picture.
+ * The keys of one job's output and private objects. {@code docs/internals/formats/output-s3.md} shows the layout.
  *
- * @param output what the keys of the output begin with, up to a slash
- * @param displayAs the output as it was given
- * @param job the job that writes it
+ * @param output the output's key prefix, ending with a slash
+ * @param displayAs the output path as the user gave it
+ * @param job the job that writes the output
  */
 public record S3OutputLayout(S3Location output, String displayAs, JobIdentity job) {
 
     public static final String CLAIM = "_claim";
-    /** What names begin with that belong to jobs and not to outputs. */
+    /** The prefix of names that are private to a job and not part of the output. */
     private static final String PRIVATE = ".jangada-";
 
     public static S3OutputLayout of(String outputPath, JobIdentity job) throws StorageException {
@@ -46,12 +46,12 @@ public record S3OutputLayout(S3Location output, String displayAs, JobIdentity jo
         return output.with(output.key() + name);
     }
 
-    /** What the keys of tickets begin with. */
+    /** Returns the key prefix of this job's private objects. */
     S3Location privatePrefix() {
         return part(PRIVATE + job.tag() + "/");
     }
 
-    /** Where the uploads of the job itself are noted. It is there from the beginning of the job to its end. */
+    /** Returns the record of the job's own uploads. It exists from the start of the job to its end. */
     S3Location jobRecord() {
         return part(PRIVATE + job.tag() + "/job");
     }
@@ -60,22 +60,28 @@ public record S3OutputLayout(S3Location output, String displayAs, JobIdentity jo
         return part(PRIVATE + job.tag() + "/" + partName + "." + attempt);
     }
 
-    /** Where the job keeps a copy of the manifest that it replaces: attempts that plan it may find different ones. */
+    /**
+     * Returns the job's copy of the manifest that it replaces. The key depends on the ETag, because plan attempts may
+     * find different manifests.
+     */
     S3Location oldManifest(String etag) {
         return part(PRIVATE + job.tag() + "/replaced/" + Long.toHexString(S3Version.of(etag)));
     }
 
-    /** Says which job may replace the claim with this ETag. */
+    /** Returns the object that decides which job may replace the claim with this ETag. */
     S3Location successor(String etag) {
         return part(PRIVATE + "after-" + Long.toHexString(S3Version.of(etag)));
     }
 
-    /** What follows the names of parts that replace others. */
+    /** Returns the suffix of part names when the job replaces an output. */
     String suffix() {
         return "." + job.tag();
     }
 
-    /** Whether a key stands for no data: it is a job's own, says what the output is, or is the empty marker of a directory. */
+    /**
+     * Returns whether an object holds no records: it is a private object, the claim, manifest or success marker, or a
+     * directory marker.
+     */
     boolean isAuxiliary(S3Object object) {
         return isPrivate(object.key())
                 || (object.key().endsWith("/") && object.size() == 0)
@@ -86,32 +92,35 @@ public record S3OutputLayout(S3Location output, String displayAs, JobIdentity jo
         return part(PRIVATE + job.tag() + "/notes/" + name);
     }
 
-    /** Says that the job has claimed the output in order to remove it, so that an abort has to finish the removal. */
+    /** Returns the object that marks a removal in progress. An abort that finds it must finish the removal. */
     S3Location removal() {
         return part(PRIVATE + job.tag() + "/replaced/removal");
     }
 
-    /** Whether a private object of this job is a ticket: all else lies in directories below them. */
+    /**
+     * Returns whether a private object of this job is an upload record. All other private objects are in
+     * subdirectories.
+     */
     boolean isUploadRecord(S3Location location) {
         return location.key().indexOf('/', privatePrefix().key().length()) < 0;
     }
 
-    /** Whether an object belongs to a job, this one or another, rather than to the output. */
+    /** Returns whether a key is private to this or another job, and so is not part of the output. */
     boolean isPrivate(String key) {
         return key.startsWith(output.key() + PRIVATE);
     }
 
-    /** What tells the objects that the job itself writes from all others. */
+    /** Returns the mark of the objects that the job itself writes. */
     String mark() {
         return job.tag();
     }
 
-    /** What tells the objects of an attempt from all others. */
+    /** Returns the mark of the objects that an attempt writes. */
     String mark(int attempt) {
         return job.tag() + "/" + attempt;
     }
 
-    /** Whether this job or one of its attempts has made an object with such a mark. */
+    /** Returns whether a mark belongs to this job or one of its attempts. */
     boolean isOurs(String mark) {
         return mark.equals(mark()) || mark.startsWith(mark() + "/");
     }
@@ -120,7 +129,7 @@ public record S3OutputLayout(S3Location output, String displayAs, JobIdentity jo
         return StorageException.permanent("Cannot publish the output " + displayAs + ": " + reason);
     }
 
-    /** The job is over, or was never prepared. */
+    /** Returns the exception for a job that has ended or was never prepared. */
     StorageException gone() {
         return StorageException.permanent("The job that was to write " + displayAs + " is over: " + jobRecord()
                 + " is not there; if it is not over, find out what removed it, and run the job again.");

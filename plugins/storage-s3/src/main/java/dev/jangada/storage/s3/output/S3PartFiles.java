@@ -24,18 +24,18 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 /**
- * Writes an attempt's files, one for each output that the job names, and uploads them at its end: of thousands, none has enough
- * bytes for a part of an upload before that. Until then they are an output of their own in the directory for temporary files.
- * Owned by the attempt's thread.
+ * Writes an attempt's files, one per named output, and uploads them on commit. There may be thousands of files, each
+ * too small for an upload chunk, so they are first written to a local output in the temporary directory. Owned by the
+ * attempt's thread.
  */
 final class S3PartFiles implements PartFiles {
 
-    /** Files that are uploaded at a time: each takes a buffer of up to 8 MiB. */
+    /** The number of concurrent uploads. Each uses a buffer of up to 8 MiB. */
     private static final int AT_ONCE = 8;
 
     private static final int READ_BYTES = 256 << 10;
 
-    /** For the output in the directory for temporary files. */
+    /** The job identity of the local temporary output. */
     private static final JobIdentity SPOOL = new JobIdentity("spool", "", "files");
 
     private final S3OutputLayout layout;

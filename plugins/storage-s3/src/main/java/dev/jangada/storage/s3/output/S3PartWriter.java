@@ -9,7 +9,10 @@ import dev.jangada.storage.s3.client.S3Uploads;
 import dev.jangada.storage.s3.client.UploadStream;
 import java.util.List;
 
-/** Uploads an attempt's part to its final key, and leaves the upload open. Owned by the attempt's thread. */
+/**
+ * Uploads an attempt's part to its final key, and leaves the upload open for the publisher. Owned by the attempt's
+ * thread.
+ */
 final class S3PartWriter implements PartWriter {
 
     private final PendingUploadStore pendingUploads;

@@ -24,11 +24,12 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
- * One try at publishing one job's output. Owned by one thread, while other publishers of the same job may be at work in other
- * processes, some of them long given up by the masters.
+ * One attempt to publish, remove or abort a job's output in S3. Owned by one thread. Other publishers of the same job
+ * may run concurrently in other processes, including ones that the masters have given up on.
  *
- * <p>Safe without a lock because all that it makes visible is an upload that was begun before, which becomes an object once, and
- * over no other one than the job has found there. So a publisher that stopped for an hour finds no upload left that it could do harm with.
+ * <p>No lock is needed. A publisher makes data visible only by completing uploads that were started earlier. Each
+ * upload completes at most once, and replaces only the object that the job found when it prepared. A publisher that
+ * resumes after a long pause therefore has no upload left with which it could change the output.
  */
 final class S3Publication {
 
@@ -59,7 +60,7 @@ final class S3Publication {
             try {
                 publish(job.get());
             } catch (StorageException e) {
-                if (!isPublished()) { // else another publisher of this job was faster
+                if (!isPublished()) { // Otherwise another publisher of this job finished first.
                     throw e;
                 }
             }
@@ -71,7 +72,7 @@ final class S3Publication {
         }
     }
 
-    /** Implements {@link dev.jangada.storage.OutputArea#remove}. Deleting the old manifest commits. */
+    /** Implements {@link dev.jangada.storage.OutputArea#remove}. Deleting the old manifest is the commit point. */
     boolean remove() throws StorageException {
         JobUploads job = pendingUploads.job().orElse(null);
         if (job == null) {
@@ -94,13 +95,13 @@ final class S3Publication {
         return objects.head(layout.removal()).isPresent();
     }
 
-    /** Readers refuse a claimed output without a manifest, so the claim goes last. */
+    /** Deletes the old output. The claim goes last, because it makes readers reject an output without a manifest. */
     private void deleteOld(JobUploads.Replaced old) throws StorageException {
         objects.deleteVersion(layout.manifest(), old.manifest());
         oldOutput.deleteParts(old, observer);
         objects.delete(layout.success(), layout::isOurs); // An abort may have written it meanwhile.
         objects.delete(layout.claim(), layout::isOurs);
-        objects.delete(layout.removal()); // before the copy of the old manifest, which a repetition would need
+        objects.delete(layout.removal()); // This must go before the copy of the old manifest, which a retry would need.
     }
 
     private void endRemoval(JobUploads job) throws StorageException {
@@ -112,21 +113,24 @@ final class S3Publication {
 
     private void claim(JobUploads job) throws StorageException {
         JobUploads.Replaced old = job.replaces();
-        if (old != null) { // Some stores compare for If-Match first and write later, so that two jobs would both claim.
+        if (old != null) { // Some stores do not apply If-Match atomically, so two jobs could both claim.
             uploads.complete(old.successor(), layout.mark(), tag(), null);
         }
         uploads.complete(job.claim(), layout.mark(), tag(), old == null ? null : old.claim());
         observer.after(S3PublishStep.CLAIMED);
     }
 
-    /** Takes back all that publishers have done, or finishes it if one has published. Returns whether one has. */
+    /**
+     * Undoes the work of all publishers, or finishes it if the output is already published. Returns whether it is
+     * published.
+     */
     boolean abort() throws StorageException {
         JobUploads job = pendingUploads.job().orElse(null);
         if (job == null) {
             pendingUploads.discard(Set.of(), false);
             return isPublished();
         }
-        uploads.abort(job.manifest()); // From here on nobody publishes.
+        uploads.abort(job.manifest()); // From here on, no publisher can publish.
         uploads.abort(job.claim());
         if (isPublished()) {
             run();
@@ -142,7 +146,7 @@ final class S3Publication {
         if (old == null) {
             objects.delete(layout.claim(), layout::isOurs);
         } else if (isClaimed) {
-            objects.deleteVersion(layout.success(), old.success()); // or a late publisher would
+            objects.deleteVersion(layout.success(), old.success()); // A delayed publisher could delete it later.
             if (objects.head(layout.success()).isEmpty()) {
                 settle(job, false);
             }
@@ -153,7 +157,9 @@ final class S3Publication {
         return false;
     }
 
-    /** Safe once the claim is replaced, or this job can no longer replace it. */
+    /**
+     * Deletes the successor object. This is safe once the claim is replaced, or once this job can no longer replace it.
+     */
     private void removeSuccessor(JobUploads job) throws StorageException {
         JobUploads.Replaced old = job.replaces();
         if (old != null) {
@@ -162,7 +168,7 @@ final class S3Publication {
         }
     }
 
-    /** Leaves the parts of the manifest alone there, and says so by {@code _SUCCESS}. From then on another job may claim the output. */
+    /** Deletes the replaced parts and writes {@code _SUCCESS}. After that, another job may claim the output. */
     private void settle(JobUploads job, boolean isPublished) throws StorageException {
         JobUploads.Replaced old = job.replaces();
         try {
@@ -181,7 +187,7 @@ final class S3Publication {
         }
     }
 
-    /** Content that no other job writes, and so an ETag that never comes again. */
+    /** Returns content that no other job writes, so that the object's ETag is unique. */
     private byte[] tag() {
         return layout.mark().getBytes(StandardCharsets.UTF_8);
     }
@@ -223,7 +229,10 @@ final class S3Publication {
         observer.after(S3PublishStep.MANIFEST_COMPLETED);
     }
 
-    /** Tells readers that a listing is about to show more than the old output; returns the keys of its parts. */
+    /**
+     * Deletes the old {@code _SUCCESS}, because a listing will soon show new parts too. Returns the keys of the old
+     * parts.
+     */
     private Set<String> unsettle(JobUploads.Replaced old) throws StorageException {
         Manifest manifest = oldOutput.manifest(old);
         oldOutput.checkUnchanged(manifest);
@@ -234,7 +243,10 @@ final class S3Publication {
                 .collect(Collectors.toSet());
     }
 
-    /** Whoever lists the output takes every object in it for a part. The store has compared the bytes with their checksums. */
+    /**
+     * Checks that the output has exactly the expected objects, because readers treat every object as a part. The store
+     * has already verified their checksums.
+     */
     private void inspect(Manifest manifest, Set<String> oldKeys) throws StorageException {
         Map<String, Long> expected = new HashMap<>();
         manifest.parts().forEach(part -> expected.put(layout.part(part.name()).key(), part.bytes()));
@@ -258,7 +270,7 @@ final class S3Publication {
         }
     }
 
-    /** Removes what is no longer needed. The job has its output whether or not this succeeds. */
+    /** Deletes the job's private objects. The output stays published even if this fails. */
     private void clean(JobUploads job) {
         Set<S3Location> winners = committed.parts().stream()
                 .map(part -> layout.attemptRecord(part.name(), part.attempt()))
@@ -270,7 +282,7 @@ final class S3Publication {
             objects.delete(layout.jobRecord());
             observer.after(S3PublishStep.CLEANED);
         } catch (StorageException leavesRecords) {
-            // They are hidden, and say by their names whose they are.
+            // The remaining objects are hidden, and their names identify the job.
         }
     }
 }

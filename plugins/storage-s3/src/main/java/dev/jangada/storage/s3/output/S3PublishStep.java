@@ -1,34 +1,34 @@
 package dev.jangada.storage.s3.output;
 
-/** The steps of a publication after which a crash leaves a state of its own. */
+/** The steps of publishing to S3. A crash after each one leaves a different state. */
 public enum S3PublishStep {
-    /** No other job publishes here. */
+    /** The output is claimed, so no other job can publish here. */
     CLAIMED,
-    /** The output that is replaced no longer says that a listing shows it alone. */
+    /** The {@code _SUCCESS} of the replaced output is deleted. */
     OLD_SUCCESS_DELETED,
-    /** One winner has become an object. */
+    /** One committed upload has become an object. */
     PART_COMPLETED,
-    /** All winners are objects, and nothing else is there. */
+    /** All committed uploads are objects, and the output has no unexpected objects. */
     PARTS_COMPLETED,
     /** The output is published. */
     MANIFEST_COMPLETED,
-    /** One part of the output that was replaced is gone. */
+    /** One part of the replaced output is deleted. */
     OLD_PART_DELETED,
-    /** Readers that don't know manifests see that the output is complete. */
+    /** {@code _SUCCESS} exists, so readers that ignore manifests see a complete output. */
     SUCCESS_COMPLETED,
-    /** The tickets of attempts are gone, and what losers have uploaded. */
+    /** The attempts' upload records are deleted, and the uncommitted uploads are aborted. */
     ATTEMPTS_CLEANED,
-    /** Nothing is left but the output. */
+    /** Only the output remains. */
     CLEANED;
 
-    /** Observes a step outside tests, by doing nothing: a hook can hold a real publisher here. */
+    /** Does nothing. This is the production observer, and chaos tests hook it to pause a real publisher. */
     public void passed() {}
 
-    /** Receives each step; tests crash in it. */
+    /** Is notified after each step. Tests use it to simulate crashes. */
     @FunctionalInterface
     public interface Observer {
 
-        /** Called right after a step has taken effect, by several threads at once. */
+        /** Called right after a step has taken effect. May be called by several threads at once. */
         void after(S3PublishStep step);
     }
 }

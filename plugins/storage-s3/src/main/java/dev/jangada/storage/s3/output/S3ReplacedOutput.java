@@ -18,7 +18,9 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** Checks and removes an output that a job replaces: only what its manifest says that a job has written. Thread-safe. */
+/**
+ * Validates and deletes the output that a job replaces. Deletes only objects that the old manifest lists. Thread-safe.
+ */
 final class S3ReplacedOutput {
 
     private final S3OutputLayout layout;
@@ -30,9 +32,10 @@ final class S3ReplacedOutput {
     }
 
     /**
-     * Notes which output is there. The claim is looked at first, so if another job changes anything after that, this one can't claim.
+     * Records the identity of the existing output. The claim is read first, so any later change by another job makes
+     * this job's claim fail.
      *
-     * @throws StorageException if it may not be replaced
+     * @throws StorageException if the output may not be replaced
      */
     JobUploads.Replaced note() throws StorageException {
         HeadObjectResponse claim =
@@ -71,7 +74,7 @@ final class S3ReplacedOutput {
         }
     }
 
-    /** An object that is put again loses its mark, whatever its length. */
+    /** Checks that no part has changed. A rewritten object loses its mark, even if its length is the same. */
     void checkUnchanged(Manifest manifest) throws StorageException {
         ParallelRequests.each(manifest.parts(), ParallelRequests.DEFAULT_PARALLELISM, part -> {
             Optional<HeadObjectResponse> head = objects.head(layout.part(part.name()));
@@ -87,7 +90,7 @@ final class S3ReplacedOutput {
         return new S3OutputLayout(layout.output(), layout.displayAs(), manifest.owner()).isOurs(mark);
     }
 
-    /** The manifest as it was noted. */
+    /** Returns the copy of the old manifest that {@link #note} stored. */
     Manifest manifest(JobUploads.Replaced old) throws StorageException {
         S3Location copy = layout.oldManifest(old.manifest());
         return ManifestJson.decode(

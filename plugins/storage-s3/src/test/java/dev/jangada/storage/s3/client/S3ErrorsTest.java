@@ -13,7 +13,7 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.SdkHttpResponse;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/** What people read when a store says no. */
+/** Checks the messages that users see when a store rejects a request. */
 class S3ErrorsTest {
 
     private static StorageException failure(SdkException e) {

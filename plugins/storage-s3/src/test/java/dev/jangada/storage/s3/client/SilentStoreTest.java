@@ -44,7 +44,7 @@ class SilentStoreTest {
         }
     }
 
-    /** A client of a store that sends {@code answer} on each connection, and then neither reads nor writes. */
+    /** Returns a client of a store that sends {@code answer} on each connection, and then stops reading and writing. */
     private S3Objects store(String scheme, String answer) {
         Thread acceptor = new Thread(() -> {
             try {

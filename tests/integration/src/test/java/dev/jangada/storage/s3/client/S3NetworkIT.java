@@ -47,7 +47,7 @@ class S3NetworkIT {
     @AfterEach
     void close() throws IOException {
         StorageRetries.end();
-        SdkGlobalTime.setGlobalTimeOffset(0); // which the SDK has learned for all its clients
+        SdkGlobalTime.setGlobalTimeOffset(0); // The SDK shares the learned clock skew among all clients.
         gateway.close();
     }
 

@@ -38,7 +38,7 @@ public final class TestStore {
         }
     }
 
-    /** A client between which and the server something happens. */
+    /** Returns a client whose requests are intercepted. */
     public static S3Client client(ExecutionInterceptor... between) {
         return client("secret", between);
     }
@@ -61,7 +61,7 @@ public final class TestStore {
                 .build();
     }
 
-    /** Leaves out of listings what the server is writing this moment: it shows that under other names, which S3 does not. */
+    /** Removes the server's temporary objects from listings. S3Proxy shows them during a write, but S3 does not. */
     private static final class WithoutUnfinished implements ExecutionInterceptor {
         private static final Pattern UNFINISHED = Pattern.compile(".*-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
@@ -78,7 +78,7 @@ public final class TestStore {
         }
     }
 
-    /** Where the server listens. */
+    /** Returns the server's port. */
     public static int port() {
         return SERVER.port();
     }
@@ -102,7 +102,7 @@ public final class TestStore {
                 .asString(StandardCharsets.UTF_8);
     }
 
-    /** The keys that begin like this, without what they begin with. */
+    /** Returns the keys with a prefix, without the prefix. */
     public static List<String> keys(S3Client client, String prefix) {
         return client
                 .listObjectsV2Paginator(
@@ -114,7 +114,7 @@ public final class TestStore {
                 .toList();
     }
 
-    /** Removes all objects whose keys begin like this. */
+    /** Deletes all objects with a key prefix. */
     public static void clear(S3Client client, String prefix) {
         keys(client, prefix)
                 .forEach(key -> client.deleteObject(

@@ -41,7 +41,7 @@ import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.SdkHttpResponse;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** Publishers that die, meet, come back and lose answers, at every step, on a real store. */
+/** Publishers crash, race, resume and lose responses at every step, on a real store. */
 class S3PublicationIT {
 
     private static final int PARTS = 3;
@@ -63,7 +63,7 @@ class S3PublicationIT {
         TestStore.clear(CLIENT, out);
     }
 
-    /** A publisher died here; as an Error, so that nothing on the way treats it as a failure to handle. */
+    /** Simulates the death of a publisher. It is an Error so that production code does not handle it. */
     private static final class Crash extends Error {
         private static final long serialVersionUID = 1L;
     }
@@ -454,7 +454,7 @@ class S3PublicationIT {
                 .isEqualTo(new String(ManifestJson.encode(manifest), StandardCharsets.UTF_8));
     }
 
-    /** What {@link #prepareJob} returns for the first job. */
+    /** The result of {@link #prepareJob} for the first job. */
     private static Manifest manifest() {
         List<PartSummary> parts = new ArrayList<>();
         for (int part = 0; part < PARTS; part++) {
@@ -478,7 +478,7 @@ class S3PublicationIT {
         return new S3Storage(client).output(TestStore.path(out), job, observer);
     }
 
-    /** Does what a test's observer may not throw from. */
+    /** Runs code with checked exceptions inside an observer. */
     @FunctionalInterface
     private interface Work {
         void run() throws IOException;
