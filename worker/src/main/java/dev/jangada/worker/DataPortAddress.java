@@ -73,7 +73,7 @@ record DataPortAddress(InetSocketAddress bind, String advertisedHost) {
                 .flatMap(master -> network.sourceFor(master).stream())
                 .findFirst()
                 .orElseThrow(() -> new WorkerStartException("The worker cannot choose its address, because "
-                        + (resolved.isEmpty() ? "no name resolves among" : "this host has no route to")
+                        + (resolved.isEmpty() ? "DNS resolves none of" : "this host has no route to")
                         + " the masters " + String.join(", ", masters)
                         + ". Check --masters and the network, or set --listen-host."));
     }

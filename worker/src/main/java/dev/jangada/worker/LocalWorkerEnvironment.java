@@ -90,7 +90,7 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
 
     private void tidy() {
         clean("old logs", () -> directory.logs().prune(Instant.now()));
-        clean("what dead workers have left in memory", directory::deleteLeftMemory);
+        clean("the memory files of dead workers", directory::deleteLeftMemory);
         clean("old artifacts", () -> artifacts.deleteUnused(neededArtifacts, TIDY_INTERVAL));
     }
 
@@ -198,7 +198,7 @@ final class LocalWorkerEnvironment implements WorkerEnvironment, Closeable {
         try {
             deletion.run();
         } catch (IOException | RuntimeException e) {
-            LOG.warn("could not delete {}; it goes at the next start at the latest: {}", what, e.toString());
+            LOG.warn("could not delete {}; the next start will retry: {}", what, e.toString());
         }
     }
 

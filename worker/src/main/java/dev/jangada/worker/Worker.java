@@ -231,7 +231,7 @@ public final class Worker implements AutoCloseable {
     public void drain() {
         CompletableFuture<Void> drained = session.drain();
         if (!waitFor(drained, configuration.drainGrace())) {
-            LOG.warn("worker {}: the grace is over; what still runs is given back", configuration.id());
+            LOG.warn("worker {}: the grace period has ended; releasing the running attempts", configuration.id());
             session.releaseAll();
             waitFor(drained, RELEASE_GRACE);
         }
@@ -243,7 +243,7 @@ public final class Worker implements AutoCloseable {
     private void awaitClosed() {
         try {
             if (!closed.await(RELEASE_GRACE.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.warn("worker {} ends before all is put away", configuration.id());
+                LOG.warn("worker {} exits before its cleanup has finished", configuration.id());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

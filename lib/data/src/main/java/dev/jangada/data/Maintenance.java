@@ -53,7 +53,7 @@ public final class Maintenance {
             }
         } catch (StorageException e) {
             System.getLogger(Maintenance.class.getName())
-                    .log(System.Logger.Level.DEBUG, "left to the next writer: {0}", e.getMessage());
+                    .log(System.Logger.Level.DEBUG, "maintenance failed, and the next writer will retry it: {0}", e.getMessage());
         }
     }
 
@@ -92,18 +92,18 @@ public final class Maintenance {
     /** Removes the data set and deletes its runs immediately. */
     public void remove() throws StorageException {
         Version base = log.snapshot().version();
-        String state = "is not removed";
+        String state = "was not removed";
         try {
             log.commit(
                     Transaction.writer("rm").tag(),
                     base.number(),
                     Version.Operation.REMOVE,
                     latest -> Version.Content.NONE);
-            state = "is removed, but not all of its files are";
+            state = "was removed, but some of its files could not be deleted";
             afterRemoval(base);
         } catch (StorageException e) {
             throw StorageException.permanent(
-                    "The data set '" + log.name() + "' " + state + "; while nobody writes to it, you may delete "
+                    "The data set '" + log.name() + "' " + state + "; if no job is writing to it, you may delete "
                             + log.directory() + " yourself. " + e.getMessage(),
                     e);
         }
@@ -158,7 +158,7 @@ public final class Maintenance {
         int first = Collections.indexOfSubList(runs, old);
         if (first < 0) {
             throw StorageException.temporary(
-                    "Somebody else has merged or replaced the data set '" + log.name() + "' meanwhile: try again.",
+                    "Another writer has merged or replaced the data set '" + log.name() + "' meanwhile: try again.",
                     null);
         }
         runs.subList(first, first + old.size()).clear();

@@ -37,14 +37,14 @@ public final class OutputNesting {
             Ancestor at = ancestors.get(i);
             checkOwner(i == 0 && dataSet.isEmpty() ? subject : inside(subject, at), at, user);
             if (at.isStaging()) {
-                throw StorageException.permanent(subject + " lies in " + at.path()
-                        + ", a name that is reserved for the files of running jobs; choose another place.");
+                throw StorageException.permanent(subject + " is inside " + at.path()
+                        + ", a name that is reserved for the files of running jobs; choose another location.");
             }
             if (VersionLog.DIRECTORIES.contains(at.name())
                     && i + 1 < ancestors.size()
                     && VersionLog.isAt(ancestors.get(i + 1).path(), storage)) {
-                throw StorageException.permanent(subject + " lies among the files of the data set at "
-                        + ancestors.get(i + 1).path() + "; choose another place.");
+                throw StorageException.permanent(subject + " is among the files of the data set at "
+                        + ancestors.get(i + 1).path() + "; choose another location.");
             }
         }
         for (String name : dataSet.isPresent() ? VersionLog.DIRECTORIES : List.<String>of()) {

@@ -31,7 +31,7 @@ final class TableReader implements ObjectCursor {
             }
             index = TableIndex.decode(tail, file.crc32c()).orElse(null);
             if (index == null) {
-                file.reject("its index is not the one that was written");
+                file.reject("the checksum of its index is wrong");
             }
         }
         return index;

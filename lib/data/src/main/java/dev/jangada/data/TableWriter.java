@@ -54,10 +54,10 @@ public final class TableWriter implements Closeable {
         if (order == 0) {
             throw StorageException.permanent(
                     "The key " + schemas.quoted(key)
-                            + " has several values, and a data set has one for each key: reduce them to one, or choose a key that tells them apart.");
+                            + " has several values, and a data set has one for each key: reduce them to one, or choose a unique key.");
         } else if (order < 0 || !partition.contains(key)) {
             throw StorageException.permanent("The key " + schemas.quoted(key)
-                    + " was another one when it was grouped: functions and constructors must leave keys as they are.");
+                    + " has changed since it was grouped: functions and constructors must not modify keys.");
         }
         if (buffer.length() >= BLOCK_BYTES) {
             endBlock();

@@ -130,7 +130,7 @@ public final class Transaction {
         }
         if (to.runs().size() >= MAX_RUNS) {
             throw StorageException.permanent("The data set '" + log.name() + "' has " + MAX_RUNS
-                    + " runs, the most that it can have: merge them with jangada data compact " + log.name() + ".");
+                    + " runs, which is the maximum: merge them with jangada data compact " + log.name() + ".");
         }
     }
 
@@ -188,8 +188,8 @@ public final class Transaction {
 
     private StorageException over() {
         return StorageException.permanent(
-                "What " + job.job() + " wrote for the data set '" + log.name() + "' is no longer in " + log.warehouse()
-                        + ": it was cleared away, or not all workers see the same home; run the job again.");
+                "The data that " + job.job() + " wrote for the data set '" + log.name() + "' is no longer in " + log.warehouse()
+                        + ": it was cleaned up, or not all workers see the same warehouse; run the job again.");
     }
 
     /** Returns whether the data set currently exists. */

@@ -71,7 +71,7 @@ public final class VersionLog {
         return read(last)
                 .orElseThrow(() -> StorageException.permanent(versionFile(last, JSON)
                         + ", the latest version of the data set, is missing: restore it, or delete "
-                        + versionFile(last, RECEIPT) + " to go on from the one before."));
+                        + versionFile(last, RECEIPT) + " to continue from the previous version."));
     }
 
     /**
@@ -83,7 +83,7 @@ public final class VersionLog {
         Version latest = latest();
         if (!latest.exists()) {
             throw StorageException.permanent("There is no data set '" + name + "' in " + warehouse
-                    + ": see what is there with jangada data ls, or name another home with --home.");
+                    + ": list the data sets with jangada data ls, or choose another warehouse with --warehouse.");
         }
         return new Snapshot(this, latest, PartCache.NONE);
     }
@@ -118,7 +118,7 @@ public final class VersionLog {
     StorageException superseded(long number) {
         return StorageException.permanent(
                 "Version " + number + " of the data set '" + name + "' is no longer in " + warehouse
-                        + ": what was replaced is kept for a day, or until jangada data rm or compact; read it again.");
+                        + ": a replaced version is kept for a day, or until jangada data rm or compact; read it again.");
     }
 
     /**
@@ -142,8 +142,8 @@ public final class VersionLog {
             checked = latest.number();
         }
         throw StorageException.temporary(
-                "Others have changed the data set '" + name + "' " + MAX_TRIES
-                        + " times while this writer tried to: let fewer write at once.",
+                "Other writers changed the data set '" + name + "' " + MAX_TRIES
+                        + " times while this writer tried to commit: use fewer concurrent writers.",
                 null);
     }
 
@@ -165,7 +165,7 @@ public final class VersionLog {
                     .orElseThrow(
                             () -> StorageException.permanent(
                                     "The data set '" + name
-                                            + "' has been changed by others for more than a day since this writer began, so nobody can tell whether its objects are in it: write them again."));
+                                            + "' has changed and this writer started more than a day ago, so it is unknown whether its objects were saved: write them again."));
         }
         return at.writer().equals(writer) ? Optional.of(at) : Optional.empty();
     }

@@ -46,7 +46,7 @@ public final class Warehouse {
     public static Warehouse at(String location) {
         if (location.isBlank()) {
             throw new IllegalArgumentException(
-                    "the home is an empty text: name a place; perhaps a variable is not set");
+                    "the warehouse location is empty: give a directory or URI; perhaps a variable is not set");
         }
         return new Warehouse(
                 AbsolutePaths.of(location).replaceFirst("(?<=[^/:])/+$", ""), Storages.byPath(), Clock.systemUTC());

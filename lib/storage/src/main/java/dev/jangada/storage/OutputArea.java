@@ -57,7 +57,7 @@ public interface OutputArea {
      */
     default PartFiles createFiles(String partName, int attempt) throws StorageException {
         throw StorageException.permanent(
-                "The storage of this output can't have outputs with names in it: write one output.");
+                "The storage of this output does not support named outputs: write a single output.");
     }
 
     /**

@@ -38,7 +38,7 @@ public final class PartNames {
         Optional<String> problem = slash < 0 ? Optional.empty() : OutputNames.problem(name.substring(0, slash));
         if (problem.isPresent()) {
             throw new IllegalArgumentException(
-                    "no output has the name before the slash of " + PrintableText.ofLine(name) + ": " + problem.get());
+                    "invalid output name before the slash in " + PrintableText.ofLine(name) + ": " + problem.get());
         }
         check(name.substring(slash + 1));
         return name;

@@ -105,6 +105,6 @@ public interface Storage {
      */
     default MetadataStore metadata(String place) throws StorageException {
         throw StorageException.permanent(
-                "Cannot keep data sets at " + place + ": choose a home on a disk, in S3 or in HDFS.");
+                "Cannot keep data sets at " + place + ": choose a warehouse on a file system, in S3 or in HDFS.");
     }
 }

@@ -106,7 +106,7 @@ public final class S3Gateway implements Closeable {
         while (head.indexOf("\r\n\r\n", head.length() - 4) < 0) {
             int next = in.read();
             if (next < 0 || head.length() == LONGEST_HEAD) {
-                throw new IOException("no request of HTTP");
+                throw new IOException("not an HTTP request");
             }
             head.append((char) next);
         }

@@ -64,7 +64,7 @@ public final class ArtifactCache {
 
     private Path path(String digest) throws ArtifactException {
         if (!DIGEST.matcher(digest).matches()) {
-            throw new ArtifactException("'" + digest + "' is no digest of an artifact", null);
+            throw new ArtifactException("'" + digest + "' is not a valid artifact digest", null);
         }
         Path file = directory.resolve(digest + ".jar");
         Entry entry;
@@ -127,7 +127,7 @@ public final class ArtifactCache {
             }
             String found = hex(sha256);
             if (!found.equals(digest)) {
-                throw new IOException("what the masters sent has the digest " + found);
+                throw new IOException("the data from the masters has the digest " + found);
             }
             Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {

@@ -84,6 +84,6 @@ public final class AttemptControl implements CancellationCheck {
      * A separate method, because the JIT compiler inlines {@link #check()} only if it has at most 35 bytes of bytecode.
      */
     private static TaskCancelledException cancelled() {
-        return new TaskCancelledException("stopped as it was told to");
+        return new TaskCancelledException("stopped on request");
     }
 }

@@ -66,7 +66,7 @@ public final class InProcessExecutor implements Executor {
                     FailureKind.EXECUTOR_DIED,
                     "the attempt ran out of memory (" + error.getMessage() + "): the heap of the worker's JVM is "
                             + (Runtime.getRuntime().maxMemory() >> 20)
-                            + " MiB; give it more (-Xmx) or let the worker have fewer slots",
+                            + " MiB; give it more (-Xmx) or give the worker fewer slots",
                     "");
         }
     }
@@ -114,7 +114,7 @@ public final class InProcessExecutor implements Executor {
             listener.finished(Outcomes.failed(
                     attempt,
                     FailureKind.ENVIRONMENT,
-                    "the worker was not told what job " + attempt.getJob() + " is",
+                    "the worker has no description of job " + attempt.getJob(),
                     ""));
             return;
         }
@@ -268,8 +268,8 @@ public final class InProcessExecutor implements Executor {
             isReplaced = addThread();
             finish(Outcomes.released(
                     attempt,
-                    AttemptNames.text(attempt) + " does not stop; its thread is left to itself: "
-                            + "let user code end when it is interrupted"));
+                    AttemptNames.text(attempt) + " does not stop, so its thread was abandoned: "
+                            + "make user code return when it is interrupted"));
         }
 
         private synchronized void finish(Outcome outcome) {

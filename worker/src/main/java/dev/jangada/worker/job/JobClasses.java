@@ -123,7 +123,7 @@ public final class JobClasses implements Closeable {
             if (isReloaded && e.getCause() instanceof LinkageError) {
                 throw new JobDefinitionException(
                         e.getMessage()
-                                + "; it was loaded anew in the same JVM for another attempt, and seems to register"
+                                + "; it was reloaded in the same JVM for another attempt, and seems to register"
                                 + " something there that can't be registered twice: run the job on a cluster",
                         e);
             }

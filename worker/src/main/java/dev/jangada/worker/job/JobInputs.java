@@ -108,7 +108,7 @@ public record JobInputs(List<InputPattern> patterns, Storage storage) {
     public void checkUnchanged(PlanCursor at) throws StorageException {
         if (!InputFile.isSameState(at.inputFingerprint(), InputFile.state(files()))) {
             throw StorageException.permanent(
-                    "The inputs have changed since the job began, and a step of it reads them again: run it once more when nobody writes there.");
+                    "The inputs have changed since the job began, and a step of it reads them again: run it again when no other program is writing there.");
         }
     }
 }

@@ -49,7 +49,7 @@ public record JobOutput(JobRequest request, JobIdentity job) {
     /** Validates and prepares the output. Called once for all steps of the job. */
     public void prepare(JobGraph graph, JobInputs inputs, JobInputs.Listing listing) throws StorageException {
         if (graph.writes() && !request.hasOutput()) {
-            throw new JobDefinitionException("the job writes output, but was given no place for it: give --output DIR");
+            throw new JobDefinitionException("the job writes output, but has no output path: give --output DIR");
         }
         if (!graph.writes() && request.hasOutput()) {
             throw new JobDefinitionException("the job discards its output, so nothing would be written at "
@@ -131,7 +131,7 @@ public record JobOutput(JobRequest request, JobIdentity job) {
         if (!wasPrepared && !isRetry) {
             throw StorageException.permanent(
                     "Cannot remove " + DataSetAddress.displayName(request.getOutput())
-                            + ": this worker does not see what the worker that planned the removal sees there; the path must be on storage that all workers share.");
+                            + ": this worker does not see the same files as the worker that planned the removal; the path must be on storage that all workers share.");
         }
     }
 

@@ -139,7 +139,7 @@ public final class JobRuntime implements Closeable {
                         new SegmentFetcher.Access(description.getClusterId(), parts, local, tls), result.getCount());
             }
         }
-        throw new IllegalStateException(job + " was not told of what " + step + " has left");
+        throw new IllegalStateException(job + " has no description of the result of " + step);
     }
 
     /** Stores a finished attempt's run file, on disk or in memory, for other tasks to read. */

@@ -27,7 +27,7 @@ public final class NoOutput implements OutputArea {
     }
 
     private static StorageException noOutput() {
-        return StorageException.permanent("the job writes output, but was given no place for it: give --output DIR");
+        return StorageException.permanent("the job writes output, but has no output path: give --output DIR");
     }
 
     @Override
@@ -42,7 +42,7 @@ public final class NoOutput implements OutputArea {
 
     private static StorageException noWriteOnceStore() {
         return StorageException.permanent(
-                "the job keeps notes, which lie with its output, but it has none: let it write one");
+                "the job uses a write-once store, which is kept with its output, but it has no output: make it write one");
     }
 
     @Override
@@ -52,7 +52,7 @@ public final class NoOutput implements OutputArea {
 
     @Override
     public CheckpointFiles checkpoints() throws StorageException {
-        throw StorageException.permanent("a job without output has no place for checkpoints");
+        throw StorageException.permanent("a job without output cannot store checkpoints");
     }
 
     @Override

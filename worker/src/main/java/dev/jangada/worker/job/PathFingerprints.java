@@ -78,7 +78,7 @@ public record PathFingerprints(PlannerPaths paths) {
                     ? Optional.empty()
                     : Optional.of(new PathFingerprints(PlannerPaths.parseFrom(bytes.substring(HEADER, end))));
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalArgumentException("the planner's view of the paths is damaged", e);
+            throw new IllegalArgumentException("the planner's path fingerprints are damaged", e);
         }
     }
 
@@ -105,7 +105,7 @@ public record PathFingerprints(PlannerPaths paths) {
         int length =
                 total < HEADER ? -1 : ByteBuffer.wrap(head, 1, Integer.BYTES).getInt();
         if (length < 0 || length > total - HEADER) {
-            throw new IllegalArgumentException("the planner's view of the paths ends too early");
+            throw new IllegalArgumentException("the planner's path fingerprints are truncated");
         }
         return HEADER + length;
     }
@@ -132,7 +132,7 @@ public record PathFingerprints(PlannerPaths paths) {
         if (!output.area().isPrepared()) {
             throw StorageException.permanent("The output " + output.displayName() + " is not shared: " + planner()
                     + " created a staging directory beside it, and " + name(context)
-                    + " does not see that directory (or somebody deleted it)." + REMEDY);
+                    + " does not see that directory (or it was deleted)." + REMEDY);
         }
     }
 

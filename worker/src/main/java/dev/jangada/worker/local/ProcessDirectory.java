@@ -71,7 +71,7 @@ public final class ProcessDirectory implements Closeable {
                 channel.close();
             }
         }
-        throw new IOException("others delete what is made in " + parent);
+        throw new IOException("other processes keep deleting new files in " + parent);
     }
 
     private static void deleteLeftovers(Path parent) throws IOException {
@@ -93,7 +93,7 @@ public final class ProcessDirectory implements Closeable {
             if (channel.tryLock() != null) {
                 Path left = directoryOf(lock);
                 if (Files.exists(left)) {
-                    LOG.info("deletes {}, which a dead process has left", left);
+                    LOG.info("deleting {}, which a dead process has left", left);
                 }
                 delete(left, lock);
             }

@@ -58,7 +58,7 @@ public final class StorageQueryHandler {
                 }
                 case READ -> read(query.getRead()).map(ByteString::copyFrom).ifPresent(answer::setContent);
                 case LIST -> answer.addAllNames(list(query.getList()));
-                case QUESTION_NOT_SET -> answer.setError("This worker does not know the question: upgrade it.");
+                case QUESTION_NOT_SET -> answer.setError("This worker does not support the query: upgrade it.");
             }
         } catch (StorageException e) {
             answer.clear().setError(String.valueOf(e.getMessage()));

@@ -38,7 +38,7 @@ public final class UntrustedFiles {
     /** Throws if the path exists and is not a regular file. */
     public static void check(Path file) throws IOException {
         if (isIrregular(file)) {
-            throw new IOException(file + " is a link or no regular file, perhaps of a job's making: delete it");
+            throw new IOException(file + " is a link or not a regular file, and a job may have created it: delete it");
         }
     }
 

@@ -56,7 +56,7 @@ final class LeaderSearch {
     private int slowness = SLOW_FACTOR;
     private long beganAt;
     private long askAt;
-    private String lastError = "none was asked yet";
+    private String lastError = "no master has been contacted yet";
 
     private record Hello(MasterStream stream, long sentAt, long timeout) {}
 

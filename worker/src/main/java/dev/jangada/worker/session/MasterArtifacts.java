@@ -71,7 +71,7 @@ public final class MasterArtifacts implements ArtifactSource {
             }
             candidates = stalled;
         }
-        throw new IOException("no master gives it (" + String.join("; ", answers.values()) + ")");
+        throw new IOException("no master can provide it (" + String.join("; ", answers.values()) + ")");
     }
 
     /**

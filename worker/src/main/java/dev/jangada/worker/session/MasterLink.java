@@ -101,7 +101,7 @@ final class MasterLink implements MasterStream {
     public void close() {
         answers.isClosed = true;
         if (requests != null) {
-            requests.cancel("the worker turns elsewhere", null);
+            requests.cancel("the worker closed the stream", null);
         }
         channel.shutdownNow();
     }

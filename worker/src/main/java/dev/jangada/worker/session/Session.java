@@ -151,7 +151,7 @@ public final class Session implements AutoCloseable {
             ended.complete(null);
         } catch (RuntimeException | Error e) {
             LOG.error(
-                    "worker {}: the session failed in a way that it should not",
+                    "worker {}: internal error in the session",
                     core.token().getWorker(),
                     e);
             leave();
@@ -206,7 +206,7 @@ public final class Session implements AutoCloseable {
             leaderlessSince = now;
             silenceLogDue = now + millis(SILENCE_LOG_MILLIS);
             LOG.info(
-                    "worker {} lost the leader of term {} at {}; attempts run on",
+                    "worker {} lost the leader of term {} at {}; attempts keep running",
                     core.token().getWorker(),
                     core.term(),
                     connection.lastError());
@@ -226,8 +226,8 @@ public final class Session implements AutoCloseable {
         try {
             instructions = connection.received(from, message, now);
         } catch (IllegalArgumentException e) {
-            String reason = "it sent what makes no sense: " + e.getMessage();
-            LOG.error("worker {}: the leader {}", core.token().getWorker(), reason);
+            String reason = "it sent an invalid message: " + e.getMessage();
+            LOG.error("worker {} disconnects from the leader: {}", core.token().getWorker(), reason);
             connection.reject(from, reason, now);
             return;
         }
@@ -340,7 +340,7 @@ public final class Session implements AutoCloseable {
         private Executor current() {
             Executor current = executor;
             if (current == null) {
-                throw new IllegalStateException("the leader gives work before it has welcomed the worker");
+                throw new IllegalStateException("the leader assigned work before it welcomed the worker");
             }
             return current;
         }
@@ -355,7 +355,7 @@ public final class Session implements AutoCloseable {
         @Override
         public void abandon(Instruction.Abandon abandon) {
             LOG.warn(
-                    "worker {}: epoch {} is void; everything is stopped and deleted",
+                    "worker {}: epoch {} has ended; stopping all attempts and deleting their files",
                     core.token().getWorker(),
                     abandon.epoch());
             jobs.clear();
@@ -372,7 +372,7 @@ public final class Session implements AutoCloseable {
                     && !connection.lastError().equals(lastDataLoss)) {
                 lastDataLoss = connection.lastError();
                 LOG.error(
-                        "worker {} keeps what it has and looks for a leader that has lost nothing. DATA LOSS at {}",
+                        "worker {} keeps its outputs and looks for a leader with a complete log. DATA LOSS at {}",
                         core.token().getWorker(),
                         lastDataLoss);
             }

@@ -62,7 +62,7 @@ public final class Telemetry implements AutoCloseable {
     private final AtomicReference<@Nullable WorkerMetrics> unreported = new AtomicReference<>();
     private volatile Resources resources;
     private volatile String probeAddress = "";
-    private volatile SessionStatus status = new SessionStatus(false, false, "none was asked yet", System.nanoTime());
+    private volatile SessionStatus status = new SessionStatus(false, false, "no master has been contacted yet", System.nanoTime());
 
     /** The state of the session after the last iteration of its loop. */
     record SessionStatus(boolean isAttached, boolean isDraining, String problem, long atNanos) {}
@@ -121,7 +121,7 @@ public final class Telemetry implements AutoCloseable {
                         "session",
                         System.nanoTime() - status.atNanos() < STALLED.toNanos(),
                         "its loop runs",
-                        "its loop has stood still for a minute");
+                        "its loop has been stalled for a minute");
     }
 
     /** Returns the readiness probe, which passes if the worker can run tasks. */
@@ -129,7 +129,7 @@ public final class Telemetry implements AutoCloseable {
         SessionStatus now = status;
         return liveness()
                 .check("leader", now.isAttached(), "attached", "not attached; " + now.problem())
-                .check("shutdown", !now.isDraining(), "not asked for", "it drains, and then ends")
+                .check("shutdown", !now.isDraining(), "not requested", "draining before it exits")
                 .disk(resources);
     }
 

@@ -63,7 +63,7 @@ public final class DataPortAuthorizer {
                     refusals.refused(
                             "unauthenticated",
                             from.getHostAddress()
-                                    + " failed at TLS at the data port: it has none, or replays what it has recorded");
+                                    + " failed the TLS handshake at the data port: it does not use TLS, or replays recorded traffic");
                 }
             });
             connection.pipeline().addLast(handler);
@@ -78,7 +78,7 @@ public final class DataPortAuthorizer {
     /** Throws unless the client may read the outputs of {@code step}. */
     void admit(Channel connection, String step) throws FetchException {
         if (!security.secret().isEmpty()) {
-            throw FetchException.gone("an embedded worker gives nothing out", null);
+            throw FetchException.gone("an embedded worker does not serve map outputs", null);
         }
         if (security.credentials().isEmpty()) {
             return;
@@ -100,7 +100,7 @@ public final class DataPortAuthorizer {
                 throw refuse(
                         connection,
                         "forbidden",
-                        refusal.orElse("the pass of " + reader.name() + " is for no other job"));
+                        refusal.orElse("the certificate of " + reader.name() + " is not valid for other jobs"));
             }
         } catch (CertificateException e) {
             throw refuse(connection, "unauthenticated", String.valueOf(e.getMessage()));

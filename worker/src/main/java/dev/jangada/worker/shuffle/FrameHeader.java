@@ -41,7 +41,7 @@ record FrameHeader(int length, int crc32c) {
         int magic = bytes.getInt();
         int length = bytes.getInt();
         if (magic != MAGIC || length < 0 || length > MAX_MESSAGE_BYTES) {
-            throw FetchException.broken("what came is no message of a data port", null);
+            throw FetchException.broken("received data that is not a data port message", null);
         }
         return new FrameHeader(length, bytes.getInt());
     }
@@ -53,7 +53,7 @@ record FrameHeader(int length, int crc32c) {
      */
     byte[] verify(byte[] message) throws FetchException {
         if (checksum(message) != crc32c) {
-            throw FetchException.broken("a message was damaged on its way", null);
+            throw FetchException.broken("a message was damaged in transit", null);
         }
         return message;
     }

@@ -69,7 +69,7 @@ public final class MapOutputTable {
      */
     public void apply(MapOutputs changes) {
         if (changes.getFromVersion() > version) {
-            throw new IllegalArgumentException("map outputs of " + job + " go on from version "
+            throw new IllegalArgumentException("map outputs of " + job + " continue from version "
                     + changes.getFromVersion() + ", but only version " + version + " is known");
         }
         for (WorkerLocation worker : changes.getWorkersList()) {

@@ -9,7 +9,7 @@ public final class OutputMissingException extends TaskException {
 
     /** Creates an exception for the given map task. */
     public OutputMissingException(int map) {
-        super("the output of map task " + map + " is being made again", null);
+        super("the output of map task " + map + " is being recomputed", null);
     }
 
     @Override

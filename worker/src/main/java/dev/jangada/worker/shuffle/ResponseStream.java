@@ -35,7 +35,7 @@ final class ResponseStream {
         try {
             answer = FetchAnswer.parseFrom(header.verify(readFully(header.length())));
         } catch (InvalidProtocolBufferException e) {
-            throw FetchException.broken("what came is no answer", e);
+            throw FetchException.broken("received an invalid response", e);
         }
         if (answer.getTotalBytes() < 0) {
             throw FetchException.broken("a segment cannot have " + answer.getTotalBytes() + " bytes", null);

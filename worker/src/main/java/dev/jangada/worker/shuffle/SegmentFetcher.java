@@ -200,7 +200,7 @@ public final class SegmentFetcher implements SegmentSupplier {
                 .filter(map -> !consumed.containsKey(map))
                 .findFirst()
                 .orElseThrow(
-                        () -> new IllegalStateException("all segments were supplied, and another one is asked for"));
+                        () -> new IllegalStateException("a segment was requested after all were supplied"));
         if (access.outputs().awaitAfter(known, OUTPUT_WAIT_MILLIS) == known) {
             throw new OutputMissingException(missing);
         }

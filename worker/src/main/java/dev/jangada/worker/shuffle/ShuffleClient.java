@@ -133,7 +133,7 @@ final class ShuffleClient implements Closeable {
                 throw FetchException.gone(answer.getRefusal(), null);
             }
             if (total >= 0 && total != answer.getTotalBytes()) {
-                throw FetchException.gone("the segment has another length than when it began to come", null);
+                throw FetchException.gone("the segment's length changed during the fetch", null);
             }
             total = answer.getTotalBytes();
             isAnswered = true;

@@ -56,7 +56,7 @@ final class ShuffleConnection implements Closeable {
             return new ShuffleConnection(socket, tls.secure(socket, holder, fetchTimeout), fetchTimeout);
         } catch (IllegalArgumentException e) {
             socket.close();
-            throw new IOException("it is no address of a worker", e);
+            throw new IOException("it is not a valid worker address", e);
         } catch (IOException e) {
             socket.close();
             throw e;

@@ -95,7 +95,7 @@ public final class ShuffleService {
             // a file that it cannot see.
             Path file = !SandboxDirectory.contains(path) && Files.isSymbolicLink(path) ? path.toRealPath() : path;
             if (!file.endsWith(path.getFileName())) {
-                throw FetchException.gone(path + " is no run file", null);
+                throw FetchException.gone(path + " is not a run file", null);
             }
             return UntrustedFiles.open(file);
         } catch (NoSuchFileException e) {

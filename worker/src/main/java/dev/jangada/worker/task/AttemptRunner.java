@@ -255,13 +255,13 @@ public final class AttemptRunner {
             throw outOfMemory;
         }
         if (control.isStopped()) {
-            return Outcomes.released(attempt, "stopped as it was told to");
+            return Outcomes.released(attempt, "stopped on request");
         }
         if (thrown instanceof TaskCancelledException) {
             return failed(
                     FailureKind.USER_CODE,
-                    "user code interrupted its own thread, which closes the files that the attempt reads and writes: let it"
-                            + " call Thread.interrupted() before it goes on, or throw an exception");
+                    "user code interrupted its own thread, which closes the files that the attempt reads and writes: make it"
+                            + " call Thread.interrupted() before it continues, or throw an exception");
         }
         if (thrown instanceof OutputMissingException) {
             return Outcomes.released(attempt, String.valueOf(thrown.getMessage()));
@@ -312,8 +312,8 @@ public final class AttemptRunner {
 
     private Outcome failed(FailureKind kind, String message) {
         boolean mayBeHidden = System.getProperty(MountNamespace.PROPERTY) != null
-                && message.matches("(?s).*(Read-only file|[Pp]ermission|AccessDenied|link to nothing).*");
-        String hint = " (the sandbox of jobs also keeps them from the cluster's own files)";
+                && message.matches("(?s).*(Read-only file|[Pp]ermission denied|AccessDenied|broken symbolic link).*");
+        String hint = " (the job sandbox also blocks access to the cluster's own files)";
         return Outcomes.failed(attempt, kind, mayBeHidden ? message.replaceFirst("\\.?$", hint) : message, log.tail());
     }
 

@@ -77,7 +77,7 @@ final class CheckpointAttempt {
             if (String.valueOf(e.getMessage())
                     .endsWith("has no partition " + RunFileCache.WHOLE)) { // The part is not lost.
                 throw StorageException.permanent(
-                        "The worker that holds " + part.file() + " is of a release without checkpoints; upgrade it.",
+                        "The worker that holds " + part.file() + " runs a release without checkpoints; upgrade it.",
                         e);
             }
             throw e;

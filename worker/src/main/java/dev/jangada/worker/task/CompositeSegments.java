@@ -58,7 +58,7 @@ final class CompositeSegments implements SegmentSource, Closeable {
                 .filter(each -> each.has(number))
                 .findFirst()
                 .orElseThrow(
-                        () -> new IllegalStateException("all segments were supplied, and another one is asked for"));
+                        () -> new IllegalStateException("a segment was requested after all were supplied"));
         try {
             Segment segment = part.fetcher().next();
             int named = part.number(segment.mapIndex());

@@ -74,7 +74,7 @@ final class FailureClassifier {
         }
         return new FailureCause(
                 FailureKind.ENVIRONMENT,
-                "the worker failed in a way that it should not: " + Throwables.describe(thrown));
+                "internal error in the worker: " + Throwables.describe(thrown));
     }
 
     private static String advice(Throwable thrown) {

@@ -42,7 +42,7 @@ public record DirectoryFingerprint(int missingLevels, long inode, long changedNa
                     attributes.get("ino") instanceof Long inode ? inode : 0,
                     attributes.get("ctime") instanceof FileTime time ? time.to(TimeUnit.NANOSECONDS) : 0);
         } catch (IOException e) {
-            throw LocalPaths.failure("Cannot look at " + path, e, "check that its file system is mounted");
+            throw LocalPaths.failure("Cannot access " + path, e, "check that its file system is mounted");
         }
     }
 
@@ -100,7 +100,7 @@ public record DirectoryFingerprint(int missingLevels, long inode, long changedNa
      */
     public static DirectoryFingerprint decode(byte[] bytes) {
         if (bytes.length < BYTES) {
-            throw new IllegalArgumentException("the view of a directory has only " + bytes.length + " bytes");
+            throw new IllegalArgumentException("the directory fingerprint has only " + bytes.length + " bytes");
         }
         ByteBuffer in = ByteBuffer.wrap(bytes);
         return new DirectoryFingerprint(in.getInt(), in.getLong(), in.getLong());

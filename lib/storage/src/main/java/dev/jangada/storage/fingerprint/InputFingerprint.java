@@ -172,7 +172,7 @@ public record InputFingerprint(int files, long bytes, long listing, long changeT
      */
     public static InputFingerprint decode(byte[] bytes) {
         if (bytes.length < BYTES) {
-            throw new IllegalArgumentException("the view of an input has only " + bytes.length + " bytes");
+            throw new IllegalArgumentException("the input fingerprint has only " + bytes.length + " bytes");
         }
         ByteBuffer in = ByteBuffer.wrap(bytes);
         return new InputFingerprint(in.getInt(), in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());

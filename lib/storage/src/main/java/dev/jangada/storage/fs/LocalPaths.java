@@ -64,7 +64,7 @@ public final class LocalPaths {
         String authority = slash < 0 ? rest.substring(2) : rest.substring(2, slash);
         if (slash < 0 || !(authority.isEmpty() || authority.equals("localhost"))) {
             throw StorageException.permanent(
-                    "Cannot use " + path + ": a file: path names no host; write file:///directory/name.");
+                    "Cannot use " + path + ": a file: path must not name a host; write file:///directory/name.");
         }
         return rest.substring(slash);
     }

@@ -64,8 +64,8 @@ final class AbandonedStaging {
             discardQuietly(staging.directory());
         } else if (isRival && (alive.isPresent() || owner.get().job().isSameIncarnation(layout.job()))) {
             throw StorageException.permanent("The output " + layout.displayAs() + " is being written by "
-                    + owner.get().job() + ": wait for its end, or choose another output"
-                    + (alive.isPresent() ? "." : "; if that job is over, " + remedy(staging, layout.output())));
+                    + owner.get().job() + ": wait for it to finish, or choose another output"
+                    + (alive.isPresent() ? "." : "; if that job has ended, " + remedy(staging, layout.output())));
         }
     }
 

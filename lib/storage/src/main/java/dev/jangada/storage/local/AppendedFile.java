@@ -88,7 +88,7 @@ final class AppendedFile {
         if (length != bytes) {
             throw StorageException.temporary(
                     "Cannot commit " + target + ": it has " + length + " bytes where " + bytes
-                            + " were written; let nothing else write there.",
+                            + " were written; make sure that no other program writes there.",
                     null);
         }
     }

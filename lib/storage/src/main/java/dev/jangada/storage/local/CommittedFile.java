@@ -43,8 +43,8 @@ record CommittedFile(PartSummary part, boolean isListed) {
         if (files.size() > PartFiles.MOST) {
             throw StorageException.permanent("Cannot publish the output " + layout.displayAs() + ": it has more than "
                     + PartFiles.MOST
-                    + " files, one for each name in each part; give fewer names, or group by what gives them, so"
-                    + " that each is in one part.");
+                    + " files, one for each name in each part; use fewer names, or group the records by output name, so"
+                    + " that each name is in one part.");
         }
     }
 

@@ -75,7 +75,7 @@ final class LocalCheckpointFiles implements CheckpointFiles {
     }
 
     private static StorageException failure(String tried, IOException e) {
-        return LocalPaths.failure(tried, e, "check the space and the rights of the worker's user there");
+        return LocalPaths.failure(tried, e, "check the free space and the permissions of the worker's user");
     }
 
     private final class Draft implements CheckpointFiles.Writer {

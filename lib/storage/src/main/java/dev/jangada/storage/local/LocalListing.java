@@ -67,7 +67,7 @@ final class LocalListing {
                 throw StorageException.permanent("The input " + displayAs + " does not exist; "
                         + AbandonedStaging.movedAside(literal)
                                 .map(old -> "a job that was to replace it has left it in " + old
-                                        + ": wait for the end of that job, or move it back if the job is over.")
+                                        + ": wait for that job to finish, or move it back if the job has ended.")
                                 .orElse("check its name, and that every worker sees it under this path."));
             }
         } catch (IOException e) {
@@ -75,7 +75,7 @@ final class LocalListing {
         }
         if (found.isEmpty() && (!matched || (leftOut && !isResult))) {
             throw StorageException.permanent("No file matches the input " + displayAs
-                    + "; names that start with a dot or an underscore are left out, name them to read them.");
+                    + "; names that start with a dot or an underscore are skipped unless you name them explicitly.");
         }
         Set<String> identities = new HashSet<>();
         return found.values().stream()
@@ -153,7 +153,7 @@ final class LocalListing {
             add(path, attributes);
         } else {
             throw StorageException.permanent("The input " + display(path)
-                    + " is neither a file nor a directory; copy what it gives into a file and name that.");
+                    + " is neither a file nor a directory; copy its content into a file and use that file.");
         }
     }
 
@@ -219,7 +219,7 @@ final class LocalListing {
             if (!isMeant.test(file)) {
                 continue;
             }
-            String remedy = ": restore it, or delete " + display(manifest) + " to read what is left.";
+            String remedy = ": restore it, or delete " + display(manifest) + " to read the remaining parts.";
             if (!LocalPaths.present(file)) {
                 throw StorageException.permanent(
                         "The input " + displayAs + " lacks " + display(file) + ", which a job wrote there" + remedy);
@@ -241,7 +241,7 @@ final class LocalListing {
             if (opened.read(0, new byte[1], 0, 1) > 0) {
                 throw StorageException.permanent(
                         "The input " + display(file)
-                                + " is not empty, though its length is said to be 0; copy it with cat into a file and name that.");
+                                + " is not empty, but reports a length of 0; copy it into a file with cat and use that file.");
             }
         }
     }
@@ -256,7 +256,7 @@ final class LocalListing {
 
     private StorageException brokenLink(Path path, IOException e) {
         return StorageException.permanent(
-                "The input " + display(path) + " is a symbolic link to nothing; remove it or restore what it names.",
+                "The input " + display(path) + " is a broken symbolic link; remove it or restore its target.",
                 e);
     }
 

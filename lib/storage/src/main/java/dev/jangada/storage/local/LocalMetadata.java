@@ -19,7 +19,7 @@ import java.util.Optional;
  * final name without replacing an existing file.
  */
 record LocalMetadata(PathResolver paths) implements MetadataStore {
-    private static final String REMEDY = "check that its file system is there, and the rights of this user";
+    private static final String REMEDY = "check that its file system is mounted, and this user's permissions";
 
     @Override
     public Optional<byte[]> read(String path) throws StorageException {
@@ -52,7 +52,7 @@ record LocalMetadata(PathResolver paths) implements MetadataStore {
         } catch (NoSuchFileException | NotDirectoryException e) {
             return List.of();
         } catch (IOException e) {
-            throw LocalPaths.failure("Cannot look into " + directory, e, REMEDY);
+            throw LocalPaths.failure("Cannot list " + directory, e, REMEDY);
         }
     }
 

@@ -39,7 +39,7 @@ final class LocalOutputArea implements OutputArea {
     static StorageException gone(OutputLayout layout, IOException e) {
         return StorageException.permanent(
                 "The staging directory " + layout.staging().directory()
-                        + " is not there: the job is over, somebody has deleted it, or this worker does not"
+                        + " does not exist: the job has ended, the directory was deleted, or this worker does not"
                         + " see the same file system as the worker that planned the job; give an output path that all"
                         + " workers share.",
                 e);
@@ -52,7 +52,7 @@ final class LocalOutputArea implements OutputArea {
             AbandonedStaging.clear(layout);
         } catch (IOException e) {
             throw LocalPaths.failure(
-                    "Cannot look into the directory of the output " + layout.displayAs(), e, "choose another");
+                    "Cannot list the directory of the output " + layout.displayAs(), e, "choose another");
         }
         checkVacant(overwrite);
         try {
@@ -80,9 +80,9 @@ final class LocalOutputArea implements OutputArea {
             return LocalPaths.present(layout.staging().directory());
         } catch (IOException e) {
             throw LocalPaths.failure(
-                    "Cannot look into the directory of the output " + layout.displayAs(),
+                    "Cannot list the directory of the output " + layout.displayAs(),
                     e,
-                    "check that its file system is mounted, and the rights of the worker's user there");
+                    "check that its file system is mounted, and the permissions of the worker's user");
         }
     }
 
@@ -96,8 +96,8 @@ final class LocalOutputArea implements OutputArea {
         }
         for (above = above == null ? null : above.toRealPath(); above != null; above = above.getParent()) {
             if (Files.exists(above.resolve(WORKER_MARKER))) {
-                throw StorageException.permanent("The output " + layout.displayAs() + " lies in " + above
-                        + ", the directory of a worker, which deletes what it does not know; choose another.");
+                throw StorageException.permanent("The output " + layout.displayAs() + " is inside " + above
+                        + ", the directory of a worker, which deletes unknown files; choose another.");
             }
         }
     }
@@ -120,7 +120,7 @@ final class LocalOutputArea implements OutputArea {
             Optional<String> problem = OverwriteCheck.problem(output);
             if (problem.isPresent()) {
                 throw StorageException.permanent(named + " exists, and " + problem.get()
-                        + "; --overwrite replaces nothing but the output of a job: move it away, or choose another.");
+                        + "; --overwrite replaces only the output of a single job: move it away, or choose another.");
             }
             if (!overwrite && !LocalPaths.children(output).isEmpty()) {
                 throw StorageException.permanent(named + " exists; give --overwrite to replace it, or choose another.");
@@ -130,7 +130,7 @@ final class LocalOutputArea implements OutputArea {
                         named + " is a mount point, which cannot be replaced; choose a directory below it.");
             }
         } catch (IOException e) {
-            throw LocalPaths.failure("Cannot look into the output " + layout.displayAs(), e, "choose another");
+            throw LocalPaths.failure("Cannot list the output " + layout.displayAs(), e, "choose another");
         }
     }
 
@@ -205,7 +205,7 @@ final class LocalOutputArea implements OutputArea {
             throw LocalPaths.failure(
                     "Cannot create " + layout.staging().attempt(partName, attempt),
                     e,
-                    "check the space and the rights of the worker's user there");
+                    "check the free space and the permissions of the worker's user");
         }
     }
 

@@ -78,9 +78,9 @@ final class LocalPartFiles implements PartFiles {
     /** Returns the exception for two names that the file system treats as equal, such as {@code BR} and {@code br}. */
     static StorageException alike(OutputLayout layout, String name) {
         return StorageException.permanent(
-                "The output " + layout.displayAs() + " can't have " + PrintableText.quoted(name)
-                        + " beside a name that is the same to its file system, such as one with other capital letters: let the job"
-                        + " give both the same name, or choose an output on another file system.");
+                "The output " + layout.displayAs() + " cannot contain " + PrintableText.quoted(name)
+                        + " and a name that its file system treats as equal, such as one that differs only in case: make the job"
+                        + " use one name for both, or choose an output on another file system.");
     }
 
     @Override
@@ -176,7 +176,7 @@ final class LocalPartFiles implements PartFiles {
         return e instanceof NoSuchFileException && Files.notExists(directory)
                 ? LocalOutputArea.gone(layout, e)
                 : LocalPaths.failure(
-                        "Cannot write into " + directory + (spool == null ? "" : " by way of " + spool),
+                        "Cannot write into " + directory + (spool == null ? "" : " through " + spool),
                         e,
                         "check the space and the health of the disk");
     }

@@ -71,7 +71,7 @@ final class LocalPartWriter implements PartWriter {
             if (Files.size(path) != bytes) {
                 throw StorageException.temporary(
                         "Cannot commit " + path + ": it does not have the " + bytes
-                                + " bytes that were written; let nothing else write below "
+                                + " bytes that were written; make sure that no other program writes below "
                                 + layout.staging().directory() + ".",
                         null);
             }

@@ -92,7 +92,7 @@ final class LocalPublication {
             throw LocalPaths.failure(
                     "Cannot remove the output " + layout.displayAs(),
                     e,
-                    "check the disk and the rights in its directory");
+                    "check the disk and the directory's permissions");
         }
         clean();
         return true;
@@ -121,7 +121,7 @@ final class LocalPublication {
             return LocalOutputArea.gone(layout, e);
         }
         return LocalPaths.failure(
-                "Cannot publish the output " + layout.displayAs(), e, "check the disk and the rights in its directory");
+                "Cannot publish the output " + layout.displayAs(), e, "check the disk and the directory's permissions");
     }
 
     /** Builds the complete output in {@code final}. */
@@ -176,7 +176,7 @@ final class LocalPublication {
                 (name, entry) -> expected.contains(name) ? Optional.empty() : Optional.of(entry.toString()));
         if (unlisted.isPresent()) {
             throw StorageException.permanent("Cannot publish the output " + layout.displayAs() + ": " + unlisted.get()
-                    + " is there, which the job has not written; find out what did, and run the job again.");
+                    + " is there, which the job has not written; find out which program wrote it, and run the job again.");
         }
     }
 
@@ -314,7 +314,7 @@ final class LocalPublication {
         }
         throw StorageException.permanent("Cannot replace the output " + layout.displayAs() + ": since the job began, "
                 + problem.get() + "; move it away and run the job again"
-                + (isBack ? "." : " (it lies in " + old + " now)."));
+                + (isBack ? "." : " (it is now in " + old + ")."));
     }
 
     /** Returns whether the path is a non-empty directory. Another publisher may move it at any moment. */

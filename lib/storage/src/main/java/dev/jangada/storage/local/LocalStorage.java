@@ -61,8 +61,8 @@ public final class LocalStorage implements Storage {
             String within = uri.endsWith("/") ? uri : uri + "/";
             for (InputFile file : files) {
                 if (file.identity().startsWith(within)) {
-                    throw StorageException.permanent("The input file " + file.displayName() + " lies in the output "
-                            + output + ", where a link leads to: choose an output outside the inputs.");
+                    throw StorageException.permanent("The input file " + file.displayName() + " is inside the output "
+                            + output + ", through a symbolic link: choose an output outside the inputs.");
                 }
             }
         } catch (IOException e) {
@@ -102,7 +102,7 @@ public final class LocalStorage implements Storage {
                 ancestors.add(new Ancestor(at.toString(), OverwriteCheck.publisher(at)));
             }
         } catch (IOException e) {
-            throw LocalPaths.failure("Cannot look at the directories above " + path, e, "check the path");
+            throw LocalPaths.failure("Cannot access the directories above " + path, e, "check the path");
         }
         return ancestors;
     }

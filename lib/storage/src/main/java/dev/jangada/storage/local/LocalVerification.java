@@ -39,7 +39,7 @@ final class LocalVerification {
                     manifest.owner().job(), manifest.parts().size(), manifest.records(), manifest.bytes(), damages);
         } catch (IOException e) {
             throw LocalPaths.failure(
-                    "Cannot verify the output " + output, e, "check the disk and the rights in its directory");
+                    "Cannot verify the output " + output, e, "check the disk and the directory's permissions");
         }
     }
 

@@ -59,7 +59,7 @@ final class LocalWriteOnceStore {
             throw LocalOutputArea.gone(layout, e);
         } catch (IOException e) {
             throw LocalPaths.failure(
-                    "Cannot create " + note, e, "check the space and the rights of the worker's user there");
+                    "Cannot create " + note, e, "check the free space and the permissions of the worker's user");
         }
     }
 

@@ -57,7 +57,7 @@ public record GlobPattern(String base, List<Segment> segments) {
         public void checkDiffersFrom(Path name, String displayAs) throws StorageException {
             if (matcher != null && text.equals(name.toString()) && !matcher.matches(name)) {
                 throw StorageException.permanent("The input " + displayAs + " is a pattern in which " + text
-                        + " stands for other names, though there is one like it; to read that, write "
+                        + " contains wildcards, but a file also has exactly that name; to read that file, write "
                         + text.replaceAll("[*?\\[\\]{}\\\\]", "\\\\$0") + ".");
             }
         }
@@ -129,7 +129,7 @@ public record GlobPattern(String base, List<Segment> segments) {
         } catch (PatternSyntaxException e) {
             throw StorageException.permanent(
                     "Cannot read the pattern " + displayAs + ": " + e.getDescription()
-                            + "; brackets and braces close within one path segment.",
+                            + "; brackets and braces must close within one path segment.",
                     e);
         }
     }

@@ -114,7 +114,7 @@ public final class ManifestJson {
 
     private static StorageException damaged(String file, @Nullable Exception cause) {
         return StorageException.permanent(
-                file + " is damaged, or of another version: it is not what a publisher writes; run the job again.",
+                file + " is damaged, or was written by another version of Jangada; run the job again.",
                 cause);
     }
 

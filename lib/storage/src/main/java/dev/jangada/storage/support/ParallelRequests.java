@@ -49,7 +49,7 @@ public final class ParallelRequests {
             return results(running);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw StorageException.temporary("Stopped while waiting for answers of the store.", e);
+            throw StorageException.temporary("Interrupted while waiting for the storage.", e);
         } finally {
             isOver.set(true);
             threads.shutdownNow();

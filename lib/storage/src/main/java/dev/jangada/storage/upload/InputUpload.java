@@ -69,7 +69,7 @@ public final class InputUpload {
         }
         entries += listed.size();
         if (bytes > MAX_BYTES || entries > MAX_FILES) {
-            throw StorageException.permanent("With it the job would upload " + entries + " files of " + bytes
+            throw StorageException.permanent("With this input, the job would upload " + entries + " files of " + bytes
                     + " bytes, and the limit is " + MAX_FILES + " files of " + (MAX_BYTES >> 20)
                     + " MiB together: copy it to storage that all workers share.");
         }

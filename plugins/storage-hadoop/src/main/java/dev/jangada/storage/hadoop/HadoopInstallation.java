@@ -30,7 +30,7 @@ record HadoopInstallation(List<Path> classPath) {
 
     private static final String REMEDY =
             "; set HADOOP_HOME to an installation of Hadoop 3 (its share/hadoop/client has the"
-                    + " jars), or HADOOP_CLASSPATH to what \"hadoop classpath\" prints, for this process and for all workers.";
+                    + " jars), or HADOOP_CLASSPATH to the output of \"hadoop classpath\", for this process and for all workers.";
 
     static boolean isNamed(Map<String, String> environment) {
         return environment.containsKey(HOME) || environment.containsKey(CLASS_PATH);
@@ -39,7 +39,7 @@ record HadoopInstallation(List<Path> classPath) {
     static HadoopInstallation of(Map<String, String> environment) throws StorageException {
         if (!isNamed(environment)) {
             throw StorageException.permanent(
-                    "Cannot use hdfs: paths: this process knows no Hadoop installation" + REMEDY);
+                    "Cannot use hdfs: paths: no Hadoop installation is configured" + REMEDY);
         }
         List<Path> found = new ArrayList<>();
         String home = environment.getOrDefault(HOME, "");
@@ -99,7 +99,7 @@ record HadoopInstallation(List<Path> classPath) {
             return (path, displayAs) -> resolve(adapter, path, displayAs);
         } catch (IOException | ReflectiveOperationException | LinkageError e) {
             throw StorageException.permanent(
-                    "Cannot use hdfs: paths: there is no client of Hadoop 3 in " + classPath + " (" + e + ")" + REMEDY,
+                    "Cannot use hdfs: paths: there is no Hadoop 3 client in " + classPath + " (" + e + ")" + REMEDY,
                     e);
         }
     }

@@ -42,7 +42,7 @@ final class HadoopStorage implements Storage {
     public OutputArea output(String outputPath, JobIdentity job) throws StorageException {
         if (!isHdfs(outputPath)) {
             throw StorageException.permanent("Cannot write " + outputPath
-                    + ": of what Hadoop reads, only hdfs: publishes an output in one step; write there, or to a path that all"
+                    + ": hdfs: is the only Hadoop file system that can publish atomically; write there, or to a path that all"
                     + " workers share.");
         }
         return files.output(outputPath, job);

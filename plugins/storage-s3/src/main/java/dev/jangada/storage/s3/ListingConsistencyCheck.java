@@ -111,7 +111,7 @@ final class ListingConsistencyCheck {
         byte[] bytes = objects.get(manifest)
                 .orElseThrow(() -> StorageException.permanent("The input " + displayAs
                         + " holds parts of an output that no job has published yet, in " + input.with(output)
-                        + ": wait for the end of the job that writes there, or remove what it has left."));
+                        + ": wait for the job that writes there to finish, or remove its files."));
         Set<String> published = ManifestJson.decode(bytes, manifest.toString()).parts().stream()
                 .map(part -> output + part.name())
                 .filter(isMeant)
@@ -128,7 +128,7 @@ final class ListingConsistencyCheck {
                 throw StorageException.permanent("The input " + displayAs + " lacks " + input.with(missing.get())
                         + ", which a job wrote there: restore it, or delete "
                         + input.with(output + S3OutputLayout.CLAIM)
-                        + " to read what is left.");
+                        + " to read the remaining parts.");
             }
             return wasSettledAllTheTime ? Optional.of(Set.of()) : Optional.empty();
         }

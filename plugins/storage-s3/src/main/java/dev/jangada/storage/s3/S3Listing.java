@@ -64,7 +64,7 @@ final class S3Listing {
         }
         if (found.isEmpty() && leftOut && !isResult) {
             throw StorageException.permanent("No object matches the input " + displayAs
-                    + "; names that start with a dot or an underscore are left out, name them to read them.");
+                    + "; names that start with a dot or an underscore are skipped unless you name them explicitly.");
         }
         return new ArrayList<>(found.values());
     }
@@ -96,7 +96,7 @@ final class S3Listing {
         }
         throw StorageException.temporary(
                 "The input " + displayAs
-                        + " holds an output whose parts are not those of its manifest: wait until no job replaces it, or check it with"
+                        + " holds an output whose parts do not match its manifest: wait until no job is replacing it, or check it with"
                         + " jangada output verify.",
                 null);
     }

@@ -36,7 +36,7 @@ record S3Metadata(S3Objects objects) implements MetadataStore {
                 page.commonPrefixes().forEach(common -> keys.add(common.prefix()));
             }
         } catch (SdkException e) {
-            throw S3Errors.failure("Cannot look into " + directory, location, e);
+            throw S3Errors.failure("Cannot list " + directory, location, e);
         }
         return keys.stream()
                 .map(key -> key.substring(prefix.length()).replace("/", ""))
@@ -52,7 +52,7 @@ record S3Metadata(S3Objects objects) implements MetadataStore {
         try {
             objects.list(location, location.directory()).forEach(object -> below.add(location.with(object.key())));
         } catch (SdkException e) {
-            throw S3Errors.failure("Cannot look into " + path, location, e);
+            throw S3Errors.failure("Cannot list " + path, location, e);
         }
         ParallelRequests.each(
                 below.isEmpty() ? List.of(location) : below, ParallelRequests.DEFAULT_PARALLELISM, object -> {

@@ -72,7 +72,7 @@ public final class S3Storage implements Storage {
         }
         for (InputFile file : files) {
             if (file.path().startsWith(target.with(target.directory()).toString())) {
-                throw StorageException.permanent("The input file " + file.displayName() + " lies in the output "
+                throw StorageException.permanent("The input file " + file.displayName() + " is inside the output "
                         + output + ": choose an output outside the inputs.");
             }
         }

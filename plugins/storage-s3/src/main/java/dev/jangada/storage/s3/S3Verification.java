@@ -81,7 +81,7 @@ final class S3Verification {
         }
         return (int) crc.getValue() == part.crc32c()
                 ? Optional.empty()
-                : Optional.of(location + " is damaged: its checksum is not that of what was written");
+                : Optional.of(location + " is damaged: its checksum does not match the manifest");
     }
 
     /** Reports visible objects that the manifest does not list, and a missing {@code _SUCCESS}. */
@@ -99,7 +99,7 @@ final class S3Verification {
                 }
             }
         } catch (SdkException e) {
-            throw S3Errors.failure("Cannot look into " + directory, directory, e);
+            throw S3Errors.failure("Cannot list " + directory, directory, e);
         }
         if (!isComplete) {
             unlisted.add("there is no object " + in(OutputArea.SUCCESS));

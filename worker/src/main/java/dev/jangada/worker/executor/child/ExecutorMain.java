@@ -73,7 +73,7 @@ public final class ExecutorMain {
             new ExecutorMain(events).serve(commands);
             end(0);
         } catch (IOException | RuntimeException e) {
-            System.err.println("the executor ends: " + e);
+            System.err.println("the executor is exiting: " + e);
             end(BROKEN_FRAMES);
         }
     }

@@ -30,7 +30,7 @@ public final class WarmUpThread {
                         WarmUp.run(directory, new Turn(pause));
                         Trees.delete(directory);
                     } catch (IOException | TaskException | RuntimeException e) {
-                        System.err.println("warming up failed, which costs time and nothing else: " + e);
+                        System.err.println("warming up failed, so the first tasks may be slower: " + e);
                     }
                 },
                 "warm-up");

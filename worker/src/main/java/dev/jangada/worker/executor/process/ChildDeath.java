@@ -42,7 +42,7 @@ record ChildDeath(
         if (exitReport != null
                 && exitReport.hasAttempt()
                 && !exitReport.getAttempt().equals(attempt)) {
-            return "the executor ended under this attempt: "
+            return "the executor exited while this attempt was running: "
                     + cause("attempt " + AttemptNames.text(exitReport.getAttempt()), hasRunCode);
         }
         return cause(exitReport != null && exitReport.hasAttempt() ? "the attempt" : "one of its attempts", hasRunCode);
@@ -54,7 +54,7 @@ record ChildDeath(
         return switch (cause) {
             case EXIT_CALLED ->
                 "user code of " + who + " called System.exit(" + exitCode + ") in " + where
-                        + ", which ended the executor: let it throw an exception instead";
+                        + ", which ended the executor: throw an exception instead";
             case OUT_OF_MEMORY -> outOfMemory(who, where);
             case CAUSE_UNSPECIFIED, UNRECOGNIZED -> unexplained(hasRunCode);
         };
@@ -71,14 +71,14 @@ record ChildDeath(
         }
         if (strayOutput != null) {
             return "the worker ended the executor, which wrote something to its standard output that is not a message: \""
-                    + strayOutput + "\" (native code, or options of the JVM that print?)";
+                    + strayOutput + "\" (check for native code or JVM options that print)";
         }
         if (exitCode > SIGNALLED) {
             int signal = exitCode - SIGNALLED;
             String name = SIGNALS.getOrDefault(signal, "signal " + signal);
             String hint = signal == 9
-                    ? "somebody killed it, perhaps the system for want of memory"
-                    : "see the worker's log of the executor";
+                    ? "it was killed, perhaps by the kernel because the host ran out of memory"
+                    : "see the executor's log on the worker";
             return "the executor was ended by " + name + ": " + hint;
         }
         return "the executor ended with exit code " + exitCode

@@ -189,7 +189,7 @@ public final class ChildExecutor implements Executor {
             listener.finished(Outcomes.failed(
                     attempt,
                     FailureKind.ENVIRONMENT,
-                    "the worker was not told what job " + attempt.getJob() + " is",
+                    "the worker has no description of job " + attempt.getJob(),
                     ""));
         } else if (assignment.getAlone() || !job.isNewTo(attempt)) {
             startIsolated(job, assignment);

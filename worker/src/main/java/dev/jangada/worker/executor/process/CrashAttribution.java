@@ -52,10 +52,10 @@ record CrashAttribution(
         if (culprit != null) {
             return culprit.equals(victim) || death.namedAttempt() != null
                     ? ended
-                    : "the executor ended, in which only " + AttemptNames.text(culprit) + " ran: " + ended;
+                    : "the executor exited while only " + AttemptNames.text(culprit) + " was running: " + ended;
         }
         return suspects.contains(victim)
-                ? ended + "; " + suspects.size() + " attempts ran in it, so that nobody knows by whose doing: each runs"
+                ? ended + "; " + suspects.size() + " attempts ran in it, so the cause is unknown: each runs"
                         + " alone next"
                 : ended;
     }

@@ -152,7 +152,7 @@ final class ExecutorPool implements ChildProcess.Owner {
             }
             warmUpPaused = !isQuiet;
         } catch (IOException e) {
-            LOG.debug("spare executors are not told whether to warm up: {}", e.toString());
+            LOG.debug("could not pause or resume the warm-up of spare executors: {}", e.toString());
         }
     }
 

@@ -313,7 +313,7 @@ final class JobExecutor implements ChildProcess.Owner {
             }
             // User code can send this event, too. Its JVM must never serve another job.
             if (!closing || !isBuiltIn() || !answer.getLeft().isEmpty()) {
-                LOG.debug("the executor of {} is not used again: it has left {}", answer.getJob(), answer.getLeft());
+                LOG.debug("the executor of {} is not reused: it leaked {}", answer.getJob(), answer.getLeft());
                 from.end();
                 killLater(from);
                 return;
@@ -480,7 +480,7 @@ final class JobExecutor implements ChildProcess.Owner {
             return Outcomes.released(
                     victim,
                     killedFor.equals(victim)
-                            ? "stopped the hard way: it did not stop within " + Executor.STOP_GRACE_MILLIS + " ms"
+                            ? "killed: it did not stop within " + Executor.STOP_GRACE_MILLIS + " ms"
                             : "its executor was ended because " + AttemptNames.text(killedFor) + " did not stop");
         }
         Optional<FailureKind> kind = blame.kind(victim);

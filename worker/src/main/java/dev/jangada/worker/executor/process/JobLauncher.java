@@ -167,7 +167,7 @@ final class JobLauncher {
             own.clear();
             return release(user);
         } catch (IOException e) {
-            LOG.warn("the executor of {} is not used again: {}", job, e.toString());
+            LOG.warn("the executor of {} is not reused: {}", job, e.toString());
             return false;
         }
     }

@@ -116,7 +116,7 @@ public final class Sandbox {
                 .map(path -> new Sandbox(
                         sandbox.wrapper,
                         "the worker may write to " + path
-                                + ", and jobs can trick it by links; let another user own that, or mount it read-only",
+                                + ", and jobs can exploit that with symbolic links; make another user its owner, or mount it read-only",
                         true))
                 .orElse(sandbox);
     }
@@ -160,7 +160,7 @@ public final class Sandbox {
                 .filter(Files::isExecutable)
                 .findFirst();
         if (program.isEmpty()) {
-            return none("install bubblewrap, which Linux has, and start the worker again");
+            return none("install bubblewrap (Linux only) and start the worker again");
         }
         try {
             Function<View, List<String>> wrapper = view -> wrapping.apply(program.get(), view);

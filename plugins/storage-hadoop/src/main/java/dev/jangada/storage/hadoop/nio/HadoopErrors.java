@@ -36,7 +36,7 @@ final class HadoopErrors {
         } else if (cause instanceof AccessControlException) {
             same = new AccessDeniedException(path, null, firstLine(cause));
         } else if (cause instanceof ConnectException) {
-            same = new FileSystemException(path, null, "nobody answers at its address");
+            same = new FileSystemException(path, null, "connection refused");
         } else if (cause instanceof UnknownHostException) {
             same = new FileSystemException(path, null, "its host is unknown (" + firstLine(cause) + ")");
         } else if (cause instanceof FileSystemException) {

@@ -71,7 +71,7 @@ final class HadoopFileSystem extends FileSystem {
     public HadoopPath getPath(String first, String... more) {
         String plain = first.startsWith(prefix + "/") ? first.substring(prefix.length()) : first;
         if (plain.indexOf(':') >= 0 && hadoop.getScheme().equals("hdfs")) {
-            throw new InvalidPathException(plain, "HDFS has no names with a colon");
+            throw new InvalidPathException(plain, "HDFS does not allow a colon in a name");
         }
         return new HadoopPath(this, FileSystems.getDefault().getPath(plain, more));
     }

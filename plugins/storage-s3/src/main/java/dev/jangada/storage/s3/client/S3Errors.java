@@ -80,7 +80,7 @@ public final class S3Errors {
         }
         if (status >= FIRST_SERVER_ERROR || status == TOO_MANY_REQUESTS || status == HttpURLConnection.HTTP_CONFLICT) {
             return StorageException.temporary(
-                    tried + ": the store answers " + answer(e) + " again and again; try again later.", e);
+                    tried + ": the store keeps responding with " + answer(e) + "; try again later.", e);
         }
         return StorageException.permanent(tried + ": " + reason(location, e) + ".", e);
     }
@@ -94,7 +94,7 @@ public final class S3Errors {
                 .flatMap(response -> response.firstMatchingHeader("x-amz-bucket-region"));
         boolean isRefused = status == HttpURLConnection.HTTP_FORBIDDEN;
         if (REGION.contains(code) || (region.isPresent() && !isRefused && status != HttpURLConnection.HTTP_NOT_FOUND)) {
-            return "the bucket lies in "
+            return "the bucket is in "
                     + region.map(name -> "the region " + name).orElse("another region")
                     + "; set AWS_REGION to it for all workers";
         }
@@ -103,21 +103,21 @@ public final class S3Errors {
                     + "; check its name, and AWS_ENDPOINT_URL_S3 if it isn't one of Amazon's";
         }
         if (CLOCK.contains(code)) {
-            return "the clock of this machine is wrong by minutes; set it, best by NTP";
+            return "the clock of this machine is wrong by minutes; synchronize it, preferably with NTP";
         }
         if (CREDENTIALS.contains(code)) {
             return "the store does not accept the credentials of this process (" + code
-                    + "); give all workers those that are valid";
+                    + "); give all workers valid credentials";
         }
         if (code.equals("InvalidObjectState")) {
             return "it is archived; restore it, and run the job again";
         }
         if (isRefused) {
-            return "the store refuses it to the credentials of this process; give them the right, or choose another place";
+            return "access is denied for the credentials of this process; grant the permission, or choose another location";
         }
         return status == HttpURLConnection.HTTP_NOT_FOUND
-                ? "it is not there; check its name"
-                : "the store answers " + answer(e) + "; see what it says about that";
+                ? "it does not exist; check its name"
+                : "the store responded with " + answer(e) + "; look up this error in its documentation";
     }
 
     private static String answer(SdkException e) {

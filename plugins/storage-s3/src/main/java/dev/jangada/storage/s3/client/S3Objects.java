@@ -48,7 +48,7 @@ public final class S3Objects {
                 return Optional.empty();
             }
             throw S3Errors.failure(
-                    "Cannot look at " + location, location, S3Errors.isForbidden(e) ? explained(location, e) : e);
+                    "Cannot access " + location, location, S3Errors.isForbidden(e) ? explained(location, e) : e);
         }
     }
 
@@ -103,7 +103,7 @@ public final class S3Objects {
         try {
             byte[] bytes = body.readAllBytes();
             if (answer.contentLength() != null && bytes.length != answer.contentLength()) {
-                throw new EOFException("the answer ended early");
+                throw new EOFException("the response was truncated");
             }
             return bytes;
         } catch (IOException e) {

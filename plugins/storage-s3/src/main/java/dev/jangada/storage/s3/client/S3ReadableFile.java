@@ -135,7 +135,7 @@ public final class S3ReadableFile implements ReadableFile {
                 end();
                 if (broken == MAX_BROKEN) {
                     throw StorageException.temporary(
-                            "Cannot read " + location + ": the connection breaks again and again (" + e.getMessage()
+                            "Cannot read " + location + ": the connection keeps breaking (" + e.getMessage()
                                     + "); check the network.",
                             e);
                 }
@@ -152,7 +152,7 @@ public final class S3ReadableFile implements ReadableFile {
         in.skipNBytes(from - position);
         int read = (int) Math.min(count, bodyEnd - from);
         if (in.readNBytes(buffer, offset, read) < read) {
-            throw new EOFException("the answer ended early");
+            throw new EOFException("the response was truncated");
         }
         position = from + read;
         return read;
@@ -177,7 +177,7 @@ public final class S3ReadableFile implements ReadableFile {
             if (!range.matches() || Long.parseLong(range.group(1)) != from) {
                 end();
                 throw StorageException.permanent("Cannot read " + location
-                        + ": this store does not give parts of objects (it ignores Range); copy the object elsewhere.");
+                        + ": this store does not support range requests (it ignores Range); copy the object elsewhere.");
             }
             position = from;
             bodyEnd = Long.parseLong(range.group(2)) + 1;
@@ -186,7 +186,7 @@ public final class S3ReadableFile implements ReadableFile {
         } catch (SdkException e) {
             if (S3Errors.isConditionFailed(e)) {
                 throw StorageException.permanent(
-                        location + " changed while the job was reading it: run the job again when nobody writes there.",
+                        location + " changed while the job was reading it: run the job again when no other program is writing there.",
                         e);
             }
             if (S3Errors.isAbsent(e)) {
@@ -206,7 +206,7 @@ public final class S3ReadableFile implements ReadableFile {
     private StorageException gone() {
         return StorageException.permanent(
                 location
-                        + " is not there any more: it was removed after the job was planned; restore it, and run the job again.");
+                        + " no longer exists: it was removed after the job was planned; restore it, and run the job again.");
     }
 
     /**

@@ -129,14 +129,14 @@ public final class S3Uploads {
                 if (there.isPresent() && !head.get().eTag().equals(replaces)) {
                     throw StorageException.permanent("Cannot write " + upload.location() + ": "
                             + (there.get().isEmpty() ? "something else" : "the job " + there.get())
-                            + " has written there since this job began; choose another output, or remove what lies there and"
+                            + " has written there since this job began; choose another output, or remove the object and"
                             + " run the job again.");
                 }
                 if (tries == TRIES) {
                     throw S3Errors.isAbsent(e)
                             ? StorageException.temporary(
                                     "Cannot write " + upload.location()
-                                            + ": its upload is gone; the job is over, or a rule of the bucket removes uploads"
+                                            + ": its upload is gone; the job has ended, or a lifecycle rule of the bucket removes uploads"
                                             + " too early.",
                                     e)
                             : S3Errors.failure("Cannot write " + upload.location(), upload.location(), e);
@@ -155,7 +155,7 @@ public final class S3Uploads {
                             .uploadId(upload.id()));
         } catch (SdkException e) {
             if (!S3Errors.isAbsent(e)) {
-                throw S3Errors.failure("Cannot end the upload of " + upload.location(), upload.location(), e);
+                throw S3Errors.failure("Cannot abort the upload of " + upload.location(), upload.location(), e);
             }
         }
     }

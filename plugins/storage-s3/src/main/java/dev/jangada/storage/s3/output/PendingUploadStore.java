@@ -89,7 +89,7 @@ final class PendingUploadStore {
         if (length != part.bytes()
                 || part.crc32c() != (isFile ? uploads.get(0).content().crc32c() : crc(bytes))) {
             throw layout.failed(
-                    location + " is not what attempt " + part.attempt() + " has reported; run the job again.");
+                    location + " does not match the report of attempt " + part.attempt() + "; run the job again.");
         }
         return winners;
     }
@@ -146,7 +146,7 @@ final class PendingUploadStore {
             if (S3Errors.isAbsent(e)) {
                 return List.of();
             }
-            throw S3Errors.failure("Cannot look into " + all, all, e);
+            throw S3Errors.failure("Cannot list " + all, all, e);
         }
         return pendingUploads;
     }

@@ -89,7 +89,7 @@ record PendingUploads(List<OpenUpload> uploads, List<String> replaces) {
 
     private static StorageException damaged(S3Location location, @Nullable Exception cause) {
         return StorageException.permanent(
-                location + " is damaged, or of another version: it is not what an attempt writes; run the job again.",
+                location + " is damaged, or was written by another version of Jangada; run the job again.",
                 cause);
     }
 

@@ -77,7 +77,7 @@ final class S3CheckpointFiles implements CheckpointFiles {
                 }
             }
         } catch (SdkException e) {
-            throw S3Errors.failure("Cannot look into " + directory, directory, e);
+            throw S3Errors.failure("Cannot list " + directory, directory, e);
         }
         ParallelRequests.each(superseded, ParallelRequests.DEFAULT_PARALLELISM, location -> {
             objects.delete(location);

@@ -66,7 +66,7 @@ public final class S3OutputArea implements OutputArea {
         pendingUploads.discard(Set.of(), false);
         objects.delete(layout.jobRecord());
         return StorageException.permanent("Cannot write " + layout.displayAs()
-                + ": this store changes objects although it is asked not to (it ignores " + header
+                + ": this store does not support conditional writes (it ignores " + header
                 + "), so two jobs could mix their outputs; " + remedy + ".");
     }
 
@@ -116,7 +116,7 @@ public final class S3OutputArea implements OutputArea {
             }
             return Optional.empty();
         } catch (SdkException e) {
-            throw S3Errors.failure("Cannot look into the output " + layout.displayAs(), directory, e);
+            throw S3Errors.failure("Cannot list the output " + layout.displayAs(), directory, e);
         }
     }
 

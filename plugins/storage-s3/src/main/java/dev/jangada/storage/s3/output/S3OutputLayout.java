@@ -131,7 +131,7 @@ public record S3OutputLayout(S3Location output, String displayAs, JobIdentity jo
 
     /** Returns the exception for a job that has ended or was never prepared. */
     StorageException gone() {
-        return StorageException.permanent("The job that was to write " + displayAs + " is over: " + jobRecord()
-                + " is not there; if it is not over, find out what removed it, and run the job again.");
+        return StorageException.permanent("The job that was to write " + displayAs + " has ended: " + jobRecord()
+                + " does not exist; if the job is still running, find out what removed it, and run the job again.");
     }
 }

@@ -81,8 +81,8 @@ final class S3PartFiles implements PartFiles {
         return e instanceof StorageException failure
                 ? failure
                 : StorageException.temporary(
-                        "Cannot keep files before they are uploaded: " + e.getMessage()
-                                + "; check the space in the directory for temporary files (TMPDIR).",
+                        "Cannot buffer files for the upload: " + e.getMessage()
+                                + "; check the free space in the temporary directory (TMPDIR).",
                         e);
     }
 

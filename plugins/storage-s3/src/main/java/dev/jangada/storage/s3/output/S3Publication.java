@@ -206,7 +206,7 @@ final class S3Publication {
                 .forEach(winners::addAll);
         if (winners.size() > Math.max(PartFiles.MOST, committed.parts().size())) {
             throw layout.failed("it has more than " + PartFiles.MOST
-                    + " files, one for each name in each part; give fewer names, or group by what gives them.");
+                    + " files, one for each name in each part; use fewer names, or group the records by output name.");
         }
         winners.sort(Comparator.comparing(PendingUploadStore.CommittedUpload::file, PartSummary.BY_OUTPUT));
         Manifest manifest = new Manifest(
@@ -258,15 +258,15 @@ final class S3Publication {
                                 && !object.key().equals(layout.success().key()));
                 if (bytes == null ? !isOther : !bytes.equals(object.size())) {
                     throw layout.failed(layout.output().with(object.key()) + " is there with " + object.size()
-                            + " bytes, which the job has not written; find out what did, and run the job again.");
+                            + " bytes, which the job has not written; find out which program wrote it, and run the job again.");
                 }
             }
         } catch (SdkException e) {
-            throw S3Errors.failure("Cannot look into the output " + layout.displayAs(), layout.output(), e);
+            throw S3Errors.failure("Cannot list the output " + layout.displayAs(), layout.output(), e);
         }
         if (!expected.isEmpty()) {
             throw layout.failed(expected.keySet().iterator().next()
-                    + " was removed while the job ended; find out what did, and run the job again.");
+                    + " was removed during publication; find out what removed it, and run the job again.");
         }
     }
 

@@ -39,7 +39,7 @@ final class S3ReplacedOutput {
      */
     JobUploads.Replaced note() throws StorageException {
         HeadObjectResponse claim =
-                objects.head(layout.claim()).orElseThrow(() -> refused("no job has published it there"));
+                objects.head(layout.claim()).orElseThrow(() -> refused("it is not itself the output of a job"));
         HeadObjectResponse success = objects.head(layout.success())
                 .filter(head -> S3Objects.mark(head).equals(S3Objects.mark(claim)))
                 .orElseThrow(this::unsettled);
@@ -70,7 +70,7 @@ final class S3ReplacedOutput {
                 }
             }
         } catch (SdkException e) {
-            throw S3Errors.failure("Cannot look into the output " + layout.displayAs(), output, e);
+            throw S3Errors.failure("Cannot list the output " + layout.displayAs(), output, e);
         }
     }
 
@@ -111,13 +111,13 @@ final class S3ReplacedOutput {
 
     private StorageException refused(String reason) {
         return StorageException.permanent("The output " + layout.displayAs() + " exists, and " + reason
-                + "; --overwrite replaces nothing but the output of a job: move it away, or choose another.");
+                + "; --overwrite replaces only the output of a single job: move it away, or choose another.");
     }
 
     private StorageException unsettled() {
         return StorageException.permanent("The output " + layout.displayAs()
-                + " is not complete: wait for the end of the job that publishes there, which " + layout.claim()
-                + " names. If that was killed, choose another output, or remove all of this one once you no longer need it: where it has a "
-                + OutputArea.MANIFEST + ", jobs still read it whole.");
+                + " is not complete: wait for the publishing job, which " + layout.claim()
+                + " names. If that job was killed, choose another output, or delete this one when you no longer need it. If it has a "
+                + OutputArea.MANIFEST + ", jobs can still read it.");
     }
 }
