@@ -11,7 +11,7 @@
 
   <artifactId>jangada-data</artifactId>
   <name>Jangada Data</name>
-  <description>Named data sets: versions, runs and tables in a home</description>
+  <description>Named data sets: versions, runs and tables in a warehouse</description>
 
   <dependencies>
     <dependency>
@@ -22,7 +22,7 @@
 
   <build>
     <plugins>
-      <!-- Homes in other storages are held against the same tests. -->
+      <!-- The tests of other storages reuse the contract tests. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

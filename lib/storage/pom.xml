@@ -11,7 +11,7 @@
 
   <artifactId>jangada-storage</artifactId>
   <name>Jangada Storage</name>
-  <description>Where data lives, and output commit</description>
+  <description>Storage interfaces, the file system storage, and the output commit protocol</description>
 
   <dependencies>
     <dependency>
@@ -32,7 +32,7 @@
 
   <build>
     <plugins>
-      <!-- Other storages are held against the same tests. -->
+      <!-- The tests of other storages reuse the contract tests. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

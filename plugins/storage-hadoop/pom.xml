@@ -11,7 +11,7 @@
 
   <artifactId>jangada-storage-hadoop</artifactId>
   <name>Jangada Storage Hadoop</name>
-  <description>Inputs and outputs in HDFS and what else a Hadoop installation reads, by its own jars</description>
+  <description>Storage plugin for HDFS and other Hadoop file systems, using the jars of a Hadoop installation</description>
 
   <dependencies>
     <dependency>

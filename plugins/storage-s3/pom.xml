@@ -11,7 +11,7 @@
 
   <artifactId>jangada-storage-s3</artifactId>
   <name>Jangada Storage S3</name>
-  <description>Inputs and outputs in S3 and in what speaks its protocol</description>
+  <description>Storage plugin for Amazon S3 and S3-compatible servers</description>
 
   <dependencies>
     <dependency>
@@ -30,7 +30,7 @@
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>url-connection-client</artifactId>
     </dependency>
-    <!-- Credentials of pods; the SDK finds it by its name. -->
+    <!-- Needed for the credentials of Kubernetes pods. The SDK loads it by reflection. -->
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>sts</artifactId>

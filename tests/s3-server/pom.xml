@@ -11,16 +11,16 @@
 
   <artifactId>jangada-s3-server</artifactId>
   <name>Jangada S3 server</name>
-  <description>A server that speaks the protocol of S3, for tests, in a process of its own</description>
+  <description>An S3-compatible server for tests, which runs in a separate process</description>
 
   <properties>
-    <!-- Its jars never meet ours: they lie in a folder from which a process is started. -->
+    <!-- The server runs in its own process, so its jars cannot conflict with Jangada's. -->
     <enforcer.skip>true</enforcer.skip>
   </properties>
 
   <dependencyManagement>
     <dependencies>
-      <!-- Versions that it was released with, where the rest of the project has others. -->
+      <!-- The versions that S3Proxy was released with. The rest of the project uses others. -->
       <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-annotations</artifactId>
@@ -42,14 +42,14 @@
   </dependencyManagement>
 
   <dependencies>
-    <!-- "provided": who uses this module gets the class that starts the server, and nothing of the server. -->
+    <!-- "provided": users of this module get the launcher class, but not the server's jars. -->
     <dependency>
       <groupId>org.gaul</groupId>
       <artifactId>s3proxy</artifactId>
       <version>4.1.0</version>
       <scope>provided</scope>
       <exclusions>
-        <!-- Clouds that it can stand before. -->
+        <!-- Cloud backends that the tests do not use. -->
         <exclusion>
           <groupId>com.azure</groupId>
           <artifactId>*</artifactId>

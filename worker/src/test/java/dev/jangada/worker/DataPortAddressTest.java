@@ -91,7 +91,7 @@ class DataPortAddressTest {
 
     @Test
     void workerThatCannotChooseSaysWhy() {
-        assertThatThrownBy(() -> chosen("", "", "unknown:7102")).hasMessageContaining("no name resolves");
+        assertThatThrownBy(() -> chosen("", "", "unknown:7102")).hasMessageContaining("DNS resolves none of");
         assertThatThrownBy(() -> chosen("", "", "far:7102")).hasMessageContaining("no route to the masters far:7102");
     }
 

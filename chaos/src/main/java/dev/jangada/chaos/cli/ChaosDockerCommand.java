@@ -7,6 +7,7 @@ import dev.jangada.chaos.run.ChaosRun;
 import dev.jangada.chaos.run.RunResult;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.storage.fs.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +66,7 @@ final class ChaosDockerCommand implements Callable<Integer> {
             target = ContainerTarget.of(image, place, chosen);
         } catch (IOException e) {
             console.printMessage(String.valueOf(e.getMessage()));
-            Trees.delete(place);
+            FileTrees.delete(place);
             return ExitCode.USAGE;
         }
         if (isKept) {
@@ -76,7 +77,7 @@ final class ChaosDockerCommand implements Callable<Integer> {
                 ShutdownHook end = ShutdownHook.of(target)) {
             return run(target, chosen);
         } finally {
-            Trees.delete(place);
+            FileTrees.delete(place);
         }
     }
 

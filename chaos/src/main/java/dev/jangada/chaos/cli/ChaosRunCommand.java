@@ -15,6 +15,7 @@ import dev.jangada.cli.cluster.LocalCluster;
 import dev.jangada.cli.terminal.CommandException;
 import dev.jangada.cli.terminal.ExitCode;
 import dev.jangada.cli.terminal.Terminal;
+import dev.jangada.storage.fs.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -193,7 +194,7 @@ final class ChaosRunCommand implements Callable<Integer> {
         console.out().println(written.markdown());
         console.out().flush();
         if (result.passed() && directory == null) {
-            Trees.delete(place);
+            FileTrees.delete(place);
         }
     }
 

@@ -10,19 +10,17 @@ import dev.jangada.chaos.process.NodeDisks;
 import dev.jangada.chaos.process.ProcessTarget;
 import dev.jangada.client.Jangada;
 import dev.jangada.client.address.MasterAddresses;
+import dev.jangada.storage.fs.FileTrees;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The running processes of a {@link JangadaCluster}, and the state of its checks for the current test. */
 final class RunningCluster implements AutoCloseable {
@@ -219,19 +217,7 @@ final class RunningCluster implements AutoCloseable {
         processes.close();
         disks.close();
         if (!hasFailed) {
-            delete(directory);
-        }
-    }
-
-    private static void delete(Path tree) throws IOException {
-        try (Stream<Path> files = Files.walk(tree)) {
-            files.sorted(Comparator.reverseOrder()).forEach(file -> {
-                try {
-                    Files.deleteIfExists(file);
-                } catch (IOException e) {
-                    throw new UncheckedIOException("cannot delete " + file, e);
-                }
-            });
+            FileTrees.delete(directory);
         }
     }
 }

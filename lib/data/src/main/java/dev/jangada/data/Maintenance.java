@@ -53,7 +53,10 @@ public final class Maintenance {
             }
         } catch (StorageException e) {
             System.getLogger(Maintenance.class.getName())
-                    .log(System.Logger.Level.DEBUG, "maintenance failed, and the next writer will retry it: {0}", e.getMessage());
+                    .log(
+                            System.Logger.Level.DEBUG,
+                            "maintenance failed, and the next writer will retry it: {0}",
+                            e.getMessage());
         }
     }
 

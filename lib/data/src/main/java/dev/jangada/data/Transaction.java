@@ -187,9 +187,9 @@ public final class Transaction {
     }
 
     private StorageException over() {
-        return StorageException.permanent(
-                "The data that " + job.job() + " wrote for the data set '" + log.name() + "' is no longer in " + log.warehouse()
-                        + ": it was cleaned up, or not all workers see the same warehouse; run the job again.");
+        return StorageException.permanent("The data that " + job.job() + " wrote for the data set '" + log.name()
+                + "' is no longer in " + log.warehouse()
+                + ": it was cleaned up, or not all workers see the same warehouse; run the job again.");
     }
 
     /** Returns whether the data set currently exists. */

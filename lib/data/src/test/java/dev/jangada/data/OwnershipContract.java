@@ -151,7 +151,7 @@ public abstract class OwnershipContract {
         OutputNesting.check(parent + "/runs2", BOB, STORAGE);
         assertThatThrownBy(() -> OutputNesting.check(parent + "/.out.jangada-life-job-1/final/a", BOB, STORAGE))
                 .hasMessageContaining("reserved");
-        assertThatThrownBy(() -> publish(parent, BOB)).hasMessageContaining("replaces nothing but the output of a job");
+        assertThatThrownBy(() -> publish(parent, BOB)).hasMessageContaining("replaces only the output of a single job");
         assertThat(ownerOf(parent + "/runs")).isEqualTo(ANA.name());
     }
 

@@ -1,6 +1,5 @@
 package dev.jangada.storage;
 
-import dev.jangada.storage.local.OutputLayout;
 import java.util.Optional;
 
 /**
@@ -18,6 +17,6 @@ public record Ancestor(String path, Optional<JobIdentity> publisher) {
 
     /** Returns whether the directory is named like a job's staging directory. */
     public boolean isStaging() {
-        return OutputLayout.isPrivateName(name());
+        return name().startsWith(".") && name().indexOf(PartNames.STAGING_MARK, 1) > 0;
     }
 }

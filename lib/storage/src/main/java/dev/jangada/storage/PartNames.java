@@ -2,6 +2,9 @@ package dev.jangada.storage;
 
 import dev.jangada.api.internal.OutputNames;
 import dev.jangada.api.internal.text.PrintableText;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +17,13 @@ import java.util.stream.Collectors;
  * files.
  */
 public final class PartNames {
+
+    /** Orders strings by their UTF-8 bytes, independently of the locale. */
+    public static final Comparator<String> BY_BYTES = (left, right) ->
+            Arrays.compareUnsigned(left.getBytes(StandardCharsets.UTF_8), right.getBytes(StandardCharsets.UTF_8));
+
+    /** Separates the output's name from the job's tag in the name of a staging directory. */
+    public static final String STAGING_MARK = ".jangada-";
 
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,199}");
     /** The suffix of a part that consists of several files. The part's own file is their list. */

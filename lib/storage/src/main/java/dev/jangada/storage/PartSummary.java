@@ -1,6 +1,5 @@
 package dev.jangada.storage;
 
-import dev.jangada.storage.fs.LocalPaths;
 import java.util.Comparator;
 
 /**
@@ -16,7 +15,7 @@ public record PartSummary(String name, int attempt, long records, long bytes, in
 
     /** The order of a manifest: by named output, comparing the UTF-8 bytes of the names. */
     public static final Comparator<PartSummary> BY_OUTPUT =
-            Comparator.comparing(file -> PartNames.output(file.name()), LocalPaths.BY_BYTES);
+            Comparator.comparing(file -> PartNames.output(file.name()), PartNames.BY_BYTES);
 
     /** Rejects an invalid name and negative counts. */
     public PartSummary {

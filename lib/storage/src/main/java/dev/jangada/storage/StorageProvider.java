@@ -1,6 +1,5 @@
 package dev.jangada.storage;
 
-import dev.jangada.storage.routing.Storages;
 import java.util.Set;
 
 /**

@@ -8,7 +8,7 @@ import dev.jangada.benchmarks.suite.Programs;
 import dev.jangada.benchmarks.suite.StorageBenchmark;
 import dev.jangada.benchmarks.suite.Suite;
 import dev.jangada.benchmarks.support.DataGenerator;
-import dev.jangada.worker.local.Trees;
+import dev.jangada.storage.fs.FileTrees;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -80,7 +80,7 @@ public final class Benchmarks implements Callable<Integer> {
 
     private void cleanUp(boolean hasSucceeded) throws IOException {
         if (temporary != null && hasSucceeded) {
-            Trees.delete(temporary);
+            FileTrees.delete(temporary);
         } else if (temporary != null) {
             out.println("What it leaves, logs among it, is in " + temporary);
         }

@@ -8,7 +8,7 @@ import dev.jangada.client.JobExplanation;
 import dev.jangada.client.JobHandle;
 import dev.jangada.client.JobState;
 import dev.jangada.client.JobStatus;
-import dev.jangada.worker.local.Trees;
+import dev.jangada.storage.fs.FileTrees;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -114,9 +114,9 @@ final class SortExperiment {
             print(result);
         }
         if (results.size() > 1) {
-            Trees.delete(output);
+            FileTrees.delete(output);
         }
-        Trees.delete(directory);
+        FileTrees.delete(directory);
     }
 
     private static void disturb(Disturbance disturbance, JobStatus now, BenchmarkCluster cluster, Jangada jangada) {

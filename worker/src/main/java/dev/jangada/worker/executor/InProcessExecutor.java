@@ -112,10 +112,7 @@ public final class InProcessExecutor implements Executor {
         JobRuntime job = jobs.find(attempt.getJob()).orElse(null);
         if (job == null) {
             listener.finished(Outcomes.failed(
-                    attempt,
-                    FailureKind.ENVIRONMENT,
-                    "the worker has no description of job " + attempt.getJob(),
-                    ""));
+                    attempt, FailureKind.ENVIRONMENT, "the worker has no description of job " + attempt.getJob(), ""));
             return;
         }
         slots.setKeepAliveTime(SLOT_REST_MILLIS, TimeUnit.MILLISECONDS);

@@ -111,7 +111,7 @@ public final class ProcessDirectory implements Closeable {
 
     /** Deletes the lock file last, so that an interrupted deletion is retried. */
     private static void delete(Path path, Path lock) throws IOException {
-        Trees.delete(path);
+        UntrustedFiles.deleteTree(path);
         Files.deleteIfExists(lock);
     }
 

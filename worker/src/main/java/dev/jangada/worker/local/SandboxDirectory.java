@@ -126,7 +126,7 @@ public final class SandboxDirectory {
                 }
             }
         }
-        Trees.delete(worker.resolve(JOBS));
+        UntrustedFiles.deleteTree(worker.resolve(JOBS));
         for (String id : LogReader.names(worker.resolve(SANDBOXES))) {
             delete(worker.resolve(SANDBOXES).resolve(id));
         }
@@ -204,11 +204,11 @@ public final class SandboxDirectory {
 
     /** Deletes the files of a built-in job, so that its executor can run another job. */
     public void clear() throws IOException {
-        Trees.delete(writable().resolve(WorkerDirectory.EPOCHS));
-        Trees.delete(logs());
+        UntrustedFiles.deleteTree(writable().resolve(WorkerDirectory.EPOCHS));
+        UntrustedFiles.deleteTree(logs());
         Files.createDirectory(logs());
         if (memory != null) {
-            Trees.delete(memory.resolve(SandboxFiles.WRITABLE).resolve(WorkerDirectory.EPOCHS));
+            UntrustedFiles.deleteTree(memory.resolve(SandboxFiles.WRITABLE).resolve(WorkerDirectory.EPOCHS));
         }
     }
 
@@ -284,8 +284,8 @@ public final class SandboxDirectory {
      */
     private static void delete(Path sandbox) {
         try {
-            Trees.delete(sandbox.resolve(SandboxFiles.WRITABLE));
-            Trees.delete(sandbox);
+            UntrustedFiles.deleteTree(sandbox.resolve(SandboxFiles.WRITABLE));
+            UntrustedFiles.deleteTree(sandbox);
         } catch (IOException e) {
             LOG.warn(
                     "could not delete {}; delete it by hand if it is still there after the next start: {}",

@@ -1,5 +1,6 @@
 package dev.jangada.worker.local;
 
+import dev.jangada.storage.fs.FileTrees;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
@@ -55,6 +56,15 @@ public final class UntrustedFiles {
     public static byte[] read(Path file, int maxCount) throws IOException {
         try (InputStream in = Channels.newInputStream(open(file))) {
             return in.readNBytes(maxCount);
+        }
+    }
+
+    /** Deletes a file or a directory tree, if it exists. Does not follow links, and tolerates concurrent deletion. */
+    public static void deleteTree(Path root) throws IOException {
+        if (!SandboxFiles.covers(root)) {
+            FileTrees.delete(root);
+        } else if (Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {
+            SandboxFiles.delete(root);
         }
     }
 }

@@ -66,9 +66,9 @@ public final class WorkerDirectory implements Closeable {
                 marker.write(path);
             }
             SandboxDirectory.deleteAll(path);
-            Trees.delete(path.resolve(EPOCHS));
-            Trees.delete(path.resolve(WARM_UP));
-            Trees.delete(path.resolve("artifacts"));
+            UntrustedFiles.deleteTree(path.resolve(EPOCHS));
+            UntrustedFiles.deleteTree(path.resolve(WARM_UP));
+            UntrustedFiles.deleteTree(path.resolve("artifacts"));
             Files.createDirectories(path.resolve(EPOCHS));
             Files.createDirectories(path.resolve("artifacts"));
             Files.createDirectories(path.resolve("logs"));
@@ -203,17 +203,17 @@ public final class WorkerDirectory implements Closeable {
     /** Deletes a job's files in an epoch, except for its logs. */
     public void forgetJob(long epoch, String job) throws IOException {
         for (Path root : roots()) {
-            Trees.delete(JobDirectory.of(root, epoch, job).path());
+            UntrustedFiles.deleteTree(JobDirectory.of(root, epoch, job).path());
         }
         for (Path root : SandboxDirectory.rootsOf(path, job)) {
-            Trees.delete(JobDirectory.of(root, epoch, job).path());
+            UntrustedFiles.deleteTree(JobDirectory.of(root, epoch, job).path());
         }
     }
 
     /** Deletes all files of an epoch, except for logs. */
     public void forgetEpoch(long epoch) throws IOException {
         for (Path root : roots()) {
-            Trees.delete(JobDirectory.epoch(root, epoch));
+            UntrustedFiles.deleteTree(JobDirectory.epoch(root, epoch));
         }
     }
 

@@ -150,10 +150,7 @@ public final class Session implements AutoCloseable {
             leave();
             ended.complete(null);
         } catch (RuntimeException | Error e) {
-            LOG.error(
-                    "worker {}: internal error in the session",
-                    core.token().getWorker(),
-                    e);
+            LOG.error("worker {}: internal error in the session", core.token().getWorker(), e);
             leave();
             ended.completeExceptionally(e);
         }

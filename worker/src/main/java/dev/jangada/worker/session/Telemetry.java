@@ -62,7 +62,8 @@ public final class Telemetry implements AutoCloseable {
     private final AtomicReference<@Nullable WorkerMetrics> unreported = new AtomicReference<>();
     private volatile Resources resources;
     private volatile String probeAddress = "";
-    private volatile SessionStatus status = new SessionStatus(false, false, "no master has been contacted yet", System.nanoTime());
+    private volatile SessionStatus status =
+            new SessionStatus(false, false, "no master has been contacted yet", System.nanoTime());
 
     /** The state of the session after the last iteration of its loop. */
     record SessionStatus(boolean isAttached, boolean isDraining, String problem, long atNanos) {}

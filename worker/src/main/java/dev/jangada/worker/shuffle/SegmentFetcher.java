@@ -199,8 +199,7 @@ public final class SegmentFetcher implements SegmentSupplier {
         int missing = IntStream.range(request.from(), request.from() + request.maps())
                 .filter(map -> !consumed.containsKey(map))
                 .findFirst()
-                .orElseThrow(
-                        () -> new IllegalStateException("a segment was requested after all were supplied"));
+                .orElseThrow(() -> new IllegalStateException("a segment was requested after all were supplied"));
         if (access.outputs().awaitAfter(known, OUTPUT_WAIT_MILLIS) == known) {
             throw new OutputMissingException(missing);
         }

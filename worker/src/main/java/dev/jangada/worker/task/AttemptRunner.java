@@ -33,7 +33,7 @@ import dev.jangada.worker.job.JobInputs;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.job.StagingAttemptNumbers;
 import dev.jangada.worker.job.StartedProcesses;
-import dev.jangada.worker.local.Trees;
+import dev.jangada.worker.local.UntrustedFiles;
 import dev.jangada.worker.shuffle.OutputMissingException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -150,7 +150,7 @@ public final class AttemptRunner {
             return runStep(graph, graphs, environment);
         } finally {
             if (needsFiles) {
-                Trees.delete(work);
+                UntrustedFiles.deleteTree(work);
             }
         }
     }

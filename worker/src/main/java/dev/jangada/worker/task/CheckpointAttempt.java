@@ -14,7 +14,7 @@ import dev.jangada.storage.StorageException;
 import dev.jangada.worker.attempt.AttemptControl;
 import dev.jangada.worker.attempt.CheckpointPart;
 import dev.jangada.worker.job.JobRuntime;
-import dev.jangada.worker.local.Trees;
+import dev.jangada.worker.local.UntrustedFiles;
 import dev.jangada.worker.shuffle.RunFileCache;
 import java.io.IOException;
 import java.io.InputStream;
@@ -77,12 +77,11 @@ final class CheckpointAttempt {
             if (String.valueOf(e.getMessage())
                     .endsWith("has no partition " + RunFileCache.WHOLE)) { // The part is not lost.
                 throw StorageException.permanent(
-                        "The worker that holds " + part.file() + " runs a release without checkpoints; upgrade it.",
-                        e);
+                        "The worker that holds " + part.file() + " runs a release without checkpoints; upgrade it.", e);
             }
             throw e;
         } finally {
-            Trees.delete(work);
+            UntrustedFiles.deleteTree(work);
         }
         return AttemptOutcome.newBuilder()
                 .setMapped(MapOutcome.getDefaultInstance())

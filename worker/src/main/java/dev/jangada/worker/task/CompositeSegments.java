@@ -57,8 +57,7 @@ final class CompositeSegments implements SegmentSource, Closeable {
         Part part = parts.stream()
                 .filter(each -> each.has(number))
                 .findFirst()
-                .orElseThrow(
-                        () -> new IllegalStateException("a segment was requested after all were supplied"));
+                .orElseThrow(() -> new IllegalStateException("a segment was requested after all were supplied"));
         try {
             Segment segment = part.fetcher().next();
             int named = part.number(segment.mapIndex());

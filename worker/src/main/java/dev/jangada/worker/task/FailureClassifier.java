@@ -73,8 +73,7 @@ final class FailureClassifier {
                     FailureKind.USER_CODE, "user code failed: " + Throwables.describe(thrown) + advice(thrown));
         }
         return new FailureCause(
-                FailureKind.ENVIRONMENT,
-                "internal error in the worker: " + Throwables.describe(thrown));
+                FailureKind.ENVIRONMENT, "internal error in the worker: " + Throwables.describe(thrown));
     }
 
     private static String advice(Throwable thrown) {

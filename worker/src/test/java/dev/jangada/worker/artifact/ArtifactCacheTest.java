@@ -62,7 +62,7 @@ class ArtifactCacheTest {
                 .hasMessageContaining("has the digest");
         assertThatThrownBy(() -> cache(JAR).paths(List.of("../../etc/passwd")))
                 .isInstanceOf(ArtifactException.class)
-                .hasMessageContaining("no digest");
+                .hasMessageContaining("not a valid artifact digest");
         assertThat(directory).isDirectoryNotContaining("glob:**.jar");
     }
 

@@ -399,7 +399,7 @@ class ShuffleIT {
                         .setRequiredVersion(MAPS)
                         .build());
 
-        assertThat(outcome.getReleased()).contains("map task 1 is being made again");
+        assertThat(outcome.getReleased()).contains("map task 1 is being recomputed");
     }
 
     /** Records the lost outputs. */

@@ -142,7 +142,7 @@ class CheckpointFileTest {
     void lateAttemptLeavesNothingAfterTheJob() throws Exception {
         write(PART);
         area.abort();
-        assertThatThrownBy(() -> write(PART)).hasMessageContaining("the job is over");
+        assertThatThrownBy(() -> write(PART)).hasMessageContaining("the job has ended");
         assertThat(directory.resolve("results")).isEmptyDirectory();
     }
 }

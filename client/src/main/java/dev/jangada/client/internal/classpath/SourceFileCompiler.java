@@ -2,6 +2,7 @@ package dev.jangada.client.internal.classpath;
 
 import dev.jangada.client.InvalidJobException;
 import dev.jangada.client.InvalidJobException.Fault;
+import dev.jangada.storage.fs.FileTrees;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -9,10 +10,8 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.CodeSource;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
@@ -59,7 +58,7 @@ public final class SourceFileCompiler {
                 jar.toFile().deleteOnExit();
                 return Files.write(jar, ClassDirectoryJar.of(classes));
             } finally {
-                delete(classes);
+                FileTrees.delete(classes);
             }
         } catch (IOException e) {
             throw new InvalidJobException(
@@ -80,14 +79,6 @@ public final class SourceFileCompiler {
             if (!compiler.getTask(messages, files, null, options, null, files.getJavaFileObjects(source))
                     .call()) {
                 throw new InvalidJobException(Fault.DEFINITION, source + " does not compile:\n" + messages, null);
-            }
-        }
-    }
-
-    private static void delete(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
             }
         }
     }

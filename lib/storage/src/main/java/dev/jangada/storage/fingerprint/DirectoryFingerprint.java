@@ -2,7 +2,6 @@ package dev.jangada.storage.fingerprint;
 
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.LocalPaths;
-import dev.jangada.storage.routing.Storages;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -4,7 +4,6 @@ import dev.jangada.storage.InputFile;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.local.LocalStorage;
-import dev.jangada.storage.routing.Storages;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

@@ -1,4 +1,7 @@
-/** TODO describe this package. */
+/**
+ * Fingerprints of local inputs and directories. Clients and workers compare them to check that a path means the same
+ * files on every host.
+ */
 @NullMarked
 package dev.jangada.storage.fingerprint;
 

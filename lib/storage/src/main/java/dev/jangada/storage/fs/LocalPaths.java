@@ -3,7 +3,6 @@ package dev.jangada.storage.fs;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageRetries;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -17,8 +16,6 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -28,10 +25,6 @@ import org.jspecify.annotations.Nullable;
  * messages.
  */
 public final class LocalPaths {
-
-    /** Orders strings by their UTF-8 bytes, independently of the locale. */
-    public static final Comparator<String> BY_BYTES = (left, right) ->
-            Arrays.compareUnsigned(left.getBytes(StandardCharsets.UTF_8), right.getBytes(StandardCharsets.UTF_8));
 
     /** Resolves paths in the default file system. */
     public static final PathResolver RESOLVER = new PathResolver() {

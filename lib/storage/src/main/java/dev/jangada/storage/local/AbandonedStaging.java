@@ -3,6 +3,7 @@ package dev.jangada.storage.local;
 import dev.jangada.storage.JobIdentity;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.DurableFiles;
+import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.fs.LocalPaths;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -154,9 +155,9 @@ final class AbandonedStaging {
                 }
             }
         }
-        DurableFiles.deleteTree(
+        FileTrees.delete(
                 staging.complete()); // Delete this first, so that a partly deleted old output is never restored.
-        DurableFiles.deleteTree(trash);
+        FileTrees.delete(trash);
     }
 
     /**

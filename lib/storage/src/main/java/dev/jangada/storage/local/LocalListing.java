@@ -3,6 +3,7 @@ package dev.jangada.storage.local;
 import dev.jangada.storage.FileVersion;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.OutputArea;
+import dev.jangada.storage.PartNames;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.StorageException;
@@ -36,7 +37,7 @@ final class LocalListing {
     private final String pattern;
     private final String displayAs;
 
-    private final TreeMap<String, InputFile> found = new TreeMap<>(LocalPaths.BY_BYTES);
+    private final TreeMap<String, InputFile> found = new TreeMap<>(PartNames.BY_BYTES);
 
     /** Whether the input matched anything, even an empty directory. */
     private boolean matched;
@@ -239,9 +240,8 @@ final class LocalListing {
     private void checkEmpty(Path file) throws IOException {
         try (ReadableFile opened = LocalReadableFile.open(file)) {
             if (opened.read(0, new byte[1], 0, 1) > 0) {
-                throw StorageException.permanent(
-                        "The input " + display(file)
-                                + " is not empty, but reports a length of 0; copy it into a file with cat and use that file.");
+                throw StorageException.permanent("The input " + display(file)
+                        + " is not empty, but reports a length of 0; copy it into a file with cat and use that file.");
             }
         }
     }
@@ -256,8 +256,7 @@ final class LocalListing {
 
     private StorageException brokenLink(Path path, IOException e) {
         return StorageException.permanent(
-                "The input " + display(path) + " is a broken symbolic link; remove it or restore its target.",
-                e);
+                "The input " + display(path) + " is a broken symbolic link; remove it or restore its target.", e);
     }
 
     /** Walks a directory tree and follows symbolic links. Skips hidden names and link cycles. */

@@ -3,6 +3,7 @@ package dev.jangada.storage.local;
 import dev.jangada.storage.MetadataStore;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.DurableFiles;
+import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.fs.PathResolver;
 import dev.jangada.storage.fs.RegularFiles;
@@ -59,7 +60,7 @@ record LocalMetadata(PathResolver paths) implements MetadataStore {
     @Override
     public void delete(String path) throws StorageException {
         try {
-            DurableFiles.deleteTree(paths.absolute(path, path));
+            FileTrees.delete(paths.absolute(path, path));
         } catch (IOException e) {
             throw LocalPaths.failure("Cannot delete " + path, e, REMEDY);
         }

@@ -8,6 +8,7 @@ import dev.jangada.storage.PartNames;
 import dev.jangada.storage.PartWriter;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.DurableFiles;
+import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.support.ManifestJson;
 import java.io.IOException;
@@ -164,7 +165,7 @@ final class LocalOutputArea implements OutputArea {
             DurableFiles.rename(draft.directory(), layout.staging().directory());
         } catch (IOException e) {
             boolean isTaken = !LocalPaths.present(draft.directory());
-            DurableFiles.deleteTree(draft.directory());
+            FileTrees.delete(draft.directory());
             if (isTaken) {
                 return false;
             }

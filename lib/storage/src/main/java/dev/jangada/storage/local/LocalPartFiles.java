@@ -8,6 +8,7 @@ import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.PartWriter;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.DurableFiles;
+import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.support.ManifestJson;
 import java.io.IOException;
@@ -127,7 +128,7 @@ final class LocalPartFiles implements PartFiles {
         try {
             sync();
             files.entrySet().stream()
-                    .sorted(Map.Entry.comparingByKey(LocalPaths.BY_BYTES))
+                    .sorted(Map.Entry.comparingByKey(PartNames.BY_BYTES))
                     .map(file -> file.getValue().summary(PartNames.file(file.getKey(), partName), attempt))
                     .forEach(written::add);
         } catch (IOException e) {
@@ -156,7 +157,7 @@ final class LocalPartFiles implements PartFiles {
     public void close() throws StorageException {
         try {
             if (spool != null) {
-                DurableFiles.deleteTree(spool);
+                FileTrees.delete(spool);
             }
             if (!committed) {
                 for (AppendedFile file : open) {
@@ -165,7 +166,7 @@ final class LocalPartFiles implements PartFiles {
                 for (AppendedFile file : direct) {
                     file.close();
                 }
-                DurableFiles.deleteTree(directory);
+                FileTrees.delete(directory);
             }
         } catch (IOException e) {
             throw failed(e);

@@ -7,6 +7,7 @@ import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.StorageRetries;
 import dev.jangada.storage.fs.DurableFiles;
+import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.fs.RegularFiles;
 import dev.jangada.storage.support.ManifestJson;
@@ -84,7 +85,7 @@ final class LocalPublication {
                 if (!LocalPaths.isDirectory(StagingLayout.old(staging.sealed()))) {
                     checkVacant(layout.output());
                 }
-                DurableFiles.deleteTree(staging.complete());
+                FileTrees.delete(staging.complete());
                 DurableFiles.syncDirectory(staging.directory());
                 observer.after(PublishStep.DURABLE);
             }
@@ -175,8 +176,9 @@ final class LocalPublication {
                 manifest.parts(),
                 (name, entry) -> expected.contains(name) ? Optional.empty() : Optional.of(entry.toString()));
         if (unlisted.isPresent()) {
-            throw StorageException.permanent("Cannot publish the output " + layout.displayAs() + ": " + unlisted.get()
-                    + " is there, which the job has not written; find out which program wrote it, and run the job again.");
+            throw StorageException.permanent(
+                    "Cannot publish the output " + layout.displayAs() + ": " + unlisted.get()
+                            + " is there, which the job has not written; find out which program wrote it, and run the job again.");
         }
     }
 

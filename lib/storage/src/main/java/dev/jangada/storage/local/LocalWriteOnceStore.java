@@ -3,6 +3,7 @@ package dev.jangada.storage.local;
 import dev.jangada.storage.PartNames;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.DurableFiles;
+import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.fs.LocalPaths;
 import dev.jangada.storage.fs.RegularFiles;
 import java.io.IOException;
@@ -50,7 +51,7 @@ final class LocalWriteOnceStore {
             try {
                 DurableFiles.rename(draft, note);
             } catch (IOException e) {
-                DurableFiles.deleteTree(draft);
+                FileTrees.delete(draft);
                 return read(name).orElseThrow(() -> e);
             }
             DurableFiles.syncDirectory(directory);

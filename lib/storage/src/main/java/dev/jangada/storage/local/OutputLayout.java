@@ -1,6 +1,7 @@
 package dev.jangada.storage.local;
 
 import dev.jangada.storage.JobIdentity;
+import dev.jangada.storage.PartNames;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.LocalPaths;
 import java.io.IOException;
@@ -19,7 +20,7 @@ import java.util.regex.Pattern;
  */
 public record OutputLayout(Path output, String displayAs, JobIdentity job, StagingLayout staging) {
 
-    private static final String MARK = ".jangada-";
+    private static final String MARK = PartNames.STAGING_MARK;
     private static final String DRAFT = "~new-";
     private static final String TRASH = "~trash-";
     private static final Pattern STAGING = Pattern.compile("\\..+\\.jangada-[^~]+");
@@ -84,11 +85,6 @@ public record OutputLayout(Path output, String displayAs, JobIdentity job, Stagi
     /** Returns whether a file is named like a staging directory. */
     static boolean isStaging(Path file) {
         return STAGING.matcher(file.getFileName().toString()).matches();
-    }
-
-    /** Returns whether a name belongs to a staging directory, a draft or a trash directory. */
-    public static boolean isPrivateName(String name) {
-        return name.startsWith(".") && name.indexOf(MARK, 1) > 0;
     }
 
     /** Returns whether a file has a name from {@link #freshDraft} or {@link #freshTrash}. */

@@ -104,13 +104,23 @@ final class OverwriteCheck {
         return OutputTree.firstProblem(directory, parts, (name, child) -> {
             Long bytes = written.get(name);
             if (bytes == null || !Files.isRegularFile(child, LinkOption.NOFOLLOW_LINKS)) {
-                return Optional.of("it holds " + name + ", which no job wrote there");
+                return Optional.of(unexpected(name, child, !written.isEmpty()));
             }
             if (Files.size(child) != bytes || isDamaged(child, summaries.get(name), completed)) {
                 return Optional.of("its " + name + " was changed after the job had written it");
             }
             return Optional.empty();
         });
+    }
+
+    /** Describes an entry that is not a file of this output. It may well be the output of another job. */
+    private static String unexpected(String name, Path entry, boolean hasManifest) throws IOException {
+        if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
+                && publisher(entry).isPresent()) {
+            return "it holds " + name + ", which is the output of another job";
+        }
+        return "it holds " + name
+                + (hasManifest ? ", which its manifest does not name" : " but no " + OutputArea.MANIFEST);
     }
 
     /**

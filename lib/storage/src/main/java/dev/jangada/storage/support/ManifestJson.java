@@ -114,8 +114,7 @@ public final class ManifestJson {
 
     private static StorageException damaged(String file, @Nullable Exception cause) {
         return StorageException.permanent(
-                file + " is damaged, or was written by another version of Jangada; run the job again.",
-                cause);
+                file + " is damaged, or was written by another version of Jangada; run the job again.", cause);
     }
 
     private static Manifest manifest(JsonParser json) throws IOException {

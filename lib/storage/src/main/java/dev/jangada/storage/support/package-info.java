@@ -1,4 +1,4 @@
-/** TODO describe this package. */
+/** Code that storage implementations share: glob patterns, the manifest format, and parallel requests. */
 @NullMarked
 package dev.jangada.storage.support;
 

@@ -40,7 +40,7 @@ public final class CheckpointsContract {
     /** The job is over: its files are gone, and a late attempt leaves none. */
     public static void assertOver(OutputArea area) throws IOException {
         assertThat(area.checkpoints().open("job-2.0")).isEmpty();
-        assertThatThrownBy(() -> write(area.checkpoints(), "job-2.0")).hasMessageContaining("is over");
+        assertThatThrownBy(() -> write(area.checkpoints(), "job-2.0")).hasMessageContaining("has ended");
         assertThat(area.checkpoints().open("job-2.0")).isEmpty();
     }
 

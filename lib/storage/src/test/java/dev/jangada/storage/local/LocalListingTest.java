@@ -188,9 +188,9 @@ class LocalListingTest {
         file("in/a.txt", "");
         Files.createSymbolicLink(directory.resolve("in/lost"), directory.resolve("nowhere"));
 
-        assertRefused("in", "in/lost is a symbolic link to nothing");
-        assertRefused("in/*", "in/lost is a symbolic link to nothing");
-        assertRefused("in/lost", "in/lost is a symbolic link to nothing");
+        assertRefused("in", "in/lost is a broken symbolic link");
+        assertRefused("in/*", "in/lost is a broken symbolic link");
+        assertRefused("in/lost", "in/lost is a broken symbolic link");
     }
 
     @Test
@@ -253,7 +253,7 @@ class LocalListingTest {
     void filesWithoutALengthAreNotTakenForEmpty() {
         assertThatThrownBy(() -> storage.list("/proc/self/status"))
                 .isInstanceOf(StorageException.class)
-                .hasMessageContaining("The input /proc/self/status is not empty, though its length is said to be 0");
+                .hasMessageContaining("The input /proc/self/status is not empty, but reports a length of 0");
     }
 
     @Test
@@ -378,7 +378,7 @@ class LocalListingTest {
                     .isInstanceOf(StorageException.class)
                     .hasMessageContaining(path);
         }
-        assertThatThrownBy(() -> storage.list("file://host/x")).hasMessageContaining("names no host");
+        assertThatThrownBy(() -> storage.list("file://host/x")).hasMessageContaining("must not name a host");
     }
 
     private void assertOverlap(String input, String output) {

@@ -219,9 +219,19 @@ class LocalOutputAreaTest {
         assertThatThrownBy(() -> area(output, "job-2").prepare(true))
                 .isInstanceOf(StorageException.class)
                 .hasMessageContaining(name.split("/")[0])
-                .hasMessageContaining("--overwrite replaces nothing but the output of a job");
+                .hasMessageContaining("--overwrite replaces only the output of a single job");
         assertThat(output.resolve(name)).hasContent("precious");
         assertThat(names(parent)).containsExactly("out");
+    }
+
+    @Test
+    void refusalToOverwriteAParentNamesTheOutputInIt() throws IOException {
+        area.prepare(false);
+        area.publish(manifest(write(area, 0, 1, "x\n")));
+
+        assertThatThrownBy(() -> area(parent, "job-2").prepare(true))
+                .hasMessageContaining("it holds out, which is the output of another job");
+        assertThat(names(output)).contains("part-r-00000");
     }
 
     /** The name has the maximum length in bytes that the file system allows. */
@@ -324,13 +334,13 @@ class LocalOutputAreaTest {
             area.abort();
             area.abort();
 
-            assertThatThrownBy(() -> zombie.commit(1)).hasMessageContaining("the job is over");
+            assertThatThrownBy(() -> zombie.commit(1)).hasMessageContaining("the job has ended");
         }
         assertThatThrownBy(() -> area.createPart("part-r-00001", 1))
                 .isInstanceOf(StorageException.class)
-                .hasMessageContaining("the job is over")
+                .hasMessageContaining("the job has ended")
                 .satisfies(e -> assertThat(((StorageException) e).retryable()).isFalse());
-        assertThatThrownBy(() -> area.publish(manifest())).hasMessageContaining("the job is over");
+        assertThatThrownBy(() -> area.publish(manifest())).hasMessageContaining("the job has ended");
         assertThat(names(parent)).isEmpty();
     }
 

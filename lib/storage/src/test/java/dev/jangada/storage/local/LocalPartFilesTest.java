@@ -143,9 +143,9 @@ class LocalPartFilesTest {
         try (PartFiles files = area.createFiles("part-r-00000", 1)) {
             append(files, "BR", "ana\n");
             area.abort();
-            assertThatThrownBy(files::commit).hasMessageContaining("the job is over");
+            assertThatThrownBy(files::commit).hasMessageContaining("the job has ended");
         }
-        assertThatThrownBy(() -> area.createFiles("part-r-00000", 2)).hasMessageContaining("the job is over");
+        assertThatThrownBy(() -> area.createFiles("part-r-00000", 2)).hasMessageContaining("the job has ended");
         assertThat(directory).isEmptyDirectory();
     }
 

@@ -14,6 +14,7 @@ import dev.jangada.storage.PartWriter;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
 import dev.jangada.storage.fs.DurableFiles;
+import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.routing.Storages;
 import dev.jangada.storage.support.ManifestJson;
 import java.io.IOException;
@@ -97,7 +98,7 @@ public class LocalPublicationTest {
             assertPublished();
             area().publish(manifest());
             assertPublished();
-            DurableFiles.deleteTree(output);
+            FileTrees.delete(output);
         }
         assertPublished();
         Set<PublishStep> expected = EnumSet.allOf(PublishStep.class);
@@ -119,7 +120,7 @@ public class LocalPublicationTest {
                 assertThat(names(output)).containsExactly(PUBLISHED);
             }
             assertThat(names(directory)).isSubsetOf("out");
-            DurableFiles.deleteTree(output);
+            FileTrees.delete(output);
         }
     }
 
@@ -158,7 +159,7 @@ public class LocalPublicationTest {
                     .publish(manifest());
             stopped = steps[0] >= at;
             assertPublished();
-            DurableFiles.deleteTree(output);
+            FileTrees.delete(output);
         }
     }
 
@@ -166,7 +167,7 @@ public class LocalPublicationTest {
     @Test
     void stalePublisherCannotMoveAPublishedOutputAside() throws IOException {
         prepareJob(true);
-        DurableFiles.deleteTree(output);
+        FileTrees.delete(output);
         OutputLayout layout = OutputLayout.of(output, output.toString(), JOB);
         List<PublishStep> tried = new ArrayList<>();
 
@@ -189,9 +190,9 @@ public class LocalPublicationTest {
     void zombiePublisherDoesNotBringADeletedOutputBack() throws IOException {
         prepareJob(false);
         area().publish(manifest());
-        DurableFiles.deleteTree(output);
+        FileTrees.delete(output);
 
-        assertThatThrownBy(() -> area().publish(manifest())).hasMessageContaining("the job is over");
+        assertThatThrownBy(() -> area().publish(manifest())).hasMessageContaining("the job has ended");
         assertThat(output).doesNotExist();
     }
 
@@ -230,7 +231,7 @@ public class LocalPublicationTest {
                     assertThat(result.get()).isEqualTo("published");
                 }
                 assertPublished();
-                DurableFiles.deleteTree(output);
+                FileTrees.delete(output);
             }
         } finally {
             threads.shutdownNow();
@@ -244,7 +245,7 @@ public class LocalPublicationTest {
 
         assertThatThrownBy(() -> area().publish(manifest()))
                 .isInstanceOf(StorageException.class)
-                .hasMessageContaining("holds notes.txt, which no job wrote there")
+                .hasMessageContaining("holds notes.txt, which its manifest does not name")
                 .matches(e -> !((StorageException) e).retryable());
         assertThatThrownBy(() -> area().publish(manifest())).hasMessageContaining("something else was created");
         assertThat(names(output)).containsExactly("BR", "PT", "_SUCCESS", "_manifest.json", "notes.txt");
@@ -281,10 +282,10 @@ public class LocalPublicationTest {
             }
         });
 
-        assertThatThrownBy(() -> publisher.publish(manifest())).hasMessageContaining("(it lies in ");
+        assertThatThrownBy(() -> publisher.publish(manifest())).hasMessageContaining("(it is now in ");
         area().abort();
         assertThat(names(output)).containsExactly("new.txt");
-        DurableFiles.deleteTree(output);
+        FileTrees.delete(output);
         assertThatThrownBy(() -> later().prepare(true)).hasMessageContaining("holds notes.txt");
         assertThat(names(output)).containsExactly("BR", "PT", "_SUCCESS", "_manifest.json", "notes.txt");
     }
@@ -301,7 +302,7 @@ public class LocalPublicationTest {
         assertThatThrownBy(() -> publisher.publish(manifest())).hasMessageContaining("something else was created");
         area().abort();
         assertThat(names(output)).containsExactly("new.txt");
-        DurableFiles.deleteTree(output);
+        FileTrees.delete(output);
         later().prepare(true);
         assertThat(names(output)).containsExactly(OLD);
     }

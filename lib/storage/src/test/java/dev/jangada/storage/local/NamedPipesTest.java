@@ -9,7 +9,7 @@ import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.Storage;
 import dev.jangada.storage.StorageException;
-import dev.jangada.storage.fs.DurableFiles;
+import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.routing.Storages;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,7 +55,7 @@ class NamedPipesTest {
         assertThat(directory.resolve(STAGING)).isDirectory();
         Files.createFile(directory.resolve(STAGING + "/attempts/part-r-00000.0"));
         Path pipe = directory.resolve(name);
-        DurableFiles.deleteTree(pipe);
+        FileTrees.delete(pipe);
         Files.createDirectories(pipe.getParent());
         assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
                 .isZero();

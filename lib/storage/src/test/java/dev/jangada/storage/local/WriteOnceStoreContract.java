@@ -38,7 +38,7 @@ public final class WriteOnceStoreContract {
         assertThat(area.createWriteOnce("empty", new byte[0])).isEmpty();
         assertThat(area.createWriteOnce("empty", new byte[1])).isEmpty();
         area.abort();
-        assertThatThrownBy(() -> area.createWriteOnce("late", new byte[1])).hasMessageContaining("is over");
+        assertThatThrownBy(() -> area.createWriteOnce("late", new byte[1])).hasMessageContaining("has ended");
         assertThat(area.readWriteOnce("a")).isEmpty();
         assertThat(area.readWriteOnce("late")).isEmpty();
     }

@@ -35,7 +35,7 @@ class ManifestFuzzTest {
                     .ifPresent(owner -> assertThat(owner.job()).isNotNull());
             assertThat(ManifestJson.encode(ManifestJson.read(file))).isEqualTo(bytes);
         } catch (StorageException e) {
-            assertThat(e).hasMessageContaining("is damaged, or of another version");
+            assertThat(e).hasMessageContaining("is damaged, or was written by another version");
         } finally {
             Files.deleteIfExists(file);
             Files.delete(directory);

@@ -38,8 +38,7 @@ record HadoopInstallation(List<Path> classPath) {
 
     static HadoopInstallation of(Map<String, String> environment) throws StorageException {
         if (!isNamed(environment)) {
-            throw StorageException.permanent(
-                    "Cannot use hdfs: paths: no Hadoop installation is configured" + REMEDY);
+            throw StorageException.permanent("Cannot use hdfs: paths: no Hadoop installation is configured" + REMEDY);
         }
         List<Path> found = new ArrayList<>();
         String home = environment.getOrDefault(HOME, "");
@@ -99,8 +98,7 @@ record HadoopInstallation(List<Path> classPath) {
             return (path, displayAs) -> resolve(adapter, path, displayAs);
         } catch (IOException | ReflectiveOperationException | LinkageError e) {
             throw StorageException.permanent(
-                    "Cannot use hdfs: paths: there is no Hadoop 3 client in " + classPath + " (" + e + ")" + REMEDY,
-                    e);
+                    "Cannot use hdfs: paths: there is no Hadoop 3 client in " + classPath + " (" + e + ")" + REMEDY, e);
         }
     }
 

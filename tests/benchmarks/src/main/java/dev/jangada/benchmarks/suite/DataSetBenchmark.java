@@ -14,7 +14,7 @@ import dev.jangada.data.Snapshot;
 import dev.jangada.data.Warehouse;
 import dev.jangada.engine.task.Counter;
 import dev.jangada.s3server.S3Server;
-import dev.jangada.worker.local.Trees;
+import dev.jangada.storage.fs.FileTrees;
 import java.io.BufferedInputStream;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -65,8 +65,8 @@ public final class DataSetBenchmark {
             get(objects);
             Job count = Job.builtIn("wordcount").input("data:large");
             for (int round = 0; round < ROUNDS; round++) {
-                Trees.delete(at.resolve("cluster/nodes/w1/cache"));
-                Trees.delete(at.resolve("cluster/nodes/w2/cache"));
+                FileTrees.delete(at.resolve("cluster/nodes/w1/cache"));
+                FileTrees.delete(at.resolve("cluster/nodes/w2/cache"));
                 for (String which : List.of("first job", "second job")) {
                     JobStatus job = time(jangada, count, "word count", which);
                     out.printf(

@@ -2,7 +2,7 @@ package dev.jangada.benchmarks.suite;
 
 import dev.jangada.benchmarks.support.DataGenerator;
 import dev.jangada.benchmarks.support.TableGenerator;
-import dev.jangada.worker.local.Trees;
+import dev.jangada.storage.fs.FileTrees;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ final class Inputs {
         Path path = directory.resolve(kind.name().toLowerCase(Locale.ROOT));
         if (!Files.exists(path)) {
             Path unfinished = directory.resolve("unfinished");
-            Trees.delete(unfinished);
+            FileTrees.delete(unfinished);
             make(kind, Files.createDirectories(unfinished));
             Files.move(unfinished, path);
         }

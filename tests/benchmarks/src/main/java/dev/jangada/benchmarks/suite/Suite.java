@@ -1,7 +1,7 @@
 package dev.jangada.benchmarks.suite;
 
 import dev.jangada.benchmarks.support.BenchmarkCluster;
-import dev.jangada.worker.local.Trees;
+import dev.jangada.storage.fs.FileTrees;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -144,8 +144,8 @@ public final class Suite {
                     if (round > 0) {
                         results.add(workload, contestant.name(), seconds);
                     }
-                    Trees.delete(output);
-                    Trees.delete(at.resolve("hadoop-tmp"));
+                    FileTrees.delete(output);
+                    FileTrees.delete(at.resolve("hadoop-tmp"));
                 }
             }
         }

@@ -216,7 +216,7 @@ class AttacksIT {
                 ATTACKS.of(
                         "another job's output",
                         "forbidden",
-                        "is for no other job",
+                        "is not valid for other jobs",
                         () -> NetworkAttacker.fetch(data, pass, job + "0", nowhere)),
                 ATTACKS.of(
                         "a pass that a person has signed",

@@ -96,7 +96,7 @@ class HdfsJobsIT {
                 directory, Map.of("HADOOP_HOME", directory.resolve("none").toString()));
         assertThat(without.run("run", "wordcount", there + "/in", "--output", here + "/no"))
                 .isEqualTo(FAILED);
-        assertThat(without.said()).contains("there is no client of Hadoop 3").contains("HADOOP_CLASSPATH");
+        assertThat(without.said()).contains("there is no Hadoop 3 client").contains("HADOOP_CLASSPATH");
         Files.writeString(
                 Files.createDirectories(directory.resolve("conf")).resolve("hdfs-site.xml"),
                 "<configuration><property><name>dfs.client.retry.policy.enabled</name><value>false</value></property>"
@@ -105,7 +105,7 @@ class HdfsJobsIT {
                 directory, Map.of("HADOOP_CONF_DIR", directory.resolve("conf").toString()));
         assertThat(impatient.run("run", "wordcount", "hdfs://localhost:1/in", "--output", here + "/no"))
                 .isEqualTo(FAILED);
-        assertThat(impatient.said()).contains("hdfs://localhost:1/in").contains("nobody answers");
+        assertThat(impatient.said()).contains("hdfs://localhost:1/in").contains("connection refused");
         assertThat(Path.of(here, "no")).doesNotExist();
     }
 

@@ -31,7 +31,7 @@ class HdfsUnavailableIT {
         OutputArea area =
                 new HadoopStorage(HadoopInstallation.of(environment).paths()).output("hdfs://localhost:1/out", job);
         assertThatThrownBy(() -> area.publish(new Manifest(job, "test", List.of())))
-                .hasMessageContainingAll("Cannot publish", "nobody answers")
+                .hasMessageContainingAll("Cannot publish", "connection refused")
                 .matches(e -> ((StorageException) e).retryable());
     }
 }

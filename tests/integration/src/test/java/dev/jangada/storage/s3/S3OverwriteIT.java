@@ -146,7 +146,7 @@ class S3OverwriteIT {
             String precious = "x".repeat(first().owner().job().length());
             Manifest job = written();
             TestStore.put(CLIENT, out + name, precious);
-            assertThatThrownBy(this::written).hasMessageContainingAll(name, "replaces nothing but the output of a job");
+            assertThatThrownBy(this::written).hasMessageContainingAll(name, "replaces only the output of a single job");
             assertThatThrownBy(() -> area(job).publish(job)).hasMessageContaining(name);
             area(job).abort();
             assertThat(TestStore.get(CLIENT, out + name)).isEqualTo(precious);
@@ -155,7 +155,7 @@ class S3OverwriteIT {
                     .noneMatch(key -> key.contains(job.owner().tag()));
         }
         TestStore.clear(CLIENT, out + "_");
-        assertThatThrownBy(this::written).hasMessageContaining("no job has published it there");
+        assertThatThrownBy(this::written).hasMessageContaining("it is not itself the output of a job");
     }
 
     @Test

@@ -170,7 +170,7 @@ class S3ReadingIT {
         }
         TestStore.clear(CLIENT, "changing");
         try (ReadableFile file = storage.open(listed.path())) {
-            assertThatThrownBy(() -> read(file, 0, 10)).hasMessageContaining("not there any more");
+            assertThatThrownBy(() -> read(file, 0, 10)).hasMessageContaining("no longer exists");
         }
     }
 

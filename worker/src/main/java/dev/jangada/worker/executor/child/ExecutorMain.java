@@ -15,7 +15,6 @@ import dev.jangada.protocol.v1.PlanChunk;
 import dev.jangada.worker.attempt.AttemptListener;
 import dev.jangada.worker.executor.DaemonThreads;
 import dev.jangada.worker.executor.InProcessExecutor;
-import dev.jangada.worker.executor.process.ChildCommandBuilder;
 import dev.jangada.worker.job.ExecutorContext;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.local.MapOutputMemory;
@@ -42,6 +41,12 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ExecutorMain {
 
+    /**
+     * The system property that names the directory in which the pipes to the worker are the files 3 and 4. If it is not
+     * set, the pipes are stdin and stdout.
+     */
+    public static final String PIPES_PROPERTY = "jangada.executor.pipes";
+
     /** The exit code if a frame could not be read or written. */
     static final int BROKEN_FRAMES = 70;
     /** The exit code if the heap was exhausted. */
@@ -64,7 +69,7 @@ public final class ExecutorMain {
             WarmUpThread.start(Path.of(args[0]), Path.of(args[1]));
         }
         try {
-            String pipes = System.getProperty(ChildCommandBuilder.PIPES_PROPERTY);
+            String pipes = System.getProperty(PIPES_PROPERTY);
             InputStream commands = new BufferedInputStream(
                     pipes == null ? new FileInputStream(FileDescriptor.in) : new FileInputStream(pipes + "/3"));
             OutputStream events = new BufferedOutputStream(

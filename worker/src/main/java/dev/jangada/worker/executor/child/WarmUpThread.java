@@ -2,7 +2,7 @@ package dev.jangada.worker.executor.child;
 
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.engine.warm.WarmUp;
-import dev.jangada.worker.local.Trees;
+import dev.jangada.worker.local.UntrustedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ public final class WarmUpThread {
                 () -> {
                     try {
                         WarmUp.run(directory, new Turn(pause));
-                        Trees.delete(directory);
+                        UntrustedFiles.deleteTree(directory);
                     } catch (IOException | TaskException | RuntimeException e) {
                         System.err.println("warming up failed, so the first tasks may be slower: " + e);
                     }

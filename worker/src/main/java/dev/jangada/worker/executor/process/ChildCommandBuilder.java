@@ -39,12 +39,6 @@ public record ChildCommandBuilder(
     /** The system property that overrides the class-data archive of children. */
     public static final String ARCHIVE_PROPERTY = "jangada.executor.archive";
 
-    /**
-     * The system property that names the directory in which the pipes to the worker are the files 3 and 4. If it is not
-     * set, the pipes are stdin and stdout.
-     */
-    public static final String PIPES_PROPERTY = "jangada.executor.pipes";
-
     private static final Path SHELL = Path.of("/bin/sh");
     private static final Path DESCRIPTORS = Path.of("/dev/fd");
     /** Moves the pipes off the standard streams, which processes started by user code may inherit. */
@@ -143,7 +137,7 @@ public record ChildCommandBuilder(
         }
         command.add(java.toString());
         if (movesPipes) {
-            command.add("-D" + PIPES_PROPERTY + "=" + DESCRIPTORS);
+            command.add("-D" + ExecutorMain.PIPES_PROPERTY + "=" + DESCRIPTORS);
         }
         command.add("-Xmx" + (heapBytes >> 20) + "m");
         // The default initial heap is 1/64 of the machine's memory, which a spare would fill before its first

@@ -187,10 +187,7 @@ public final class ChildExecutor implements Executor {
         JobExecutor job = executor(attempt.getJob());
         if (job == null) {
             listener.finished(Outcomes.failed(
-                    attempt,
-                    FailureKind.ENVIRONMENT,
-                    "the worker has no description of job " + attempt.getJob(),
-                    ""));
+                    attempt, FailureKind.ENVIRONMENT, "the worker has no description of job " + attempt.getJob(), ""));
         } else if (assignment.getAlone() || !job.isNewTo(attempt)) {
             startIsolated(job, assignment);
         } else {

@@ -21,6 +21,7 @@ import dev.jangada.worker.executor.child.EventFrames;
 import dev.jangada.worker.job.JobLoader;
 import dev.jangada.worker.job.JobRuntime;
 import dev.jangada.worker.job.StepPlan;
+import dev.jangada.worker.shuffle.MapOutputTable;
 import dev.jangada.worker.task.AttemptLog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -76,6 +77,30 @@ final class JobExecutor implements ChildProcess.Owner {
     private final TaskHistory seen = new TaskHistory();
     /** The worker-wide sequence number of the current or last child. */
     private int number;
+
+    /**
+     * The worker's copy of one step's state, from which a new child JVM is brought up to date.
+     *
+     * @param description the latest description of the step
+     * @param outputs the locations of its map outputs
+     */
+    private record StepState(JobDescription description, MapOutputTable outputs) {
+
+        /** Creates the state of a step that has no map outputs yet. */
+        StepState(JobDescription description) {
+            this(description, new MapOutputTable(description.getJob()));
+        }
+
+        /** Sends the description and all map outputs to a child. */
+        void sendTo(ChildProcess child) {
+            child.send(ExecutorCommand.newBuilder().setDescribe(description).build());
+            if (outputs.version() > 0) {
+                child.send(ExecutorCommand.newBuilder()
+                        .setMapOutputs(outputs.snapshot())
+                        .build());
+            }
+        }
+    }
 
     JobExecutor(JobDescription description, ChildExecutor.Resources resources, AttemptListener listener) {
         this(description, resources, listener, new JobLauncher(JobRuntime.owner(description), resources.context()));

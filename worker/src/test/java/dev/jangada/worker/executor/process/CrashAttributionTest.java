@@ -29,7 +29,7 @@ class CrashAttributionTest {
 
     @Test
     void earlyExitIsReportedWithItsCause() {
-        assertThat(beforeAnyBegan(137, null).message(WAITS)).contains("SIGKILL", "want of memory");
+        assertThat(beforeAnyBegan(137, null).message(WAITS)).contains("SIGKILL", "the host ran out of memory");
         assertThat(beforeAnyBegan(137, "Picked up").message(WAITS)).contains("\"Picked up\"");
     }
 

@@ -90,8 +90,7 @@ public final class S3Clients {
     static void tryAgain(ClientOverrideConfiguration.Builder settings) {
         settings.retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
                 .maxAttempts(TRIES)
-                .circuitBreakerEnabled(
-                        false) // It would stop all retries once many requests are throttled.
+                .circuitBreakerEnabled(false) // It would stop all retries once many requests are throttled.
                 .retryOnExceptionOrCauseInstanceOf(XMLStreamException.class) // A truncated response.
                 .treatAsThrottling(S3Errors::isThrottling)
                 .backoffStrategy(reported(StorageRetries.Cause.FAILED, FIRST_PAUSE))

@@ -176,8 +176,9 @@ public final class S3ReadableFile implements ReadableFile {
             Matcher range = RANGE.matcher(String.valueOf(answer.response().contentRange()));
             if (!range.matches() || Long.parseLong(range.group(1)) != from) {
                 end();
-                throw StorageException.permanent("Cannot read " + location
-                        + ": this store does not support range requests (it ignores Range); copy the object elsewhere.");
+                throw StorageException.permanent(
+                        "Cannot read " + location
+                                + ": this store does not support range requests (it ignores Range); copy the object elsewhere.");
             }
             position = from;
             bodyEnd = Long.parseLong(range.group(2)) + 1;
@@ -186,7 +187,8 @@ public final class S3ReadableFile implements ReadableFile {
         } catch (SdkException e) {
             if (S3Errors.isConditionFailed(e)) {
                 throw StorageException.permanent(
-                        location + " changed while the job was reading it: run the job again when no other program is writing there.",
+                        location
+                                + " changed while the job was reading it: run the job again when no other program is writing there.",
                         e);
             }
             if (S3Errors.isAbsent(e)) {
@@ -204,9 +206,8 @@ public final class S3ReadableFile implements ReadableFile {
     }
 
     private StorageException gone() {
-        return StorageException.permanent(
-                location
-                        + " no longer exists: it was removed after the job was planned; restore it, and run the job again.");
+        return StorageException.permanent(location
+                + " no longer exists: it was removed after the job was planned; restore it, and run the job again.");
     }
 
     /**

@@ -1,4 +1,7 @@
-/** TODO describe this package. */
+/**
+ * A thin layer over the AWS SDK: client configuration, object reads and writes, multipart uploads, and error messages.
+ * The commit protocol does not belong here.
+ */
 @NullMarked
 package dev.jangada.storage.s3.client;
 

@@ -89,8 +89,7 @@ record PendingUploads(List<OpenUpload> uploads, List<String> replaces) {
 
     private static StorageException damaged(S3Location location, @Nullable Exception cause) {
         return StorageException.permanent(
-                location + " is damaged, or was written by another version of Jangada; run the job again.",
-                cause);
+                location + " is damaged, or was written by another version of Jangada; run the job again.", cause);
     }
 
     private static PendingUploads parse(JsonParser json, S3Location location) throws IOException {

@@ -6,6 +6,7 @@ import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartFiles;
 import dev.jangada.storage.PartSummary;
 import dev.jangada.storage.StorageException;
+import dev.jangada.storage.fs.FileTrees;
 import dev.jangada.storage.routing.Storages;
 import dev.jangada.storage.s3.client.OpenUpload;
 import dev.jangada.storage.s3.client.S3Objects;
@@ -17,11 +18,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.Stream;
 
 /**
  * Writes an attempt's files, one per named output, and uploads them on commit. There may be thousands of files, each
@@ -133,10 +132,8 @@ final class S3PartFiles implements PartFiles {
                 uploads.abort(upload);
             }
         }
-        try (Stream<Path> all = Files.walk(directory)) {
-            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
+        try {
+            FileTrees.delete(directory);
         } catch (IOException e) {
             throw onDisk(e);
         }

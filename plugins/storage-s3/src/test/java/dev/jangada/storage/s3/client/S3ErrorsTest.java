@@ -23,16 +23,16 @@ class S3ErrorsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             404 | NoSuchBucket                 |           | false | there is no bucket logs; check its name
-            301 | PermanentRedirect            | eu-west-1 | false | lies in the region eu-west-1; set AWS_REGION
-            400 | AuthorizationHeaderMalformed |           | false | lies in another region; set AWS_REGION
-            400 |                              | eu-west-1 | false | lies in the region eu-west-1; set AWS_REGION
-            403 | RequestTimeTooSkewed         |           | false | the clock of this machine is wrong by minutes; set it
+            301 | PermanentRedirect            | eu-west-1 | false | is in the region eu-west-1; set AWS_REGION
+            400 | AuthorizationHeaderMalformed |           | false | is in another region; set AWS_REGION
+            400 |                              | eu-west-1 | false | is in the region eu-west-1; set AWS_REGION
+            403 | RequestTimeTooSkewed         |           | false | the clock of this machine is wrong by minutes; synchronize it
             403 | ExpiredToken                 | eu-west-1 | false | credentials of this process (ExpiredToken)
-            403 | AccessDenied                 | eu-west-1 | false | refuses it to the credentials of this process
+            403 | AccessDenied                 | eu-west-1 | false | denied for the credentials of this process
             403 | InvalidObjectState           |           | false | it is archived; restore it
-            503 | SlowDown                     |           | true  | 503 SlowDown 'because' again and again
+            503 | SlowDown                     |           | true  | keeps responding with 503 SlowDown 'because'
             409 | ConditionalRequestConflict   |           | true  | try again later
-            400 | Strange                      |           | false | 400 Strange 'because'; see what it says
+            400 | Strange                      |           | false | 400 Strange 'because'; look up this error
             """)
     void errorResponsesBecomeMessages(int status, String code, String region, boolean isRetryable, String words) {
         SdkHttpResponse.Builder response = SdkHttpResponse.builder().statusCode(status);

@@ -83,7 +83,7 @@ class S3NetworkIT {
     void throttlingThatNeverEndsFailsTheAttempt() {
         gateway.follow((request, server) -> S3Gateway.error(request, 503, "SlowDown", ""));
         assertThatThrownBy(() -> storage.list(PATH))
-                .hasMessageContainingAll("503", "again and again")
+                .hasMessageContainingAll("503", "keeps responding")
                 .matches(e -> ((StorageException) e).retryable());
         assertThat(gateway.requests()).isEqualTo(8);
     }
@@ -96,13 +96,13 @@ class S3NetworkIT {
             assertThat(gateway.requests()).isEqualTo(1);
         }
         try (ReadableFile file = storage.openAhead(PATH + "-none", 1).orElseThrow()) {
-            assertThatThrownBy(file::length).hasMessageContaining("not there any more");
+            assertThatThrownBy(file::length).hasMessageContaining("no longer exists");
         }
     }
 
     @Test
     void refusalsHaveClearMessages() {
-        assertRefused(403, "AccessDenied", "", "refuses it to the credentials of this process");
+        assertRefused(403, "AccessDenied", "", "denied for the credentials of this process");
         assertRefused(404, "NoSuchBucket", "", "there is no bucket bucket");
         assertRefused(
                 301, "PermanentRedirect", "x-amz-bucket-region: eu-west-1\r\n", "region eu-west-1; set AWS_REGION");

@@ -120,7 +120,7 @@ class S3PublicationIT {
                 assertPublished(JOB, manifest());
             } else {
                 assertThat(TestStore.keys(CLIENT, out)).isEmpty();
-                assertThatThrownBy(() -> area(JOB).publish(manifest())).hasMessageContaining("is over");
+                assertThatThrownBy(() -> area(JOB).publish(manifest())).hasMessageContaining("has ended");
                 assertThat(TestStore.keys(CLIENT, out)).isEmpty();
             }
             TestStore.clear(CLIENT, out);
@@ -346,7 +346,7 @@ class S3PublicationIT {
         PartWriter late = area(JOB).createPart(name(0), 9);
         late.write(new byte[10], 0, 10);
         area(JOB).abort();
-        assertThatThrownBy(() -> late.commit(1)).hasMessageContaining("is over");
+        assertThatThrownBy(() -> late.commit(1)).hasMessageContaining("has ended");
         late.close();
         assertThat(TestStore.keys(CLIENT, out)).isEmpty();
     }

@@ -1,33 +1,32 @@
-package dev.jangada.worker.local;
+package dev.jangada.storage.fs;
 
+import dev.jangada.storage.StorageRetries;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
-/** Directory trees. */
-public final class Trees {
+/** Deletes directory trees. */
+public final class FileTrees {
+    private FileTrees() {}
 
-    private Trees() {}
-
-    /** Deletes a tree without following links, and without minding that files vanish meanwhile. */
+    /**
+     * Deletes a file or a directory tree, if it exists. Does not follow symbolic links, and tolerates concurrent
+     * deletion.
+     */
     public static void delete(Path root) throws IOException {
-        if (!Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {
-            return;
-        }
-        if (SandboxFiles.covers(root)) {
-            SandboxFiles.delete(root);
+        if (!LocalPaths.present(root)) {
             return;
         }
         Files.walkFileTree(root, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                 Files.deleteIfExists(file);
+                StorageRetries.reportProgress();
                 return FileVisitResult.CONTINUE;
             }
 
