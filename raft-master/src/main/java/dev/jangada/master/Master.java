@@ -95,13 +95,13 @@ public final class Master implements AutoCloseable {
     private static Master startAt(MasterConfiguration configuration) throws MasterStartException {
         Deque<AutoCloseable> parts = new ArrayDeque<>();
         try {
-            GrpcHandshakeClient introducer = new GrpcHandshakeClient(configuration.security());
+            GrpcHandshakeClient handshakes = new GrpcHandshakeClient(configuration.security());
             RefusalCounter refusals = new RefusalCounter();
-            parts.push(introducer);
-            RatisNode replica = RatisNode.start(raftOf(configuration, refusals), introducer);
+            parts.push(handshakes);
+            RatisNode replica = RatisNode.start(raftOf(configuration, refusals), handshakes);
             parts.push(replica);
             CurrentLeadership currentLeadership = serve(configuration, replica, refusals, parts);
-            replica.identityCheck().begin(introducer);
+            replica.identityCheck().begin(handshakes);
             LOG.info(
                     "master={} cluster={} api={}",
                     configuration.self().id(),
@@ -156,7 +156,7 @@ public final class Master implements AutoCloseable {
         ArtifactTransfers artifacts = new ArtifactTransfers(guard, store, peers);
         parts.push(artifacts);
         WorkerService workers = new WorkerService(guard, artifacts, peers);
-        MembershipChanges changes = new MembershipChanges(replica, replica, peers, workers::tellMasters);
+        MembershipChanges changes = new MembershipChanges(replica, replica, peers, workers::broadcastMasters);
         ClientService clients = new ClientService(guard, peers, artifacts, watches, changes, workers.logs());
         parts.push(ApiServer.start(
                 self.id(),

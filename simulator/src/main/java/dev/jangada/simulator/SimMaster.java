@@ -189,7 +189,7 @@ final class SimMaster extends SimProcess {
     }
 
     private void snapshot() {
-        AppliedCore.Frozen frozen = core.freeze();
+        AppliedCore.StateCopy frozen = core.freeze();
         disk.compact(frozen.index(), StateCodec.encode(frozen.image()).toByteString());
     }
 

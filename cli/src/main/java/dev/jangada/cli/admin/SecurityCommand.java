@@ -205,7 +205,7 @@ public final class SecurityCommand {
                         its.identity(),
                         its.identity().role().word(),
                         its.identity().domain(),
-                        Format.dateTime(its.end()),
+                        Format.dateTime(its.expiry()),
                         its.issuer());
                 its.checked().warning().ifPresent(wrong::add);
             } catch (CredentialsException e) {

@@ -47,7 +47,7 @@ public final class ClusterOptions {
                 hasWarned = true;
                 parsed.security()
                         .credentials()
-                        .filter(own -> own.end().isAfter(Instant.now()))
+                        .filter(own -> own.expiry().isAfter(Instant.now()))
                         .flatMap(Credentials::warning)
                         .ifPresent(warning -> terminal.printMessage(warning + " Ask an operator for a new one."));
             }

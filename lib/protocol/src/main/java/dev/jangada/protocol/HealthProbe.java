@@ -11,12 +11,12 @@ public final class HealthProbe {
     private boolean passes = true;
 
     /** Adds a check, with the text to show if it passes and the text to show if it fails. */
-    public HealthProbe check(String name, boolean holds, String well, String ill) {
-        passes &= holds;
-        text.append(holds ? "[+]" : "[-]")
+    public HealthProbe check(String name, boolean isPassing, String passText, String failText) {
+        passes &= isPassing;
+        text.append(isPassing ? "[+]" : "[-]")
                 .append(name)
                 .append(": ")
-                .append(holds ? well : ill)
+                .append(isPassing ? passText : failText)
                 .append('\n');
         return this;
     }

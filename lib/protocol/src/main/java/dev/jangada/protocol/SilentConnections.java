@@ -59,13 +59,13 @@ final class SilentConnections implements ClientInterceptor {
             @Override
             public void start(Listener<A> listener, Metadata headers) {
                 called();
-                super.start(new Answers<>(listener), headers);
+                super.start(new ResponseListener<>(listener), headers);
             }
         };
     }
 
-    private final class Answers<A> extends SimpleForwardingClientCallListener<A> {
-        Answers(ClientCall.Listener<A> listener) {
+    private final class ResponseListener<A> extends SimpleForwardingClientCallListener<A> {
+        ResponseListener(ClientCall.Listener<A> listener) {
             super(listener);
         }
 

@@ -135,7 +135,7 @@ public final class Credentials {
     }
 
     /** Returns when the certificate or its CA expires, whichever is first. */
-    public Instant end() {
+    public Instant expiry() {
         return Collections.min(List.of(
                 ring().chain.get(0).getNotAfter().toInstant(),
                 authority().getNotAfter().toInstant()));
@@ -149,12 +149,12 @@ public final class Credentials {
         KeyRing now = ring();
         return Optional.of(reloadError)
                 .filter(text -> !text.isEmpty())
-                .or(() -> ending(now.chain.get(0), WARNING, "The certificate of " + now.identity))
-                .or(() -> ending(authority(), CA_WARNING, "The CA of " + now.identity));
+                .or(() -> expiryWarning(now.chain.get(0), WARNING, "The certificate of " + now.identity))
+                .or(() -> expiryWarning(authority(), CA_WARNING, "The CA of " + now.identity));
     }
 
     /** The threshold is a quarter because cert-manager renews when a third is left. */
-    private static Optional<String> ending(X509Certificate certificate, Duration longest, String what) {
+    private static Optional<String> expiryWarning(X509Certificate certificate, Duration longest, String what) {
         Instant end = certificate.getNotAfter().toInstant();
         Duration quarter =
                 Duration.between(certificate.getNotBefore().toInstant(), end).dividedBy(4);
@@ -185,15 +185,15 @@ public final class Credentials {
     public PemFiles issueJobCertificate(String job) {
         KeyRing own = ring();
         try {
-            Certificates.Signer pass = Certificates.issue(
+            Certificates.Signer jobCertificate = Certificates.issue(
                     new Certificates.Signer(own.chain.get(0), own.key),
                     new Identity(own.identity.domain(), "job", job, Role.JOB, 0),
                     List.of(),
                     Instant.now().plus(JOB_CERTIFICATE_VALIDITY));
             return new PemFiles(
                     Certificates.pem(own.authorities),
-                    Certificates.pem(pass.certificate()) + Certificates.pem(own.chain),
-                    Certificates.pem(pass.key()));
+                    Certificates.pem(jobCertificate.certificate()) + Certificates.pem(own.chain),
+                    Certificates.pem(jobCertificate.key()));
         } catch (GeneralSecurityException e) {
             throw unusable(directory, e);
         }

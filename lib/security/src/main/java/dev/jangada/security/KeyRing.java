@@ -58,9 +58,10 @@ final class KeyRing {
         }
         if (claimed.role() == Role.JOB) {
             // A worker is not a CA, and may sign only job certificates.
-            X509Certificate pass = shown.get(0);
+            X509Certificate jobCertificate = shown.get(0);
             if (verify(shown.subList(1, shown.size())).role() != Role.WORKER
-                    || !Certificates.isSigned(shown.get(1), pass.getTBSCertificate(), pass.getSignature())) {
+                    || !Certificates.isSigned(
+                            shown.get(1), jobCertificate.getTBSCertificate(), jobCertificate.getSignature())) {
                 throw new CertificateException("the job certificate of " + claimed + " was not signed by a worker");
             }
         } else {

@@ -46,14 +46,16 @@ class CredentialsTest {
     @Test
     void jobCertificateIsValidOnlyFromItsWorkerAndCannotIssueOthers() throws Exception {
         KeyRing holder = issue("worker/w2").ring();
-        Credentials pass = Credentials.of(issue("worker/w1").issueJobCertificate("job-1"));
-        assertThat(holder.verify(pass.ring().chain)).hasToString("job/job-1");
-        assertThatThrownBy(() -> holder.verify(
-                        Credentials.of(pass.issueJobCertificate("job-2")).ring().chain))
+        Credentials jobCertificate = Credentials.of(issue("worker/w1").issueJobCertificate("job-1"));
+        assertThat(holder.verify(jobCertificate.ring().chain)).hasToString("job/job-1");
+        assertThatThrownBy(() -> holder.verify(Credentials.of(jobCertificate.issueJobCertificate("job-2"))
+                        .ring()
+                        .chain))
                 .hasMessageContaining("not signed by a worker");
-        assertThatThrownBy(() -> holder.verify(List.of(pass.ring().chain.get(0), holder.chain.get(0))))
+        assertThatThrownBy(
+                        () -> holder.verify(List.of(jobCertificate.ring().chain.get(0), holder.chain.get(0))))
                 .hasMessageContaining("not signed by a worker");
-        assertThatThrownBy(() -> holder.verify(pass.ring().chain.subList(0, 1)))
+        assertThatThrownBy(() -> holder.verify(jobCertificate.ring().chain.subList(0, 1)))
                 .isInstanceOf(CertificateException.class);
     }
 

@@ -111,7 +111,7 @@ public final class ApiServer implements AutoCloseable {
     private static void requireAccessRules(List<BindableService> services) {
         for (BindableService service : services) {
             for (ServerMethodDefinition<?, ?> method : service.bindService().getMethods()) {
-                String row = Authorization.row(method.getMethodDescriptor());
+                String row = Authorization.accessKey(method.getMethodDescriptor());
                 if (!Access.table().containsKey(row)) {
                     throw new IllegalStateException(
                             row + " has no rule in the Access table: add the roles that may call it");

@@ -94,7 +94,7 @@ public final class Authorization implements ServerInterceptor {
     }
 
     /** Returns the key of {@code method} in the {@link Access} table. */
-    public static String row(MethodDescriptor<?, ?> method) {
+    public static String accessKey(MethodDescriptor<?, ?> method) {
         return method.getFullMethodName().replace("jangada.v1.", "");
     }
 
@@ -117,7 +117,7 @@ public final class Authorization implements ServerInterceptor {
         Optional<Identity> caller;
         try {
             caller = identify(call, headers);
-            caller.ifPresent(known -> require(known, row(call.getMethodDescriptor())));
+            caller.ifPresent(known -> require(known, accessKey(call.getMethodDescriptor())));
             caller.filter(Identity::isPerson).ifPresent(person -> {
                 quotas.begin(person.name());
                 Context.current().addListener(ended -> quotas.end(person.name()), Runnable::run);
@@ -129,7 +129,7 @@ public final class Authorization implements ServerInterceptor {
         if (caller.isEmpty()) {
             return next.startCall(call, headers);
         }
-        Guarded<Q, A> guarded = new Guarded<>(call, caller.get());
+        AuthenticatedCall<Q, A> guarded = new AuthenticatedCall<>(call, caller.get());
         return guarded.listen(
                 Contexts.interceptCall(Context.current().withValue(CALLER, caller.get()), guarded, headers, next));
     }
@@ -158,7 +158,7 @@ public final class Authorization implements ServerInterceptor {
         }
     }
 
-    private static Object shownTo(Identity caller, Object answer) {
+    private static Object redactFor(Identity caller, Object answer) {
         UnaryOperator<JobInfo> shown = job -> caller.owns(job.getSubmitter())
                 ? job
                 : job.toBuilder().clearArguments().clearFailureLogTail().build();
@@ -179,7 +179,7 @@ public final class Authorization implements ServerInterceptor {
      * A call by an authenticated caller. Its lock prevents a revocation from closing the call in the middle of a
      * message.
      */
-    private final class Guarded<Q, A> extends ForwardingServerCall.SimpleForwardingServerCall<Q, A> {
+    private final class AuthenticatedCall<Q, A> extends ForwardingServerCall.SimpleForwardingServerCall<Q, A> {
         private final Identity caller;
         private final boolean isAudited;
         private final StringBuilder objects = new StringBuilder();
@@ -187,7 +187,7 @@ public final class Authorization implements ServerInterceptor {
         private boolean isClosed;
         private volatile boolean isCutOff;
 
-        Guarded(ServerCall<Q, A> call, Identity caller) {
+        AuthenticatedCall(ServerCall<Q, A> call, Identity caller) {
             super(call);
             this.caller = caller;
             this.isAudited = AUDITED.contains(call.getMethodDescriptor().getBareMethodName());
@@ -201,7 +201,7 @@ public final class Authorization implements ServerInterceptor {
             if (System.nanoTime() - checkedAt > TimeUnit.SECONDS.toNanos(1)) {
                 checkedAt = System.nanoTime();
                 try {
-                    require(caller, row(getMethodDescriptor()));
+                    require(caller, accessKey(getMethodDescriptor()));
                 } catch (StatusRuntimeException e) {
                     isCutOff = true;
                     close(e.getStatus(), Objects.requireNonNull(e.getTrailers()));
@@ -231,7 +231,7 @@ public final class Authorization implements ServerInterceptor {
         @SuppressWarnings("unchecked") // the filtered message has the same type
         public synchronized void sendMessage(A message) {
             if (passes(message)) {
-                super.sendMessage((A) shownTo(caller, message));
+                super.sendMessage((A) redactFor(caller, message));
             }
         }
 

@@ -51,7 +51,7 @@ public final class ApiClient implements AutoCloseable {
 
     private final List<String> masters;
     private final Security security;
-    private final Predicate<String> isWorthAsking;
+    private final Predicate<String> isResponsive;
     private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
 
     /** The address of the last known leader, followed by the masters that it listed. */
@@ -66,10 +66,10 @@ public final class ApiClient implements AutoCloseable {
      * Creates a client that calls only the addresses that {@code isWorthAsking} accepts, and abandons a read when that
      * changes. An isolated master can then respond from its own state without waiting for timeouts.
      */
-    public ApiClient(List<String> masters, Security security, Predicate<String> isWorthAsking) {
+    public ApiClient(List<String> masters, Security security, Predicate<String> isResponsive) {
         this.security = security;
         this.masters = masters;
-        this.isWorthAsking = isWorthAsking;
+        this.isResponsive = isResponsive;
     }
 
     /**
@@ -88,7 +88,7 @@ public final class ApiClient implements AutoCloseable {
         Deque<String> unasked = new ArrayDeque<>(candidates);
         while (!unasked.isEmpty()) {
             String address = unasked.removeFirst();
-            if (!isWorthAsking.test(address)) {
+            if (!isResponsive.test(address)) {
                 candidates.remove(address); // Another master may still name it as the leader.
                 continue;
             }
@@ -147,7 +147,7 @@ public final class ApiClient implements AutoCloseable {
                         .newCall(method, CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)),
                 method.parseRequest(request.toByteString().newInput()));
         try {
-            return await(answer, () -> !onlyReads || isWorthAsking.test(address));
+            return await(answer, () -> !onlyReads || isResponsive.test(address));
         } finally {
             answer.cancel(true);
         }

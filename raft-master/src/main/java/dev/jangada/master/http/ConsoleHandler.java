@@ -97,7 +97,7 @@ final class ConsoleHandler extends Handler.Abstract {
     }
 
     private HttpReply call(Route route, Request request, Map<String, String> values) {
-        Optional<Identity> person = authenticator.authorize(request, Authorization.row(route.method()));
+        Optional<Identity> person = authenticator.authorize(request, Authorization.accessKey(route.method()));
         for (var parameter : Request.extractQueryParameters(request)) {
             if (parameter.hasMultipleValues() || values.put(parameter.getName(), parameter.getValue()) != null) {
                 throw Errors.exception(ErrorCode.INVALID, "the parameter '" + parameter.getName() + "' is given twice");

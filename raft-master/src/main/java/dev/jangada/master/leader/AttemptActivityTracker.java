@@ -18,7 +18,7 @@ import java.util.Optional;
 final class AttemptActivityTracker implements AttemptActivity.Source {
     private final long term;
     private final SoftState soft;
-    private Map<AttemptId, Track> tracks = new HashMap<>();
+    private Map<AttemptId, Activity> tracks = new HashMap<>();
     private long updatedAtMillis;
 
     AttemptActivityTracker(long term, SoftState soft) {
@@ -26,7 +26,7 @@ final class AttemptActivityTracker implements AttemptActivity.Source {
         this.soft = soft;
     }
 
-    private static final class Track {
+    private static final class Activity {
         private final WorkerId worker;
         private double fraction;
         private double firstFraction;
@@ -37,7 +37,7 @@ final class AttemptActivityTracker implements AttemptActivity.Source {
         /** True for an attempt from an earlier term until its first report gives a baseline for its progress. */
         private boolean isToBeMeasured;
 
-        private Track(WorkerId worker, long nowMillis) {
+        private Activity(WorkerId worker, long nowMillis) {
             this.worker = worker;
             this.sinceMillis = nowMillis;
             this.signMillis = nowMillis;
@@ -63,7 +63,7 @@ final class AttemptActivityTracker implements AttemptActivity.Source {
     /** Updates the set of live attempts. Call this regularly. {@code nowMillis} is the leader's monotonic time. */
     void update(ClusterState state, long nowMillis) {
         updatedAtMillis = nowMillis;
-        Map<AttemptId, Track> live = new HashMap<>();
+        Map<AttemptId, Activity> live = new HashMap<>();
         for (Worker worker : state.workers()) {
             int running = 0;
             for (Attempt attempt : worker.live()) {
@@ -72,9 +72,9 @@ final class AttemptActivityTracker implements AttemptActivity.Source {
             boolean hasFreeSlot = running < worker.profile().slots();
             for (Attempt attempt : worker.live()) {
                 AttemptId id = attempt.id();
-                Track track = tracks.get(id);
+                Activity track = tracks.get(id);
                 if (track == null) {
-                    track = new Track(worker.id(), nowMillis);
+                    track = new Activity(worker.id(), nowMillis);
                     track.isToBeMeasured = attempt.term() < term;
                 }
                 track.look(attempt.state() == AttemptState.RUNNING, hasFreeSlot, nowMillis);
@@ -85,8 +85,8 @@ final class AttemptActivityTracker implements AttemptActivity.Source {
     }
 
     /** Records a progress report, which also shows that the attempt is alive. */
-    void sign(AttemptId attempt, double fraction, long nowMillis) {
-        Track track = tracks.get(attempt);
+    void recordProgress(AttemptId attempt, double fraction, long nowMillis) {
+        Activity track = tracks.get(attempt);
         if (track == null) {
             return; // not tracked yet; the next update counts as activity
         }
@@ -101,7 +101,7 @@ final class AttemptActivityTracker implements AttemptActivity.Source {
 
     @Override
     public Optional<AttemptActivity> of(AttemptId attempt) {
-        Track track = tracks.get(attempt);
+        Activity track = tracks.get(attempt);
         if (track == null) {
             return Optional.empty();
         }

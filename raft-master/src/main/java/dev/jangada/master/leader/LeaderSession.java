@@ -158,7 +158,7 @@ public final class LeaderSession {
     private void run() {
         try {
             while (leading.over().isEmpty()) {
-                takeIn();
+                drainInbox();
                 if (leading.over().isEmpty()) {
                     leading.act();
                 }
@@ -178,7 +178,7 @@ public final class LeaderSession {
     }
 
     /** Processes the queued events, up to a limit. If there are none, first waits for an event or the next tick. */
-    private void takeIn() throws InterruptedException {
+    private void drainInbox() throws InterruptedException {
         long wait = leading.dueInMillis();
         if (wait > 0 && inbox.isEmpty()) {
             LockSupport.parkNanos(this, TimeUnit.MILLISECONDS.toNanos(wait));

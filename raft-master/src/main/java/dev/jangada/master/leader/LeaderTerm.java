@@ -75,12 +75,13 @@ public final class LeaderTerm {
         this.clock = context.clock();
         this.soft = new SoftState(clock.getAsLong());
         this.proposals = new CommandBatcher(term, core, pendingCommands, inbox);
-        this.sessions = new WorkerSessions(new WorkerSession.Terms(term, context.clusterId()), core, pendingCommands);
+        this.sessions =
+                new WorkerSessions(new WorkerSession.LeaderIdentity(term, context.clusterId()), core, pendingCommands);
         this.health = new WorkerHealth(term, core, soft, context);
         this.scheduler = new Scheduler(term, context, pendingCommands, soft, sessions, health);
         this.reports = new WorkerReports(proposals, pendingCommands, sessions, soft, scheduler, health);
         proposals.add(new Command.BeginTerm(context.self(), outageMillis), CommandBatcher.Callback.NONE);
-        propose(core.read(this::upkeep));
+        propose(core.read(this::maintenanceCommands));
     }
 
     /** Returns the leader's unreplicated state. */
@@ -108,7 +109,7 @@ public final class LeaderTerm {
         long now = clock.getAsLong();
         if (now >= nextTickMillis) {
             nextTickMillis = now + context.settings().tick().toMillis();
-            propose(core.read(this::upkeep));
+            propose(core.read(this::maintenanceCommands));
             propose(core.read(state -> scheduler.atTick(state, now)));
             health.requestProbes(sessions.registered(), now);
             mayPlace = true;
@@ -119,17 +120,17 @@ public final class LeaderTerm {
             propose(assignments);
         }
         proposals.flush();
-        for (WorkerSession deaf : sessions.tell(now)) {
-            if (now - deaf.unreadableSince() > context.settings().lease().toMillis()) {
-                LOG.warn("worker={} term={} is not reading its messages; closing its session", deaf.worker(), term);
-                drop(deaf.channel());
-                deaf.channel().end();
+        for (WorkerSession blocked : sessions.sendDirectives(now)) {
+            if (now - blocked.unreadableSince() > context.settings().lease().toMillis()) {
+                LOG.warn("worker={} term={} is not reading its messages; closing its session", blocked.worker(), term);
+                drop(blocked.channel());
+                blocked.channel().end();
             }
         }
     }
 
     /** Returns the cluster-wide commands that are due: raising the log format and starting an incarnation. */
-    private List<Command> upkeep(ClusterState state) {
+    private List<Command> maintenanceCommands(ClusterState state) {
         List<Command> due = new ArrayList<>();
         Optional<Command.RaiseFormat> raise = FormatUpgrade.due(state, core.knownFormats());
         raise.ifPresent(due::add);
@@ -244,7 +245,7 @@ public final class LeaderTerm {
         public void helloReceived(LeaderEvent.HelloReceived event) {
             scheduler.heardWorker();
             try {
-                register(WorkerSession.greeted(event.channel(), event.hello()));
+                register(WorkerSession.fromHello(event.channel(), event.hello()));
                 event.channel().receiveNext();
             } catch (MalformedMessageException e) {
                 refuse(event.channel(), e);
@@ -306,7 +307,7 @@ public final class LeaderTerm {
             meters.commands().mark(applied.decisions().size());
             meters.assignments().mark(touched.assigned());
             touched.fenced().forEach(LeaderTerm.this::fenced);
-            sessions.touch(touched);
+            sessions.markDirty(touched);
             touched.ended().forEach(soft::ended);
             context.jobs().applied(applied);
             context.jobs().changed(touched.jobs(), false);

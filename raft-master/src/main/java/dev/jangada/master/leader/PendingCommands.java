@@ -36,7 +36,7 @@ final class PendingCommands {
                     .add(assign.task());
             return;
         }
-        Ending ends = ends(command);
+        PendingOutcome ends = ends(command);
         if (ends != null) {
             ending.add(ends.attempt());
             endingOf.computeIfAbsent(ends.worker(), worker -> new LinkedHashSet<>())
@@ -56,7 +56,7 @@ final class PendingCommands {
             }
             return;
         }
-        Ending ends = ends(command);
+        PendingOutcome ends = ends(command);
         if (ends != null) {
             ending.remove(ends.attempt());
             Set<AttemptId> attempts = endingOf.get(ends.worker());
@@ -120,18 +120,18 @@ final class PendingCommands {
     }
 
     /** An attempt with an outcome in flight, and the worker that reported it. */
-    private record Ending(AttemptId attempt, WorkerRef worker) {}
+    private record PendingOutcome(AttemptId attempt, WorkerRef worker) {}
 
     /** Returns the attempt that {@code command} ends if it is accepted, or null. */
-    private static @Nullable Ending ends(Command command) {
+    private static @Nullable PendingOutcome ends(Command command) {
         if (command instanceof Command.CommitAttempt commit) {
-            return new Ending(commit.attempt(), commit.worker());
+            return new PendingOutcome(commit.attempt(), commit.worker());
         }
         if (command instanceof Command.FailAttempt fail) {
-            return new Ending(fail.attempt(), fail.worker());
+            return new PendingOutcome(fail.attempt(), fail.worker());
         }
         return command instanceof Command.ReleaseAttempt release
-                ? new Ending(release.attempt(), release.worker())
+                ? new PendingOutcome(release.attempt(), release.worker())
                 : null;
     }
 

@@ -247,7 +247,7 @@ final class Scheduler implements WorkerReports.Listener {
 
     @Override
     public void progressed(AttemptId attempt, double fraction) {
-        activityTracker.sign(attempt, fraction, clock.getAsLong());
+        activityTracker.recordProgress(attempt, fraction, clock.getAsLong());
     }
 
     @Override

@@ -101,7 +101,7 @@ final class WorkerSession {
     }
 
     /** Creates the session for a worker's {@code hello}. */
-    static WorkerSession greeted(WorkerChannel channel, Hello hello) throws MalformedMessageException {
+    static WorkerSession fromHello(WorkerChannel channel, Hello hello) throws MalformedMessageException {
         if (hello.getIncarnation().isEmpty()) {
             throw new MalformedMessageException("a worker's Hello names no incarnation");
         }
@@ -209,7 +209,7 @@ final class WorkerSession {
     }
 
     /** Marks the session as possibly needing new directives. */
-    void touch() {
+    void markDirty() {
         isDirty = true;
     }
 
@@ -232,7 +232,8 @@ final class WorkerSession {
      * @param outputs builds the map output lists for the same state
      * @param isDeciding tests whether an attempt has an outcome in flight
      */
-    List<LeaderMessage> tell(ClusterState state, MapOutputLists outputs, Predicate<AttemptId> isDeciding, Terms terms) {
+    List<LeaderMessage> directives(
+            ClusterState state, MapOutputLists outputs, Predicate<AttemptId> isDeciding, LeaderIdentity terms) {
         DirectiveBuilder out = new DirectiveBuilder(terms.term());
         // A drained worker keeps its epoch, and must still delete files when their jobs end.
         Optional<Worker> me =
@@ -257,9 +258,9 @@ final class WorkerSession {
         if (liveAndGiven < given.size()) {
             Set<AttemptId> live = new HashSet<>();
             me.get().live().forEach(attempt -> live.add(attempt.id()));
-            tellEnded(state, id -> live.contains(id) || isDeciding.test(id), out);
+            stopEndedAttempts(state, id -> live.contains(id) || isDeciding.test(id), out);
         }
-        tellMapOutputs(state, outputs, out);
+        addMapOutputs(state, outputs, out);
         settled.forEach(out::settled);
         settled.clear();
         settledLosses.forEach(out::settledLoss);
@@ -273,10 +274,10 @@ final class WorkerSession {
      *
      * @param term the leader's Raft term
      */
-    record Terms(long term, String clusterId) {}
+    record LeaderIdentity(long term, String clusterId) {}
 
     private void assign(
-            Attempt attempt, ClusterState state, MapOutputLists outputs, DirectiveBuilder out, Terms terms) {
+            Attempt attempt, ClusterState state, MapOutputLists outputs, DirectiveBuilder out, LeaderIdentity terms) {
         Job job = state.job(attempt.id().task().job()).orElseThrow();
         KnownJob known = jobs.computeIfAbsent(job.id(), id -> new KnownJob());
         boolean isPlanned = job.plan().isPresent();
@@ -286,14 +287,14 @@ final class WorkerSession {
             out.describe(JobMessages.describe(job, state, terms.clusterId()));
         }
         if (attempt.id().task().kind() == TaskKind.REDUCE) {
-            tellMapOutputs(job, reduced(job.id()), outputs, out);
+            addMapOutputs(job, reduced(job.id()), outputs, out);
         }
         given.add(attempt.id());
         out.assign(JobMessages.assign(attempt, job, state));
     }
 
     /** Stops the attempts that are no longer live. A committed attempt is acknowledged instead. */
-    private void tellEnded(ClusterState state, Predicate<AttemptId> isGoingOn, DirectiveBuilder out) {
+    private void stopEndedAttempts(ClusterState state, Predicate<AttemptId> isGoingOn, DirectiveBuilder out) {
         for (Iterator<AttemptId> all = given.iterator(); all.hasNext(); ) {
             AttemptId attempt = all.next();
             if (isGoingOn.test(attempt)) {
@@ -312,20 +313,20 @@ final class WorkerSession {
         }
     }
 
-    private void tellMapOutputs(ClusterState state, MapOutputLists outputs, DirectiveBuilder out) {
+    private void addMapOutputs(ClusterState state, MapOutputLists outputs, DirectiveBuilder out) {
         for (AttemptId attempt : given) {
             if (attempt.task().kind() == TaskKind.REDUCE) {
-                state.job(attempt.task().job()).ifPresent(job -> tellMapOutputs(job, reduced(job.id()), outputs, out));
+                state.job(attempt.task().job()).ifPresent(job -> addMapOutputs(job, reduced(job.id()), outputs, out));
             }
         }
     }
 
-    private void tellMapOutputs(Job job, KnownJob known, MapOutputLists outputs, DirectiveBuilder out) {
+    private void addMapOutputs(Job job, KnownJob known, MapOutputLists outputs, DirectiveBuilder out) {
         if (known.mapOutputs < job.mapOutputsVersion()) {
             if (located.size() > Limits.WORKERS) {
                 located.clear(); // most of these workers have left; the others are resent when needed
             }
-            outputs.tell(job, known.mapOutputs, located, out);
+            outputs.addChanges(job, known.mapOutputs, located, out);
             known.mapOutputs = job.mapOutputsVersion();
         }
     }

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 
 /** The worker sessions of one term, indexed by stream and, after registration, by worker. Owned by the leader loop. */
 final class WorkerSessions {
-    private final WorkerSession.Terms terms;
+    private final WorkerSession.LeaderIdentity terms;
     private final ReplicatedCore core;
     private final PendingCommands pendingCommands;
     private final Map<WorkerChannel, WorkerSession> byChannel = new LinkedHashMap<>();
@@ -27,9 +27,9 @@ final class WorkerSessions {
     /**
      * Whether any session may have pending directives. This avoids scanning thousands of sessions after each heartbeat.
      */
-    private boolean mayTell;
+    private boolean mayHaveDirectives;
 
-    WorkerSessions(WorkerSession.Terms terms, ReplicatedCore core, PendingCommands pendingCommands) {
+    WorkerSessions(WorkerSession.LeaderIdentity terms, ReplicatedCore core, PendingCommands pendingCommands) {
         this.terms = terms;
         this.core = core;
         this.pendingCommands = pendingCommands;
@@ -52,7 +52,7 @@ final class WorkerSessions {
 
     /** Returns the session of a registered worker. */
     Optional<WorkerSession> of(WorkerId worker) {
-        mayTell = true;
+        mayHaveDirectives = true;
         return Optional.ofNullable(byWorker.get(worker));
     }
 
@@ -82,7 +82,7 @@ final class WorkerSessions {
             }
         }
         session.registered(worker, terms.term());
-        mayTell = true;
+        mayHaveDirectives = true;
     }
 
     /** Fences the session with this epoch, if there is one. Its worker must send Hello again. */
@@ -102,24 +102,24 @@ final class WorkerSessions {
     }
 
     /** Marks the sessions that the events of a batch may affect. */
-    void touch(AffectedEntities touched) {
-        touched.workers().forEach(worker -> of(worker).ifPresent(WorkerSession::touch));
+    void markDirty(AffectedEntities touched) {
+        touched.workers().forEach(worker -> of(worker).ifPresent(WorkerSession::markDirty));
         if (touched.known().isEmpty() && touched.mapped().isEmpty()) {
             return;
         }
         for (WorkerSession session : byWorker.values()) {
             if (touched.known().stream().anyMatch(session::knows)
                     || touched.mapped().stream().anyMatch(session::reduces)) {
-                session.touch();
-                mayTell = true;
+                session.markDirty();
+                mayHaveDirectives = true;
             }
         }
     }
 
     /** Sends the pending directives to all workers. Returns the sessions whose streams are blocked. */
-    List<WorkerSession> tell(long nowMillis) {
+    List<WorkerSession> sendDirectives(long nowMillis) {
         List<WorkerSession> unreadable = new ArrayList<>();
-        if (!mayTell) {
+        if (!mayHaveDirectives) {
             return unreadable;
         }
         List<WorkerSession> ready = new ArrayList<>();
@@ -135,18 +135,18 @@ final class WorkerSessions {
                 unreadable.add(session);
             }
         }
-        mayTell = !unreadable.isEmpty();
+        mayHaveDirectives = !unreadable.isEmpty();
         if (!ready.isEmpty()) {
-            tell(ready);
+            sendDirectives(ready);
         }
         return unreadable;
     }
 
-    private void tell(List<WorkerSession> ready) {
+    private void sendDirectives(List<WorkerSession> ready) {
         List<List<LeaderMessage>> messages = core.read(state -> {
             MapOutputLists outputs = new MapOutputLists(state);
             return ready.stream()
-                    .map(session -> session.tell(state, outputs, pendingCommands::isEnding, terms))
+                    .map(session -> session.directives(state, outputs, pendingCommands::isEnding, terms))
                     .toList();
         });
         for (int i = 0; i < messages.size(); i++) {

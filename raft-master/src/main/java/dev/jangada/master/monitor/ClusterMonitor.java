@@ -49,14 +49,14 @@ public final class ClusterMonitor implements AutoCloseable {
         monitor.setDaemon(true);
         return monitor;
     });
-    private final Map<Refuser, RefusedCalls> unreported = new LinkedHashMap<>();
-    private final Map<Refuser, Long> reportedAt = new HashMap<>();
+    private final Map<RefusalSource, RefusedCalls> unreported = new LinkedHashMap<>();
+    private final Map<RefusalSource, Long> reportedAt = new HashMap<>();
     private final Map<String, Long> refusedByWorkers = new ConcurrentHashMap<>();
     private ProblemEvents problemEvents = new ProblemEvents();
     private List<String> members = List.of();
     private volatile List<Problem> problems = List.of();
 
-    private record Refuser(String subject, String reason) {}
+    private record RefusalSource(String subject, String reason) {}
 
     /** Starts the monitor thread. */
     public ClusterMonitor(ReplicatedCore core, CurrentLeadership currentLeadership, PeerCalls peers) {
@@ -131,7 +131,7 @@ public final class ClusterMonitor implements AutoCloseable {
     }
 
     private void note(String subject, RefusedCalls calls) {
-        Refuser refuser = new Refuser(subject, calls.getReason());
+        RefusalSource refuser = new RefusalSource(subject, calls.getReason());
         if (unreported.size() < REFUSERS_MAX || unreported.containsKey(refuser)) {
             unreported.merge(
                     refuser,

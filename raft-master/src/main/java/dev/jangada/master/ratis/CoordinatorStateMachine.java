@@ -62,7 +62,7 @@ final class CoordinatorStateMachine extends BaseStateMachine {
             Snapshots snapshots,
             PendingProposals proposals,
             LeadershipTracker leadership,
-            Ends ends) {
+            ProcessContext ends) {
         this.masterId = masterId;
         this.localClient = localClient;
         this.core = core;
@@ -81,7 +81,7 @@ final class CoordinatorStateMachine extends BaseStateMachine {
      * @param outageMillis supplies the time since a leader was last heard
      * @param fatal ends the process
      */
-    record Ends(Path directory, LongSupplier outageMillis, FatalErrorHandler fatal) {}
+    record ProcessContext(Path directory, LongSupplier outageMillis, FatalErrorHandler fatal) {}
 
     @Override
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage) throws IOException {
@@ -90,7 +90,7 @@ final class CoordinatorStateMachine extends BaseStateMachine {
             snapshots.open(storage);
             restoreLatest();
             new OfflineLog(storage.getStorageDir().getRoot().toPath())
-                    .leaveBehind(getLastAppliedTermIndex().getIndex());
+                    .deleteObsoleteSegment(getLastAppliedTermIndex().getIndex());
         });
     }
 

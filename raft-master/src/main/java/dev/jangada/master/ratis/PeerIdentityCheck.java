@@ -49,19 +49,19 @@ public final class PeerIdentityCheck {
     }
 
     /** Starts exchanging handshakes, now and then every few seconds. */
-    public void begin(HandshakeClient introducer) {
+    public void begin(HandshakeClient handshakes) {
         var unused = thread.scheduleWithFixedDelay(
-                () -> handshakeWithAll(introducer), 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+                () -> handshakeWithAll(handshakes), 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private void handshakeWithAll(HandshakeClient introducer) {
+    private void handshakeWithAll(HandshakeClient handshakes) {
         try {
             List<String> others = division.getRaftConf().getCurrentPeers().stream()
                     .filter(peer -> !peer.getId().equals(division.getId()))
                     .map(peer -> RaftPeers.master(peer).apiAddress())
                     .toList();
             if (!others.isEmpty()) {
-                introducer.handshake(self(), others).forEach(this::judge);
+                handshakes.handshake(self(), others).forEach(this::check);
             }
         } catch (RuntimeException e) {
             // An executor stops repeating a task that throws.
@@ -73,12 +73,12 @@ public final class PeerIdentityCheck {
     public PeerHandshake accept(PeerHandshake caller) {
         PeerHandshake self = self();
         if (!caller.disk().isEmpty()) {
-            judge(caller);
+            check(caller);
         }
         return self;
     }
 
-    private void judge(PeerHandshake other) {
+    private void check(PeerHandshake other) {
         formats.note(other, System.nanoTime());
         StaleDiskCheck.whileRunning(self(), other).ifPresent(this::end);
         if (!other.runs() || ended) {

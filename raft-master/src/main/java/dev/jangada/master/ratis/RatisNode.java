@@ -100,10 +100,10 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
     }
 
     /** Starts the replica after a handshake with the other masters, which can reveal that its disk is stale. */
-    public static RatisNode start(RatisConfiguration configuration, HandshakeClient introducer)
+    public static RatisNode start(RatisConfiguration configuration, HandshakeClient handshakes)
             throws MasterStartException {
         ProcessHooks.disableRatisExits();
-        DataDirectory directory = DataDirectory.open(configuration, introducer);
+        DataDirectory directory = DataDirectory.open(configuration, handshakes);
         try {
             return new RatisNode(configuration, directory);
         } catch (IOException | RuntimeException e) {
@@ -132,7 +132,7 @@ public final class RatisNode implements ReplicatedCore, MasterGroup, AutoCloseab
                 new Snapshots(cluster, configuration.knownFormat()),
                 proposals,
                 tracker,
-                new CoordinatorStateMachine.Ends(
+                new CoordinatorStateMachine.ProcessContext(
                         configuration.directory(),
                         () -> leaderContact.silentMillis(System.nanoTime()),
                         configuration.fatal()));

@@ -110,14 +110,14 @@ final class ReplicaWatchdog {
 
     private void tick() {
         try {
-            look();
+            check();
         } catch (RuntimeException e) {
             // An executor stops repeating a task that throws.
             LOG.warn("replica check failed master={}", master, e);
         }
     }
 
-    private void look() {
+    private void check() {
         DivisionInfo info = division.getInfo();
         if (!info.isAlive()) {
             tracker.lost();

@@ -15,12 +15,12 @@ final class StallDetector {
 
     /** Returns true once per timeout period for as long as {@code indexNow} should move but does not. */
     boolean isStalled(long indexNow, boolean shouldMove, long nowNanos) {
-        boolean isWell = indexNow != index || !shouldMove;
+        boolean isHealthy = indexNow != index || !shouldMove;
         boolean isDue = nowNanos - sinceNanos >= timeoutNanos;
-        if (isWell || isDue) {
+        if (isHealthy || isDue) {
             sinceNanos = nowNanos;
         }
         index = indexNow;
-        return !isWell && isDue;
+        return !isHealthy && isDue;
     }
 }

@@ -161,21 +161,21 @@ public final class AppliedCore {
     }
 
     /** Returns an immutable copy of the state, which can be written to disk without holding the lock. */
-    public Frozen freeze() {
+    public StateCopy freeze() {
         lock.lock();
         try {
             if (broken) {
                 throw new IllegalStateException("the core is broken and must not be written to a snapshot");
             }
             ClusterState state = coordinator.state();
-            return new Frozen(appliedIndex, state.hash(), state.image());
+            return new StateCopy(appliedIndex, state.hash(), state.image());
         } finally {
             lock.unlock();
         }
     }
 
     /** An immutable copy of the state, with its log index and hash. */
-    public record Frozen(long index, long hash, ClusterImage image) {}
+    public record StateCopy(long index, long hash, ClusterImage image) {}
 
     /** Returns the hash of the state with its log index. */
     public StateDigest digest() {

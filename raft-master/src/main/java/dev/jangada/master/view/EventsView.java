@@ -98,19 +98,19 @@ public final class EventsView {
     }
 
     private static Problem summary(Map<EventKind, Integer> counts) {
-        List<EventKind> troubles = counts.keySet().stream()
+        List<EventKind> problemKinds = counts.keySet().stream()
                 .filter(kind -> Problems.severity(kind) != Severity.WELL)
                 .sorted(Comparator.comparing(Problems::severity).reversed())
                 .toList();
         String jobs = Phrases.count(counts.getOrDefault(EventKind.JOB_SUCCEEDED, 0), "job") + " succeeded.";
-        if (troubles.isEmpty()) {
-            return Problems.none("", "No problems in this period; " + jobs);
+        if (problemKinds.isEmpty()) {
+            return Problems.healthy("", "No problems in this period; " + jobs);
         }
-        String list = troubles.stream()
+        String list = problemKinds.stream()
                 .map(kind -> words(kind) + " (" + counts.get(kind) + ")")
                 .collect(Collectors.joining(", "));
         return Problem.newBuilder()
-                .setSeverity(Problems.severity(troubles.get(0)))
+                .setSeverity(Problems.severity(problemKinds.get(0)))
                 .setSentence("In this period: " + list + "; " + jobs)
                 .build();
     }

@@ -39,7 +39,7 @@ public final class JobView {
     private JobView() {}
 
     /** Returns the full description of a job, including its output parts. */
-    public static JobInfo whole(Job job, ClusterState state, SoftState soft) {
+    public static JobInfo details(Job job, ClusterState state, SoftState soft) {
         JobInfo.Builder info = summary(job, state, soft).toBuilder();
         if (job.state() == JobState.SUCCEEDED) {
             for (Stage stage : JobWithSteps.of(job, state).step().stages()) {

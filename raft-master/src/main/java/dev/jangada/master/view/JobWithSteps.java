@@ -123,7 +123,7 @@ public record JobWithSteps(ClusterState state, Job job, Job step) {
     }
 
     /** Returns whether a loop stopped at its maximum number of rounds without converging. */
-    public boolean isUnsettled() {
+    public boolean hasUnconvergedLoop() {
         return counters().values().getOrDefault("jangada.loops.unsettled", 0L) > 0;
     }
 }

@@ -39,15 +39,15 @@ public final class LogView {
         return asked.isEmpty() || asked.startsWith("job-") ? asked : job + "/" + asked;
     }
 
-    private static boolean isMeant(AttemptId attempt, String prefix) {
+    private static boolean matches(AttemptId attempt, String prefix) {
         return prefix.isEmpty() || (attempt + "/").startsWith(prefix + "/");
     }
 
-    private static Stream<Attempt> meant(Job job, ClusterState state, String prefix) {
+    private static Stream<Attempt> matchingAttempts(Job job, ClusterState state, String prefix) {
         return JobWithSteps.of(job, state).known().stream()
                 .flatMap(step -> step.stages().stream())
                 .flatMap(AttemptsView::attempts)
-                .filter(attempt -> isMeant(attempt.id(), prefix));
+                .filter(attempt -> matches(attempt.id(), prefix));
     }
 
     /**
@@ -55,7 +55,7 @@ public final class LogView {
      * all attached workers are included for those.
      */
     public static Set<String> holders(Job job, ClusterState state, SoftState soft, String prefix) {
-        Set<String> holders = meant(job, state, prefix)
+        Set<String> holders = matchingAttempts(job, state, prefix)
                 .map(attempt -> attempt.worker().worker().value())
                 .collect(Collectors.toCollection(TreeSet::new));
         if (job.steps().taken().isPresent() && (prefix.isEmpty() || holders.isEmpty())) {
@@ -75,9 +75,9 @@ public final class LogView {
             Job job, ClusterState state, SoftState soft, String prefix, Map<String, LogAnswer> answers) {
         Map<AttemptRef, AttemptLog> logs = new LinkedHashMap<>();
         job.recentFailures().stream()
-                .filter(failed -> isMeant(failed.attempt(), prefix))
+                .filter(failed -> matches(failed.attempt(), prefix))
                 .forEach(failed -> logs.put(IdCodec.encode(failed.attempt()), log(failed, state)));
-        meant(job, state, prefix)
+        matchingAttempts(job, state, prefix)
                 .filter(attempt -> attempt.isLive() || !prefix.isEmpty())
                 .limit(LIVE_SHOWN)
                 .forEach(attempt -> logs.putIfAbsent(IdCodec.encode(attempt.id()), log(attempt, state, soft)));

@@ -57,7 +57,7 @@ public final class Problems {
                 .build();
     }
 
-    public static Problem none(String subject, String message) {
+    public static Problem healthy(String subject, String message) {
         return Problem.newBuilder()
                 .setSeverity(Severity.WELL)
                 .setSubject(subject)
@@ -65,7 +65,7 @@ public final class Problems {
                 .build();
     }
 
-    public static String room(Resources disk) {
+    public static String freeSpace(Resources disk) {
         return Phrases.number(disk.getDiskFreeBytes() / 1_000_000) + " of "
                 + Phrases.number(disk.getDiskBytes() / 1_000_000) + " MB are free";
     }

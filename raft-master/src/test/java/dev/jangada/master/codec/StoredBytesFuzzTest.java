@@ -82,7 +82,7 @@ class StoredBytesFuzzTest {
             assertThat(e).hasMessageContaining("start a newer version");
             return;
         }
-        AppliedCore.Frozen frozen = core.freeze();
+        AppliedCore.StateCopy frozen = core.freeze();
         SavedState saved =
                 SavedState.parseFrom(StateCodec.encode(frozen.image()).toByteArray());
         assertThat(ClusterState.of(StateCodec.decode(saved)).hash()).isEqualTo(frozen.hash());
@@ -135,13 +135,13 @@ class StoredBytesFuzzTest {
     @MethodSource("introductions")
     @FuzzTest(maxDuration = TIME)
     void introduction(byte[] bytes) throws Exception {
-        PeerHandshake introduction;
+        PeerHandshake handshake;
         try {
-            introduction = PeerHandshakeCodec.decode(HandshakeMessage.parseFrom(bytes));
+            handshake = PeerHandshakeCodec.decode(HandshakeMessage.parseFrom(bytes));
         } catch (InvalidProtocolBufferException | MalformedMessageException e) {
             return;
         }
-        assertThat(PeerHandshakeCodec.decode(PeerHandshakeCodec.encode(introduction)))
-                .isEqualTo(introduction);
+        assertThat(PeerHandshakeCodec.decode(PeerHandshakeCodec.encode(handshake)))
+                .isEqualTo(handshake);
     }
 }

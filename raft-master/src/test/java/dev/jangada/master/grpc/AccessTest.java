@@ -31,7 +31,7 @@ class AccessTest {
                         WorkerGrpc.getServiceDescriptor(),
                         PeerGrpc.getServiceDescriptor())
                 .flatMap(service -> service.getMethods().stream())
-                .map(Authorization::row);
+                .map(Authorization::accessKey);
         assertThat(Stream.concat(methods, Stream.of(Access.FETCH, Access.RAFT, Access.METRICS, Access.STREAM)))
                 .containsExactlyInAnyOrderElementsOf(Access.table().keySet());
     }

@@ -101,7 +101,7 @@ class AppliedCoreTest {
     @Test
     void restoredStateHasTheHashOfTheFrozenOne() {
         apply(2, 1, LogBytes.entry(2, register));
-        AppliedCore.Frozen frozen = core.freeze();
+        AppliedCore.StateCopy frozen = core.freeze();
         AppliedCore other = new AppliedCore(LogBytes.CLUSTER);
         other.restore(ClusterState.of(frozen.image()), new AppliedCore.LogPosition(2, frozen.index()));
         assertThat(other.digest()).isEqualTo(core.digest());

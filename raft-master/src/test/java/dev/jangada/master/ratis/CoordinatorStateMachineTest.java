@@ -44,7 +44,7 @@ class CoordinatorStateMachineTest {
             new Snapshots(LogBytes.CLUSTER, LogFormat.LATEST),
             proposals,
             tracker,
-            new CoordinatorStateMachine.Ends(Path.of("/var/lib/m1"), () -> 5, fatal));
+            new CoordinatorStateMachine.ProcessContext(Path.of("/var/lib/m1"), () -> 5, fatal));
 
     private TransactionContext committed(long term, long index, LogEntry entry) {
         return TransactionContext.newBuilder()
@@ -138,7 +138,7 @@ class CoordinatorStateMachineTest {
 
     @Test
     void concurrentlyTakenSnapshotBecomesVisible() {
-        Snapshots.KnownSnapshot storage = new Snapshots.KnownSnapshot(() -> false);
+        Snapshots.SynchronizedStorage storage = new Snapshots.SynchronizedStorage(() -> false);
         assertThat(storage.updateLatestSnapshot(null)).isNull();
         SingleFileSnapshotInfo taken =
                 new SingleFileSnapshotInfo(new FileInfo(Path.of("snapshot.1_49"), null), TermIndex.valueOf(1, 49));

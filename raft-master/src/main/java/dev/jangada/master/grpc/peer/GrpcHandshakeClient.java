@@ -43,7 +43,7 @@ public final class GrpcHandshakeClient implements HandshakeClient, AutoCloseable
         HandshakeMessage message = PeerHandshakeCodec.encode(self);
         List<CompletableFuture<HandshakeMessage>> calls = new ArrayList<>();
         for (String address : addresses) {
-            PeerCalls.Single<HandshakeMessage> answer = new PeerCalls.Single<>();
+            PeerCalls.UnaryObserver<HandshakeMessage> answer = new PeerCalls.UnaryObserver<>();
             ManagedChannel channel = channel(address);
             // A master that was down for long may have just returned.
             channel.resetConnectBackoff();

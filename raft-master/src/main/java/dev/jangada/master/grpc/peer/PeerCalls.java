@@ -178,11 +178,11 @@ public final class PeerCalls implements AutoCloseable {
     }
 
     private CompletableFuture<MasterInfo> describe(MasterAddress master, DescribeRequest request, Duration within) {
-        Single<MasterInfo> answer = new Single<>();
+        UnaryObserver<MasterInfo> answer = new UnaryObserver<>();
         channel(master)
                 .resetConnectBackoff(); // Without the reset, a master that was down for long would seem down for two
-                                        // more minutes. The root context is used because other callers may share this
-                                        // response.
+        // more minutes. The root context is used because other callers may share this
+        // response.
         Context.ROOT.run(() -> PeerGrpc.newStub(channel(master))
                 .withDeadlineAfter(within.toMillis(), TimeUnit.MILLISECONDS)
                 .describe(request, answer));
@@ -212,8 +212,8 @@ public final class PeerCalls implements AutoCloseable {
     }
 
     /** Returns the {@code digests} that {@code master} does not store. */
-    public CompletableFuture<List<String>> lacked(MasterAddress master, List<String> digests) {
-        Single<FindMissingArtifactsResponse> answer = new Single<>();
+    public CompletableFuture<List<String>> missingAt(MasterAddress master, List<String> digests) {
+        UnaryObserver<FindMissingArtifactsResponse> answer = new UnaryObserver<>();
         PeerGrpc.newStub(channel(master))
                 .withDeadlineAfter(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .lackedArtifacts(
@@ -264,7 +264,7 @@ public final class PeerCalls implements AutoCloseable {
     }
 
     /** Adapts the response of a unary call to a future. */
-    public static final class Single<T> implements StreamObserver<T> {
+    public static final class UnaryObserver<T> implements StreamObserver<T> {
         public final CompletableFuture<T> future = new CompletableFuture<>();
         private @Nullable T value;
 

@@ -20,20 +20,20 @@ public final class PeerHandshakeCodec {
     private PeerHandshakeCodec() {}
 
     /** Encodes a handshake. */
-    public static HandshakeMessage encode(PeerHandshake introduction) {
+    public static HandshakeMessage encode(PeerHandshake handshake) {
         HandshakeMessage.Builder message = HandshakeMessage.newBuilder()
-                .setHeader(RequestHeader.newBuilder().setClusterId(introduction.cluster()))
-                .setMaster(introduction.master())
-                .setApiAddress(introduction.api())
-                .setDisk(introduction.disk())
-                .setBoot(introduction.boot())
-                .setStart(introduction.start())
-                .setGeneration(introduction.generation())
-                .setIndex(introduction.index())
-                .setRuns(introduction.runs())
-                .setKnownFormat(introduction.formats().known())
-                .setAgreedFormat(introduction.formats().agreed());
-        for (KnownPeer known : introduction.known()) {
+                .setHeader(RequestHeader.newBuilder().setClusterId(handshake.cluster()))
+                .setMaster(handshake.master())
+                .setApiAddress(handshake.api())
+                .setDisk(handshake.disk())
+                .setBoot(handshake.boot())
+                .setStart(handshake.start())
+                .setGeneration(handshake.generation())
+                .setIndex(handshake.index())
+                .setRuns(handshake.runs())
+                .setKnownFormat(handshake.formats().known())
+                .setAgreedFormat(handshake.formats().agreed());
+        for (KnownPeer known : handshake.known()) {
             message.addKnown(KnownMaster.newBuilder()
                     .setMaster(known.master())
                     .setApiAddress(known.api())

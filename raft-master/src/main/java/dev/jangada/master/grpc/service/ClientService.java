@@ -228,13 +228,13 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             if (request.getForce()) {
                 Authorization.requireOperator(caller, "cancel a job with --force");
             }
-            String reason = queries.look(leader, at -> {
+            String reason = queries.readApplied(leader, at -> {
                 Authorization.requireOwner(caller, at.job(id));
                 return (caller.map(who -> "(" + who.name() + ") ").orElse("") + request.getReason()).strip();
             });
             return leader.submit(new Command.CancelJob(id, reason, request.getForce()))
                     .thenApply(Responses::accepted)
-                    .thenApply(decided -> queries.look(leader, at -> at.jobResponse(id)));
+                    .thenApply(decided -> queries.readApplied(leader, at -> at.jobResponse(id)));
         });
     }
 
@@ -245,7 +245,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             WorkerId worker = IdCodec.worker(request.getWorker());
             return leader.submit(new Command.DrainWorker(worker))
                     .thenApply(Responses::accepted)
-                    .thenApply(decided -> queries.look(leader, Queries.Reading::workers));
+                    .thenApply(decided -> queries.readApplied(leader, Queries.ReadContext::workers));
         });
     }
 
@@ -256,7 +256,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             WorkerId id = IdCodec.worker(request.getWorker());
             boolean mayStillCome = !leader.soft().isAttached(id)
                     && LeaderContext.monotonicMillis() - leader.soft().readyAtMillis() < LEADER_DISCOVERY_MILLIS;
-            boolean hasEnded = queries.look(
+            boolean hasEnded = queries.readApplied(
                     leader,
                     at -> at.state()
                             .worker(id)
@@ -275,7 +275,7 @@ public final class ClientService extends ClientGrpc.ClientImplBase {
             }
             return leader.submit(new Command.ResumeWorker(id))
                     .thenApply(Responses::accepted)
-                    .thenApply(decided -> queries.look(leader, Queries.Reading::workers));
+                    .thenApply(decided -> queries.readApplied(leader, Queries.ReadContext::workers));
         });
     }
 

@@ -192,7 +192,7 @@ public final class JobWatches implements JobObserver, AutoCloseable {
         }
         watch.nextMillis = LeaderContext.monotonicMillis() + PAUSE_MILLIS;
         AppliedCore.LogPosition place = core.applied();
-        Optional<Shown> shown = core.read(state -> state.job(watch.job).map(job -> shown(job, state, watch)));
+        Optional<JobUpdate> shown = core.read(state -> state.job(watch.job).map(job -> shown(job, state, watch)));
         if (shown.isEmpty()) {
             remove(watch);
             watch.call.onError(ClientService.unknown(watch.job));
@@ -212,9 +212,9 @@ public final class JobWatches implements JobObserver, AutoCloseable {
         }
     }
 
-    private record Shown(JobInfo info, boolean isEnded) {}
+    private record JobUpdate(JobInfo info, boolean isEnded) {}
 
-    private static Shown shown(Job job, ClusterState state, Watch watch) {
-        return new Shown(JobView.whole(job, state, watch.leader.soft()), job.isEnded());
+    private static JobUpdate shown(Job job, ClusterState state, Watch watch) {
+        return new JobUpdate(JobView.details(job, state, watch.leader.soft()), job.isEnded());
     }
 }

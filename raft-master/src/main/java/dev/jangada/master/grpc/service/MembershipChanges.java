@@ -36,7 +36,7 @@ public final class MembershipChanges {
     private final MasterGroup group;
     private final PeerCalls peers;
     private final Runnable whenChanged;
-    private @Nullable Running running;
+    private @Nullable RunningChange running;
 
     /**
      * Creates the handler for membership changes.
@@ -58,7 +58,7 @@ public final class MembershipChanges {
      */
     record Progress(boolean done, String state) {}
 
-    private record Running(String name, CompletableFuture<Void> change) {}
+    private record RunningChange(String name, CompletableFuture<Void> change) {}
 
     /** Starts adding a master, or reports the progress of adding it. Must be called on the leader. */
     CompletableFuture<Progress> add(MasterAddress added) {
@@ -66,9 +66,9 @@ public final class MembershipChanges {
         Optional<MasterAddress> present = find(here, added.id());
         String name = "add " + added.id();
         synchronized (this) {
-            Running current = running;
+            RunningChange current = running;
             if (current != null && current.name().equals(name)) {
-                return under(current, added, here);
+                return progressOf(current, added, here);
             }
             if (present.isPresent()) {
                 return present.get().equals(added)
@@ -85,8 +85,8 @@ public final class MembershipChanges {
         }
         return peers.describe(added, PROBE_TIMEOUT)
                 .handle((self, failure) -> failure == null
-                        ? greets(added, self, core.knownFormats().own())
-                        : greetsNot(failure))
+                        ? checkCandidate(added, self, core.knownFormats().own())
+                        : rethrowRefusal(failure))
                 .thenCompose(ready -> ready
                         ? begin(name, () -> group.addMaster(added))
                                 .thenApply(begun -> new Progress(false, "master " + added.id() + " is catching up"))
@@ -100,7 +100,7 @@ public final class MembershipChanges {
      * Checks that a master can be added. It must support this leader's newest log format, even if the log does not use
      * that format yet, so that a format upgrade cannot overtake it while it joins.
      */
-    private static boolean greets(MasterAddress added, MasterInfo self, int format) {
+    private static boolean checkCandidate(MasterAddress added, MasterInfo self, int format) {
         if (!self.getId().equals(added.id())) {
             throw Errors.exception(
                     ErrorCode.INVALID,
@@ -116,7 +116,7 @@ public final class MembershipChanges {
         return true;
     }
 
-    private static boolean greetsNot(Throwable failure) {
+    private static boolean rethrowRefusal(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (cause instanceof StatusRuntimeException status
@@ -126,7 +126,7 @@ public final class MembershipChanges {
         return false;
     }
 
-    private CompletableFuture<Progress> under(Running current, MasterAddress added, Leadership here) {
+    private CompletableFuture<Progress> progressOf(RunningChange current, MasterAddress added, Leadership here) {
         if (current.change().isDone()) {
             return settled(current, "master " + added.id() + " is a member");
         }
@@ -144,7 +144,7 @@ public final class MembershipChanges {
         Leadership here = core.leadership();
         String name = "remove " + id;
         synchronized (this) {
-            Running current = running;
+            RunningChange current = running;
             if (current != null && current.name().equals(name)) {
                 return current.change().isDone()
                         ? settled(current, "master " + id + " is no longer a member")
@@ -155,7 +155,7 @@ public final class MembershipChanges {
         if (find(here, id).isEmpty()) {
             return done("master " + id + " is not a member");
         }
-        return answeringWithout(id).thenCompose(answering -> {
+        return responsiveMastersExcept(id).thenCompose(answering -> {
             int left = here.masters().size() - 1;
             if (left == 0) {
                 return refused("master " + id + " is the only master: add another one first");
@@ -185,7 +185,7 @@ public final class MembershipChanges {
      * Returns the responsive masters other than {@code id}. Each one is asked directly, because Raft still counts a
      * follower that has just died as responsive.
      */
-    private CompletableFuture<List<String>> answeringWithout(String id) {
+    private CompletableFuture<List<String>> responsiveMastersExcept(String id) {
         Leadership here = core.leadership();
         List<String> heard = group.responding();
         List<CompletableFuture<Optional<String>>> answers = here.masters().stream()
@@ -208,7 +208,7 @@ public final class MembershipChanges {
     }
 
     private synchronized CompletableFuture<Void> begin(String name, Change change) {
-        Running current = running;
+        RunningChange current = running;
         if (current != null && !current.change().isDone()) {
             return current.name().equals(name)
                     ? CompletableFuture.completedFuture(null)
@@ -217,7 +217,7 @@ public final class MembershipChanges {
         }
         LOG.info("starting membership change: {}", name);
         CompletableFuture<Void> begun = change.begin();
-        running = new Running(name, begun);
+        running = new RunningChange(name, begun);
         var unused = begun.whenComplete((done, failure) -> {
             if (failure == null) {
                 LOG.info("membership change finished: {}; masters={}", name, ids(core.leadership()));
@@ -229,7 +229,7 @@ public final class MembershipChanges {
         return CompletableFuture.completedFuture(null);
     }
 
-    private synchronized CompletableFuture<Progress> settled(Running over, String state) {
+    private synchronized CompletableFuture<Progress> settled(RunningChange over, String state) {
         running = null;
         return over.change().thenApply(done -> new Progress(true, state)).exceptionally(failure -> {
             throw Errors.exception(

@@ -61,7 +61,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
         Responses.answer(guard, call, () -> {
             guard.checkCluster(request.getHeader().getClusterId());
             return CompletableFuture.completedFuture(FindMissingArtifactsResponse.newBuilder()
-                    .addAllDigests(artifacts.lacked(request.getDigestsList()))
+                    .addAllDigests(artifacts.missingLocally(request.getDigestsList()))
                     .build());
         });
     }

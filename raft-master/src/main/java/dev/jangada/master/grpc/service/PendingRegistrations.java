@@ -25,7 +25,7 @@ final class PendingRegistrations implements AutoCloseable {
     private final RequestGuard guard;
     private final long timeoutMillis;
     private final ScheduledExecutorService thread;
-    private final List<Waiting> all = new ArrayList<>();
+    private final List<WaitingWorker> all = new ArrayList<>();
     private boolean isClosed;
 
     PendingRegistrations(RequestGuard guard, Duration timeout) {
@@ -38,7 +38,7 @@ final class PendingRegistrations implements AutoCloseable {
         });
     }
 
-    private record Waiting(long seenTerm, long sinceNanos, Runnable answer) {}
+    private record WaitingWorker(long seenTerm, long sinceNanos, Runnable answer) {}
 
     /**
      * Answers a worker when a leader is known or the wait times out. If too many workers are waiting, answers
@@ -48,13 +48,13 @@ final class PendingRegistrations implements AutoCloseable {
      * @param answer runs on the calling thread or the internal thread; must not block
      */
     void answer(long seenTerm, Runnable answer) {
-        Waiting hello = new Waiting(seenTerm, System.nanoTime(), answer);
+        WaitingWorker hello = new WaitingWorker(seenTerm, System.nanoTime(), answer);
         if (isDue(hello, guard.core().leadership()) || !add(hello)) {
             answer.run();
         }
     }
 
-    private synchronized boolean add(Waiting hello) {
+    private synchronized boolean add(WaitingWorker hello) {
         if (isClosed || all.size() == MAX_WAITING) {
             return false;
         }
@@ -71,7 +71,7 @@ final class PendingRegistrations implements AutoCloseable {
 
     private void poll() {
         Leadership here = guard.core().leadership();
-        List<Waiting> due = new ArrayList<>();
+        List<WaitingWorker> due = new ArrayList<>();
         synchronized (this) {
             all.removeIf(hello -> isDue(hello, here) && due.add(hello));
             if (!all.isEmpty()) {
@@ -81,7 +81,7 @@ final class PendingRegistrations implements AutoCloseable {
         due.forEach(hello -> hello.answer().run());
     }
 
-    private boolean isDue(Waiting hello, Leadership here) {
+    private boolean isDue(WaitingWorker hello, Leadership here) {
         long waitedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - hello.sinceNanos());
         return waitedMillis >= timeoutMillis
                 || guard.currentLeadership().session().isPresent()
@@ -102,7 +102,7 @@ final class PendingRegistrations implements AutoCloseable {
     /** Answers all waiting workers. Later workers are answered immediately. */
     @Override
     public void close() {
-        List<Waiting> left;
+        List<WaitingWorker> left;
         synchronized (this) {
             isClosed = true;
             left = List.copyOf(all);

@@ -77,7 +77,7 @@ final class Queries {
     }
 
     /** The state and response header for one read. It must not be retained after the read. */
-    record Reading(ClusterState state, SoftState soft, ResponseHeader header) {
+    record ReadContext(ClusterState state, SoftState soft, ResponseHeader header) {
         long nowMillis() {
             return Math.max(state.timeMillis(), System.currentTimeMillis());
         }
@@ -94,7 +94,7 @@ final class Queries {
         JobResponse jobResponse(JobId id) {
             return JobResponse.newBuilder()
                     .setHeader(header)
-                    .setJob(JobView.whole(job(id), state, soft))
+                    .setJob(JobView.details(job(id), state, soft))
                     .build();
         }
 
@@ -184,7 +184,11 @@ final class Queries {
     private GetJobLogsResponse found(JobId id, String prefix, LogSearch search, Map<String, LogAnswer> answers) {
         GetJobLogsResponse.Builder found = guard.core()
                 .read(state -> LogView.of(
-                        new Reading(state, search.soft, search.header).job(id), state, search.soft, prefix, answers));
+                        new ReadContext(state, search.soft, search.header).job(id),
+                        state,
+                        search.soft,
+                        prefix,
+                        answers));
         List<String> silent = search.holders.stream()
                 .filter(worker -> !answers.containsKey(worker))
                 .toList();
@@ -197,7 +201,7 @@ final class Queries {
     }
 
     CompletableFuture<ListWorkersResponse> workers(ListWorkersRequest request) {
-        return read(request.getHeader(), Reading::workers);
+        return read(request.getHeader(), ReadContext::workers);
     }
 
     CompletableFuture<ListMastersResponse> masters(ListMastersRequest request) {
@@ -268,12 +272,12 @@ final class Queries {
         }
     }
 
-    private <T> CompletableFuture<T> read(RequestHeader header, Function<Reading, T> reader) {
+    private <T> CompletableFuture<T> read(RequestHeader header, Function<ReadContext, T> reader) {
         if (header.getAnyMaster()) {
             guard.checkCluster(header.getClusterId());
             ResponseHeader.Builder stale = guard.header().toBuilder().setStale(true);
             return CompletableFuture.completedFuture(guard.core()
-                    .read(state -> reader.apply(new Reading(
+                    .read(state -> reader.apply(new ReadContext(
                             state,
                             SoftState.none(),
                             stale.setAsOfMillis(state.timeMillis()).build()))));
@@ -281,13 +285,13 @@ final class Queries {
         LeaderSession leader = guard.leader(header);
         return guard.core().readPoint().thenApply(index -> {
             guard.checkSeen(header);
-            return look(leader, reader);
+            return readApplied(leader, reader);
         });
     }
 
     /** Reads the leader's applied state without a read barrier, for example after a command of the same call. */
-    <T> T look(LeaderSession leader, Function<Reading, T> reader) {
+    <T> T readApplied(LeaderSession leader, Function<ReadContext, T> reader) {
         ResponseHeader header = guard.header();
-        return guard.core().read(state -> reader.apply(new Reading(state, leader.soft(), header)));
+        return guard.core().read(state -> reader.apply(new ReadContext(state, leader.soft(), header)));
     }
 }

@@ -65,7 +65,7 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
         WorkerStream stream = new WorkerStream(call);
         call.disableAutoRequest();
         call.setOnReadyHandler(stream::ready);
-        call.setOnCancelHandler(stream::hungUp);
+        call.setOnCancelHandler(stream::closed);
         call.request(WorkerChannel.MESSAGES_AHEAD);
         streams.add(stream);
         return stream;
@@ -75,14 +75,14 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
      * Sends the current list of masters to all attached workers, so that they can find a future leader that has just
      * joined.
      */
-    public void tellMasters() {
+    public void broadcastMasters() {
         List<MasterAddress> masters = guard.core().leadership().masters().stream()
                 .map(master -> MasterAddress.newBuilder()
                         .setId(master.id())
                         .setApiAddress(master.apiAddress())
                         .build())
                 .toList();
-        streams.forEach(stream -> stream.tell(masters));
+        streams.forEach(stream -> stream.sendMasters(masters));
     }
 
     @Override
@@ -128,7 +128,7 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
                         .build());
             }
             switch (message.getMessageCase()) {
-                case HELLO -> greet(message.getHello(), session);
+                case HELLO -> handleHello(message.getHello(), session);
                 case REPORT -> {
                     if (session == null) {
                         refuse(Errors.detail(ErrorCode.INVALID, "a worker must send Hello before it reports"));
@@ -147,7 +147,7 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
             }
         }
 
-        private void greet(Hello hello, @Nullable LeaderSession session) {
+        private void handleHello(Hello hello, @Nullable LeaderSession session) {
             if (caller.isPresent() && !caller.get().isWorker(hello.getWorker())) {
                 refuse(Errors.detail(
                         ErrorCode.FORBIDDEN,
@@ -241,7 +241,7 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
             return guard.dataLoss("worker " + hello.getWorker(), hello.getSeenTerm(), hello.getSeenIndex());
         }
 
-        private void tell(List<MasterAddress> masters) {
+        private void sendMasters(List<MasterAddress> masters) {
             LeaderSession session = leader;
             if (session != null) {
                 send(LeaderMessage.newBuilder()
@@ -262,7 +262,7 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
             }
         }
 
-        private void hungUp() {
+        private void closed() {
             synchronized (this) {
                 isOver = true;
             }
@@ -277,13 +277,13 @@ public final class WorkerService extends WorkerGrpc.WorkerImplBase implements Au
 
         @Override
         public void onError(Throwable cause) {
-            hungUp();
+            closed();
         }
 
         @Override
         public void onCompleted() {
             end();
-            hungUp();
+            closed();
         }
 
         @Override

@@ -52,7 +52,7 @@ public final class ArtifactTransfers implements AutoCloseable {
     }
 
     /** Returns the {@code digests} that this master does not store. */
-    public List<String> lacked(List<String> digests) {
+    public List<String> missingLocally(List<String> digests) {
         return digests.stream().filter(digest -> !disk.holds(checked(digest))).toList();
     }
 
@@ -65,9 +65,9 @@ public final class ArtifactTransfers implements AutoCloseable {
             return CompletableFuture.completedFuture(List.of());
         }
         List<CompletableFuture<List<String>>> answers = new ArrayList<>();
-        answers.add(CompletableFuture.completedFuture(lacked(digests)));
+        answers.add(CompletableFuture.completedFuture(missingLocally(digests)));
         for (MasterAddress master : peers.others()) {
-            answers.add(peers.lacked(master, digests).exceptionally(failure -> digests));
+            answers.add(peers.missingAt(master, digests).exceptionally(failure -> digests));
         }
         return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
                 .thenApply(done -> {
@@ -166,7 +166,7 @@ public final class ArtifactTransfers implements AutoCloseable {
         for (MasterAddress master : peers.others()) {
             try {
                 if (!disk.holds(digest)
-                        && peers.lacked(master, List.of(digest)).join().isEmpty()) {
+                        && peers.missingAt(master, List.of(digest)).join().isEmpty()) {
                     fetch(digest, master);
                 }
             } catch (RuntimeException e) {

@@ -32,10 +32,10 @@ public final class MapOutputLists {
     private static final int MAX_OUTPUTS_PER_MESSAGE = 100_000;
 
     private final ClusterState state;
-    private final Map<Since, List<MapOutputs>> lists = new HashMap<>();
+    private final Map<CacheKey, List<MapOutputs>> lists = new HashMap<>();
     private final Map<WorkerToken, WorkerLocation> locations = new HashMap<>();
 
-    private record Since(JobId job, long version) {}
+    private record CacheKey(JobId job, long version) {}
 
     public MapOutputLists(ClusterState state) {
         this.state = state;
@@ -46,8 +46,8 @@ public final class MapOutputLists {
      *
      * @param located the workers whose addresses the recipient knows; addresses sent by this call are added
      */
-    public void tell(Job job, long version, Set<WorkerToken> located, DirectiveBuilder out) {
-        for (MapOutputs list : lists.computeIfAbsent(new Since(job.id(), version), since -> make(job, version))) {
+    public void addChanges(Job job, long version, Set<WorkerToken> located, DirectiveBuilder out) {
+        for (MapOutputs list : lists.computeIfAbsent(new CacheKey(job.id(), version), since -> make(job, version))) {
             List<WorkerLocation> unknown = new ArrayList<>();
             for (HeldOutputs held : list.getHeldList()) {
                 WorkerLocation location = locations.get(held.getHolder());

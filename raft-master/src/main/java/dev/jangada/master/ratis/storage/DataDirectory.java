@@ -55,7 +55,7 @@ public final class DataDirectory {
      * Locks and checks the directory, asks the other masters whether they have seen a newer state of it, and increments
      * the boot count. For a new master, writes its identity first.
      */
-    public static DataDirectory open(RatisConfiguration configuration, HandshakeClient introducer)
+    public static DataDirectory open(RatisConfiguration configuration, HandshakeClient handshakes)
             throws MasterStartException {
         Path directory = configuration.directory().toAbsolutePath();
         FileChannel lockFile = null;
@@ -65,7 +65,7 @@ public final class DataDirectory {
             lock(directory, lockFile);
             boolean hasIdentity = Files.exists(directory.resolve(MasterIdentity.FILE));
             MasterIdentity identity =
-                    hasIdentity ? recognized(directory, configuration) : created(directory, configuration, introducer);
+                    hasIdentity ? recognized(directory, configuration) : created(directory, configuration, handshakes);
             refuseRemoved(directory, identity);
             if (identity.formed() && !hasLog(directory, identity)) {
                 throw new MasterStartException(
@@ -78,7 +78,7 @@ public final class DataDirectory {
                     new DataDirectory(directory, lockFile, identity.atNextBoot(), KnownPeers.in(directory));
             // A refused start must not increment the boot count, or repeated attempts would make an old copy look
             // current.
-            opened.handshakeWithPeers(configuration, introducer);
+            opened.handshakeWithPeers(configuration, handshakes);
             opened.identity.write(directory);
             return opened;
         } catch (IOException e) {
@@ -124,7 +124,7 @@ public final class DataDirectory {
         }
     }
 
-    private void handshakeWithPeers(RatisConfiguration configuration, HandshakeClient introducer)
+    private void handshakeWithPeers(RatisConfiguration configuration, HandshakeClient handshakes)
             throws IOException, MasterStartException {
         Set<String> others = others(configuration);
         knownPeers.all().stream()
@@ -138,7 +138,7 @@ public final class DataDirectory {
                 lastIndex(),
                 false,
                 PeerHandshake.Formats.beforeStart(configuration.knownFormat()));
-        for (PeerHandshake other : introducer.handshake(self, others)) {
+        for (PeerHandshake other : handshakes.handshake(self, others)) {
             StaleDiskCheck.beforeStart(self, other);
             refuseTooOld(self, other);
             knownPeers.note(other, System.nanoTime());
@@ -238,7 +238,7 @@ public final class DataDirectory {
         return identity;
     }
 
-    private static MasterIdentity created(Path directory, RatisConfiguration configuration, HandshakeClient introducer)
+    private static MasterIdentity created(Path directory, RatisConfiguration configuration, HandshakeClient handshakes)
             throws IOException, MasterStartException {
         if (!isEmpty(directory.resolve("raft"))) {
             throw new MasterStartException(
@@ -265,7 +265,7 @@ public final class DataDirectory {
                 false,
                 MasterIdentity.newDisk(),
                 0,
-                generation(cluster, configuration, introducer),
+                generation(cluster, configuration, handshakes),
                 Instant.now(),
                 founders);
         identity.write(directory);
@@ -276,14 +276,14 @@ public final class DataDirectory {
      * Returns the cluster's generation as reported by the other masters. Fails if any of them already knows this
      * master's id.
      */
-    private static long generation(String cluster, RatisConfiguration configuration, HandshakeClient introducer)
+    private static long generation(String cluster, RatisConfiguration configuration, HandshakeClient handshakes)
             throws MasterStartException {
         boolean founds = configuration.mode() == StartMode.BOOTSTRAP;
         Set<String> others = others(configuration);
         if (others.isEmpty()) {
             return 0;
         }
-        PeerHandshake nobody = new PeerHandshake(
+        PeerHandshake uninitialized = new PeerHandshake(
                 cluster,
                 configuration.self().id(),
                 configuration.self().apiAddress(),
@@ -296,10 +296,10 @@ public final class DataDirectory {
                 PeerHandshake.Formats.beforeStart(configuration.knownFormat()),
                 List.of());
         long generation = 0;
-        List<PeerHandshake> answers = introducer.handshake(nobody, others);
+        List<PeerHandshake> answers = handshakes.handshake(uninitialized, others);
         for (PeerHandshake other : answers) {
-            StaleDiskCheck.beforeFirstStart(nobody, founds, other);
-            refuseTooOld(nobody, other);
+            StaleDiskCheck.beforeFirstStart(uninitialized, founds, other);
+            refuseTooOld(uninitialized, other);
             generation = Math.max(generation, other.generation());
         }
         if (!founds && answers.isEmpty()) {

@@ -62,16 +62,16 @@ public final class OfflineLog {
      * Deletes the open segment if it ends before the snapshot. A crash while installing the leader's snapshot can leave
      * such a segment. Ratis deletes only closed segments, and would then reject every entry after the snapshot.
      */
-    public void leaveBehind(long snapshotIndex) throws IOException {
+    public void deleteObsoleteSegment(long snapshotIndex) throws IOException {
         for (LogSegmentPath segment : segments()) {
             Matcher open = OPEN_SEGMENT.matcher(segment.getPath().getFileName().toString());
             if (open.matches()) {
-                leaveBehind(segment, Long.parseLong(open.group(1)) - 1, snapshotIndex);
+                deleteObsoleteSegment(segment, Long.parseLong(open.group(1)) - 1, snapshotIndex);
             }
         }
     }
 
-    private static void leaveBehind(LogSegmentPath open, long before, long snapshotIndex) throws IOException {
+    private static void deleteObsoleteSegment(LogSegmentPath open, long before, long snapshotIndex) throws IOException {
         long[] last = {before};
         read(open, entry -> last[0] = entry.getIndex());
         if (last[0] < snapshotIndex) {

@@ -58,7 +58,7 @@ public final class Snapshots {
 
     private final String clusterId;
     private final int knownLogFormat;
-    private final SimpleStateMachineStorage storage = new KnownSnapshot(this::isWriting);
+    private final SimpleStateMachineStorage storage = new SynchronizedStorage(this::isWriting);
     private @Nullable RaftStorage raftStorage;
     /**
      * The write that is running or whose result has not been reported yet. It yields the log index. Guarded by this.
@@ -78,11 +78,11 @@ public final class Snapshots {
      * another thread is looking for one. It also deletes digest files that have no snapshot yet, so cleanup must not
      * run during a write.
      */
-    public static final class KnownSnapshot extends SimpleStateMachineStorage {
+    public static final class SynchronizedStorage extends SimpleStateMachineStorage {
         private final BooleanSupplier isWriting;
         private @Nullable SingleFileSnapshotInfo latest;
 
-        public KnownSnapshot(BooleanSupplier isWriting) {
+        public SynchronizedStorage(BooleanSupplier isWriting) {
             this.isWriting = isWriting;
         }
 
@@ -229,7 +229,7 @@ public final class Snapshots {
      * @return the index of a durable snapshot, or {@link RaftLog#INVALID_LOG_INDEX} if there is none to report yet
      * @throws IOException if the previous write failed; the next call tries again
      */
-    public synchronized long take(TermIndex place, Supplier<AppliedCore.Frozen> state) throws IOException {
+    public synchronized long take(TermIndex place, Supplier<AppliedCore.StateCopy> state) throws IOException {
         if (isPaused || isWriting() || place.getIndex() < 0) {
             return RaftLog.INVALID_LOG_INDEX;
         }
@@ -242,11 +242,11 @@ public final class Snapshots {
         if (latest != null && latest.getIndex() >= place.getIndex()) {
             return latest.getIndex();
         }
-        AppliedCore.Frozen frozen = state.get();
+        AppliedCore.StateCopy frozen = state.get();
         if (frozen.index() != place.getIndex()) {
             throw new IllegalStateException("the state is at " + frozen.index() + ", the log at " + place);
         }
-        written = CompletableFuture.supplyAsync(() -> writeDown(place, frozen), Snapshots::startWriter);
+        written = CompletableFuture.supplyAsync(() -> writeUnchecked(place, frozen), Snapshots::startWriter);
         return RaftLog.INVALID_LOG_INDEX;
     }
 
@@ -293,7 +293,7 @@ public final class Snapshots {
         }
     }
 
-    private long writeDown(TermIndex place, AppliedCore.Frozen frozen) {
+    private long writeUnchecked(TermIndex place, AppliedCore.StateCopy frozen) {
         try {
             return writeDurably(place, frozen);
         } catch (IOException e) {
@@ -301,7 +301,7 @@ public final class Snapshots {
         }
     }
 
-    private long writeDurably(TermIndex place, AppliedCore.Frozen frozen) throws IOException {
+    private long writeDurably(TermIndex place, AppliedCore.StateCopy frozen) throws IOException {
         long begin = System.nanoTime();
         ByteBuffer content = content(place, frozen);
         File file = storage.getSnapshotFile(place.getTerm(), place.getIndex());
@@ -328,7 +328,7 @@ public final class Snapshots {
         DurableFiles.write(temporary, content);
     }
 
-    private ByteBuffer content(TermIndex place, AppliedCore.Frozen frozen) throws IOException {
+    private ByteBuffer content(TermIndex place, AppliedCore.StateCopy frozen) throws IOException {
         ByteString body = StateCodec.encode(frozen.image()).toByteString();
         SnapshotFile snapshot = SnapshotFile.newBuilder()
                 .setFormat(frozen.image().format() > LogFormat.FIRST ? FORMAT : FIRST_FORMAT)

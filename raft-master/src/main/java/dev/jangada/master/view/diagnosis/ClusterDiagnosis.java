@@ -65,8 +65,8 @@ public final class ClusterDiagnosis {
                 .setLastEvent(state.journal().lastSequence())
                 .setNowMillis(nowMillis);
         WorkerProblems.margin(active).ifPresent(status::addMargins);
-        boolean isWell = problems.isEmpty() || problems.get(0).getSeverity() == Severity.NOTICE;
-        return status.setVerdict(isWell ? healthy(status) : problems.get(0)).build();
+        boolean isHealthy = problems.isEmpty() || problems.get(0).getSeverity() == Severity.NOTICE;
+        return status.setVerdict(isHealthy ? healthy(status) : problems.get(0)).build();
     }
 
     /** Returns the number of tasks, in all jobs, that are waiting for a slot. */
@@ -83,7 +83,7 @@ public final class ClusterDiagnosis {
                 .filter(subject -> subject.startsWith("job/"))
                 .distinct()
                 .count();
-        return Problems.none(
+        return Problems.healthy(
                 "",
                 "The cluster is healthy: " + Phrases.count(status.getMastersCount(), "master") + ", "
                         + Phrases.count(status.getWorkers(), "worker") + ", " + status.getBusySlots() + " of "

@@ -23,16 +23,16 @@ public final class JobVerdict {
                 .or(() -> ConnectivityProblems.stalled(job, soft))
                 .or(() -> waiting.problem(job))
                 .or(() -> Skew.problem(job, state, soft))
-                .orElseGet(() -> Problems.none(
+                .orElseGet(() -> Problems.healthy(
                         "job/" + job,
                         Phrases.job(job) + " "
-                                + standing(job, JobWithSteps.of(job, state).counts())
-                                + (JobWithSteps.of(job, state).isUnsettled()
+                                + describeState(job, JobWithSteps.of(job, state).counts())
+                                + (JobWithSteps.of(job, state).hasUnconvergedLoop()
                                         ? ", but one of its loops did not converge."
                                         : ".")));
     }
 
-    private static String standing(Job job, JobCounts attempts) {
+    private static String describeState(Job job, JobCounts attempts) {
         int spent = attempts.failed() + attempts.lost();
         String despite = spent == 0 ? "" : "; " + Phrases.count(spent, "attempt") + " failed or were lost";
         if (job.failureCause().isPresent()) {

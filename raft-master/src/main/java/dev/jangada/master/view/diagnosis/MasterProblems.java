@@ -202,7 +202,7 @@ final class MasterProblems {
             problems.add(Problems.of(
                     EventKind.DISK_FULL,
                     subject,
-                    disk + " is full: " + Problems.room(master.getResources()) + ".",
+                    disk + " is full: " + Problems.freeSpace(master.getResources()) + ".",
                     "A master exits when it cannot write. Free space on the disk, but "
                             + "never delete files in the master's directory.",
                     ""));

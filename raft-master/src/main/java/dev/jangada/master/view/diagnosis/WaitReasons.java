@@ -25,7 +25,7 @@ import java.util.Optional;
  */
 public final class WaitReasons {
     /** A job is reported as waiting after this long without a slot. */
-    private static final long TIMEOUT_MILLIS = 10_000;
+    private static final long WAIT_THRESHOLD_MILLIS = 10_000;
 
     private static final int HOLDERS_NAMED = 3;
 
@@ -84,7 +84,7 @@ public final class WaitReasons {
                 .flatMap(AttemptsView::attempts)
                 .mapToLong(Attempt::endedMillis)
                 .reduce(step.submittedMillis(), Math::max);
-        if (nowMillis - since < TIMEOUT_MILLIS) {
+        if (nowMillis - since < WAIT_THRESHOLD_MILLIS) {
             return Optional.empty();
         }
         List<Job> others = others(job);

@@ -65,7 +65,7 @@ final class WorkerProblems {
                         .ifPresent(disk -> problems.add(Problems.of(
                                 EventKind.DISK_FULL,
                                 subject,
-                                "The disk of worker " + worker.id() + " is full: " + Problems.room(disk) + ".",
+                                "The disk of worker " + worker.id() + " is full: " + Problems.freeSpace(disk) + ".",
                                 (soft.availability().getsTasks(worker)
                                                 ? "Tasks that write there may fail."
                                                 : "It gets no tasks while the disk is full.")

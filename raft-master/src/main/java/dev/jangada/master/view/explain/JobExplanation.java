@@ -43,7 +43,7 @@ public final class JobExplanation {
     public static ExplainJobResponse.Builder of(
             Job job, ClusterState state, SoftState soft, ZoneId zone, long nowMillis) {
         ExplainJobResponse.Builder explanation =
-                ExplainJobResponse.newBuilder().setJob(JobView.whole(job, state, soft));
+                ExplainJobResponse.newBuilder().setJob(JobView.details(job, state, soft));
         job.history().forEach(entry -> explanation.addHistory(HistoryText.of(entry)));
         for (Job step : JobWithSteps.of(job, state).known()) {
             step.stages().forEach(stage -> addTasks(stage, explanation));

@@ -42,7 +42,7 @@ final class JobFindings {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
 
     private final Job job;
-    private final JobWithSteps whole;
+    private final JobWithSteps withSteps;
     private final ClusterState state;
     private final Availability availability;
     private final ZoneId zone;
@@ -54,8 +54,8 @@ final class JobFindings {
         this.job = job;
         this.state = state;
         this.zone = zone;
-        this.whole = JobWithSteps.of(job, state);
-        for (Job step : whole.known()) {
+        this.withSteps = JobWithSteps.of(job, state);
+        for (Job step : withSteps.known()) {
             for (Stage stage : step.stages()) {
                 for (int i = 0; i < stage.size(); i++) {
                     stage.task(i).ifPresent(tasks::add);
@@ -73,10 +73,10 @@ final class JobFindings {
         failures(history);
         skips();
         storageRetries();
-        if (whole.isUnsettled()) {
+        if (withSteps.hasUnconvergedLoop()) {
             findings.add("A loop reached its maximum number of rounds without converging. Allow more rounds.");
         }
-        findings.addAll(new SpeculationFindings(whole, this::at).all(history));
+        findings.addAll(new SpeculationFindings(withSteps, this::at).all(history));
         exclusions();
         if (job.historyDropped() > 0) {
             findings.add(job.historyDropped() + " history entries were dropped, so these findings may be incomplete.");
@@ -92,10 +92,11 @@ final class JobFindings {
 
     /** Describes the current step, and the rollbacks caused by lost results of earlier steps. */
     private void steps(List<HistoryEntry> history) {
-        whole.steps()
+        withSteps
+                .steps()
                 .filter(steps -> !job.isEnded() && !steps.getCall().isEmpty() && steps.getAll() != 1)
                 .ifPresent(steps -> findings.add(
-                        whole.step().steps().writesCheckpoint()
+                        withSteps.step().steps().writesCheckpoint()
                                 ? "A checkpoint is being written (" + steps.getId() + ")."
                                 : "Step " + steps.getNumber() + " (" + steps.getId() + ") computes " + steps.getCall()
                                         + "."));
@@ -150,7 +151,7 @@ final class JobFindings {
     }
 
     private void storageRetries() {
-        Map<String, Long> counters = whole.counters().values();
+        Map<String, Long> counters = withSteps.counters().values();
         long throttled = counters.getOrDefault("jangada.storage.throttled", 0L);
         long failed = counters.getOrDefault("jangada.storage.failed", 0L);
         if (throttled + failed > 0) {
@@ -168,7 +169,7 @@ final class JobFindings {
         Exclusion exclusion = Exclusion.of(state, state.timeMillis(), availability);
         for (Worker worker : state.workers()) {
             exclusion
-                    .forFailures(whole.step().id(), worker.id())
+                    .forFailures(withSteps.step().id(), worker.id())
                     .ifPresent(reason -> findings.add("Worker " + worker.id() + " gets no tasks: " + reason + "."));
         }
     }
@@ -250,7 +251,7 @@ final class JobFindings {
          * committed.
          */
         private boolean goesOn(TaskId task, long timeMillis) {
-            return whole.task(task).stream()
+            return withSteps.task(task).stream()
                     .flatMap(known -> known.attempts().stream())
                     .anyMatch(attempt -> attempt.assignedMillis() < timeMillis
                             && (attempt.isLive()
@@ -259,7 +260,7 @@ final class JobFindings {
         }
 
         private boolean hasNewerAttempt(TaskId task, long timeMillis) {
-            return whole.task(task).stream()
+            return withSteps.task(task).stream()
                     .flatMap(known -> known.attempts().stream())
                     .anyMatch(attempt -> attempt.assignedMillis() >= timeMillis);
         }
@@ -370,7 +371,8 @@ final class JobFindings {
 
     private String failure(TaskId task, List<JobHistoryEvent.AttemptEnded> failures) {
         JobHistoryEvent.AttemptEnded last = failures.get(failures.size() - 1);
-        String outcome = whole.task(task)
+        String outcome = withSteps
+                .task(task)
                 .flatMap(Task::committed)
                 .map(winner -> "; attempt " + winner.number() + " succeeded on " + winner.worker())
                 .orElse("");

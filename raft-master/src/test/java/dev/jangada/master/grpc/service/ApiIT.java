@@ -368,7 +368,7 @@ class ApiIT {
     }
 
     private CompletableFuture<UploadArtifactResponse> upload(byte[] bytes, long announced) {
-        PeerCalls.Single<UploadArtifactResponse> answer = new PeerCalls.Single<>();
+        PeerCalls.UnaryObserver<UploadArtifactResponse> answer = new PeerCalls.UnaryObserver<>();
         StreamObserver<ArtifactChunk> call = ClientGrpc.newStub(channel).uploadArtifact(answer);
         call.onNext(ArtifactChunk.newBuilder()
                 .setDigest(DIGEST)

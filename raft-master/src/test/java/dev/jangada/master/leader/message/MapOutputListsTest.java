@@ -95,7 +95,7 @@ class MapOutputListsTest {
 
     private MapOutputs told(MapOutputLists lists, long since, Set<WorkerToken> known) {
         DirectiveBuilder out = new DirectiveBuilder(1);
-        lists.tell(state(), since, known, out);
+        lists.addChanges(state(), since, known, out);
         List<LeaderMessage> messages = out.finish();
         assertThat(messages).hasSize(1);
         return messages.get(0).getDirective().getMapOutputs(0);

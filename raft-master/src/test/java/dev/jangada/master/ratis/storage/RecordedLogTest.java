@@ -93,7 +93,7 @@ class RecordedLogTest {
         GoldenFiles.createIfAsked(version.resolve("log.bin"), log);
         AppliedCore core = new AppliedCore(clusterOf(version));
         replay(version, core);
-        AppliedCore.Frozen frozen = core.freeze();
+        AppliedCore.StateCopy frozen = core.freeze();
         ByteString body = StateCodec.encode(frozen.image()).toByteString();
         SnapshotFile snapshot = SnapshotFile.newBuilder()
                 .setFormat(Snapshots.FORMAT)
@@ -145,7 +145,7 @@ class RecordedLogTest {
     void recordedLogGivesTheRecordedState(Path log) throws Exception {
         AppliedCore core = new AppliedCore(clusterOf(log));
         replay(log, core);
-        AppliedCore.Frozen frozen = core.freeze();
+        AppliedCore.StateCopy frozen = core.freeze();
         GoldenFiles.check(
                 log.resolve("state.txt"),
                 "index " + frozen.index() + "\nhash " + HexFormat.of().toHexDigits(frozen.hash()) + " of version "

@@ -63,7 +63,7 @@ class JobVerdictTest {
     void cancellingIsNoProblem() {
         cluster.apply(new Command.CancelJob(job.id(), ""));
 
-        assertThat(verdict()).isEqualTo(Problems.none("job/job-1", "job-1 (count, of ana) was cancelled."));
+        assertThat(verdict()).isEqualTo(Problems.healthy("job/job-1", "job-1 (count, of ana) was cancelled."));
     }
 
     @Test

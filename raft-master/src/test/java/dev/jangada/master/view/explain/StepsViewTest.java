@@ -135,7 +135,7 @@ class StepsViewTest {
     }
 
     private JobInfo shown() {
-        return JobView.whole(job(), coordinator.state(), SoftState.none());
+        return JobView.details(job(), coordinator.state(), SoftState.none());
     }
 
     private ExplainJobResponse explained() {
