@@ -10,13 +10,13 @@
 
   <artifactId>jangada-cli</artifactId>
   <name>Jangada CLI</name>
-  <description>The jangada command, with the servers that it starts</description>
+  <description>The jangada command, including the master, worker and console processes</description>
 
   <properties>
-    <!-- It starts in half the time, as for users. -->
+    <!-- Tests start processes with the launcher, whose class data archive halves the startup time. -->
     <test.launcher>${maven.multiModuleProjectDirectory}/bin/jangada</test.launcher>
     <test.processes>3</test.processes>
-    <!-- It happens to leave short tests for the end, when no other can begin beside them. -->
+    <!-- This order leaves the short tests for the end, when fewer tests can run in parallel. -->
     <failsafe.runOrder>reversealphabetical</failsafe.runOrder>
   </properties>
 
@@ -119,8 +119,8 @@
   </dependencies>
 
   <!--
-    target/dist/lib is what bin/jangada runs: jangada-cli.jar, whose manifest names every other jar next to it. The
-    command's own jar is written last, so its presence says that the rest is complete.
+    bin/jangada runs target/dist/lib/jangada-cli.jar, whose manifest lists all other jars in that directory. That jar
+    is written last, so its presence shows that the directory is complete.
   -->
   <build>
     <finalName>jangada-cli</finalName>
@@ -151,7 +151,7 @@
               <mainClass>dev.jangada.cli.JangadaCommand</mainClass>
             </manifest>
             <manifestEntries>
-              <!-- For Netty and the rest, without which JDK 24 and newer warn on the terminal. -->
+              <!-- Netty and other libraries use native code. Without this entry, JDK 24 and newer print a warning. -->
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>
           </archive>
@@ -168,14 +168,14 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The launcher's first use makes the archive of classes: now, and not while the first test waits for its cluster. -->
+      <!-- Run the launcher once to create the class data archive, so that the first integration test does not wait for it. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
           <execution>
             <id>archive-classes</id>
-            <!-- After the jar, and before the tests of integration. -->
+            <!-- Runs after the jar is built and before the integration tests. -->
             <phase>pre-integration-test</phase>
             <goals>
               <goal>exec</goal>

@@ -10,7 +10,7 @@
 
   <artifactId>jangada-client</artifactId>
   <name>Jangada Client</name>
-  <description>The Java client of a cluster</description>
+  <description>The Java client for submitting and monitoring jobs</description>
 
   <dependencies>
     <dependency>
@@ -32,7 +32,7 @@
     <dependency>
       <groupId>dev.jangada</groupId>
       <artifactId>jangada-examples</artifactId>
-      <scope>runtime</scope>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.google.protobuf</groupId>
@@ -50,7 +50,7 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <!-- Its limits, which the client checks before it sends anything. -->
+    <!-- Defines the limits that the client checks before it submits a job. -->
     <dependency>
       <groupId>dev.jangada</groupId>
       <artifactId>jangada-core</artifactId>

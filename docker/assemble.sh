@@ -1,12 +1,13 @@
 #!/usr/bin/env bash
-# The first stage of docker/Dockerfile: puts what the image gets on top of its base below the directory $1. Run in a clone.
+# The first stage of docker/Dockerfile. Collects the files that the image adds to its base in directory $1.
+# Run it from the root of a clone.
 set -euo pipefail
 out=${1:?usage: assemble.sh DIRECTORY}
 
 fail() { echo "assemble: $1" >&2; exit 1; }
 
-# The Java modules that jobs may use: all of Java SE, and what a JRE has beside it. Leaving out more would save about
-# 20 MB and break the job that needs it.
+# The Java modules available to jobs: all of Java SE plus the other modules of a typical JRE.
+# A smaller set would save about 20 MB but break jobs that use an omitted module.
 modules=java.se,jdk.charsets,jdk.crypto.cryptoki,jdk.crypto.ec,jdk.httpserver,jdk.jfr,jdk.jcmd,jdk.localedata
 modules+=,jdk.management,jdk.naming.dns,jdk.net,jdk.security.auth,jdk.unsupported,jdk.zipfs
 
@@ -14,7 +15,7 @@ if command -v mvn >/dev/null; then
   mvn -B -ntp -q -Dmaven.test.skip=true -Dhouse.skip=true -pl cli -am package
 fi
 [ -f cli/target/dist/lib/jangada-cli.jar ] ||
-  fail "there are no jars: run bin/jangada --version in the clone, or give a BUILD_BASE with Maven"
+  fail "the jars are not built: run bin/jangada --version in the clone, or use a BUILD_BASE that contains Maven"
 
 mkdir -p "$out"/opt/jangada/{bin,examples} "$out"/usr/{bin,local/bin} "$out/usr/lib/jvm"
 cp bin/jangada docker/health.sh docker/certificates.sh "$out/opt/jangada/bin/"
@@ -23,19 +24,19 @@ cp -r examples/data "$out/opt/jangada/examples/data"
 ln -s /opt/jangada/bin/jangada "$out/usr/local/bin/jangada"
 ln -s /opt/jangada/bin/health.sh "$out/usr/local/bin/jangada-health"
 
-command -v jlink >/dev/null || fail "there is no jlink: BUILD_BASE must hold a JDK, not only a JRE"
+command -v jlink >/dev/null || fail "jlink not found: BUILD_BASE must contain a JDK, not a JRE"
 feature=$(jlink --version | cut -d. -f1)
 compress=zip-6
 [ "$feature" -ge 21 ] || compress=2
 jlink --add-modules "$modules" --strip-java-debug-attributes --no-header-files --no-man-pages \
   --compress="$compress" --output "$out/usr/lib/jvm/jangada"
-# Debian's JDK links to certificates outside of itself.
+# In Debian's JDK, cacerts is a symbolic link to a file outside the JDK. Replace the link with a copy.
 certificates=$(readlink -f "$(dirname "$(readlink -f "$(command -v jlink)")")/../lib/security/cacerts" || true)
 if [ -f "$certificates" ]; then
   rm -f "$out/usr/lib/jvm/jangada/lib/security/cacerts"
   cp "$certificates" "$out/usr/lib/jvm/jangada/lib/security/cacerts"
 fi
-# The archive of the JDK's own classes, on which the one that bin/jangada makes is built.
+# Create the JDK's base class data archive. The archive that bin/jangada creates extends it.
 "$out/usr/lib/jvm/jangada/bin/java" -Xshare:dump >/dev/null
 
 if ! command -v tini >/dev/null; then

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Builds the image "jangada": base images, jars, image. Needs root for the base images and a Docker engine.
+# Builds the base images, the jars and the image "jangada". Requires a Docker engine, and root for the base images.
 #
 #   JANGADA_IMAGE         the name of the image (default: jangada)
-#   JANGADA_BASE_IMAGE, JANGADA_BUILD_IMAGE   base images of your own, see docker/Dockerfile; they have to exist already
+#   JANGADA_BASE_IMAGE, JANGADA_BUILD_IMAGE   existing base images to use instead; see docker/Dockerfile
 set -euo pipefail
 home=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 "$home/docker/base-image.sh"

@@ -1,12 +1,12 @@
 # Three masters, three workers and a console. Build the image first (docker/build.sh), then, in this directory:
 #
-#   JANGADA_FOUND=--bootstrap docker compose up -d    the first time only: founds the cluster on empty volumes
-#   docker compose up -d                              ever after
+#   JANGADA_BOOTSTRAP=true docker compose up -d    first start only: bootstraps the cluster on empty volumes
+#   docker compose up -d                           every later start
 #   docker compose run --rm client run wordcount /opt/jangada/examples/data --output /data/counts
-#   docker compose kill m1                            and see that nothing is lost
+#   docker compose kill m1                         tests a master failure
 #
-# The service "security" makes the certificates. Each container gets its own, and no other one the key of the CA.
-# Everybody is known by host name: addresses change when containers are made anew.
+# The "security" service issues the certificates. Each container mounts only its own key, and only that service has the
+# CA key. Containers address each other by host name, because IP addresses change when containers are recreated.
 x-jangada: &jangada
   image: ${JANGADA_IMAGE:-jangada}
   restart: "no"
@@ -21,24 +21,25 @@ x-jangada: &jangada
 
 x-started: &started {condition: service_started}
 
-x-person: &person
+x-client: &client
   <<: *jangada
   environment:
     JANGADA_MASTERS: /etc/jangada
 
 x-master: &master
   <<: *jangada
-  stop_grace_period: 30s # longer than handing leadership over and closing the log takes
+  stop_grace_period: 30s # enough to transfer leadership and close the log
   environment:
     <<: *environment
     JANGADA_BIND_HOST: 0.0.0.0
-    JANGADA_HOME: /data/home # of named data sets; masters only tell it to clients
+    JANGADA_BOOTSTRAP: ${JANGADA_BOOTSTRAP:-false}
+    JANGADA_WAREHOUSE: /data/home # stores named data sets; masters only pass this path to clients
     JANGADA_CLUSTER_ID: ${JANGADA_CLUSTER_ID:-compose}
 
 x-worker: &worker
   <<: *jangada
-  stop_grace_period: 60s # longer than a worker's drain grace, and what follows when that is over
-  depends_on: {<<: *certified, m1: *started, m2: *started, m3: *started} # so workers are stopped first, while there are masters that take what they give back
+  stop_grace_period: 60s # covers the drain grace period and the shutdown after it
+  depends_on: {<<: *certified, m1: *started, m2: *started, m3: *started} # stops workers first, so that they can return their tasks to a leader
   environment:
     <<: *environment
     JANGADA_LISTEN_HOST: 0.0.0.0
@@ -67,7 +68,7 @@ services:
     <<: *master
     hostname: m1
     command: master --id m1 --directory /var/lib/jangada/m1 ${JANGADA_FOUND:-}
-    depends_on: {<<: *certified, m2: *started, m3: *started} # masters are stopped one after the other, so a leader finds another to hand over to
+    depends_on: {<<: *certified, m2: *started, m3: *started} # stops masters one at a time, so that the leader can transfer leadership
     volumes: ["m1:/var/lib/jangada", "m1-keys:/etc/jangada:ro"]
   m2:
     <<: *master
@@ -96,14 +97,14 @@ services:
     command: worker --id w3 --directory /var/lib/jangada/w3 --advertised-host w3
     volumes: ["w3:/var/lib/jangada", "w3-keys:/etc/jangada:ro", "data:/data"]
   console:
-    <<: *person
+    <<: *client
     hostname: console
     command: console --http-address 0.0.0.0:7100 --allow-plaintext-beyond-loopback
     volumes: ["operator-keys:/etc/jangada:ro"]
     depends_on: {<<: *certified, m1: *started, m2: *started, m3: *started}
     ports: ["127.0.0.1:${JANGADA_CONSOLE_PORT:-7100}:7100"]
   client:
-    <<: *person
+    <<: *client
     profiles: [client]
     command: --help
     volumes: ["operator-keys:/etc/jangada:ro", "data:/data"]

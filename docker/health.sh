@@ -1,18 +1,18 @@
 #!/usr/bin/env bash
-# The health check of a container: exit code 0 when it does its work, else 1 with the reason on standard output. It is run
-# every few seconds in each container, so it starts no JVM and nothing else but this shell.
+# The container health check. Exits with 0 if the container is healthy, and otherwise with 1 and the reason on stdout.
+# It runs every few seconds in every container, so it uses only shell built-ins.
 #
-#   master    its /readyz says 200: it works and knows a leader
-#   worker    its /livez says 200. Without a probe port, which will do only where there are no certificates:
-#             its port for map outputs answers, and the leader says that it is attached. Without a leader it is healthy as
-#             long as its port answers: to restart workers because masters are down would throw their work away
-#   console   it answers, whatever the answer
-#   others    are healthy as long as they run
+#   master    healthy if /readyz returns 200, which means that the master knows a leader
+#   worker    healthy if /livez returns 200. Without a probe port (supported only without certificates), healthy if its
+#             shuffle port accepts connections and the leader reports it as attached. While there is no leader, the
+#             port alone decides, because restarting workers during a master outage would discard their work
+#   console   healthy if it returns any HTTP response
+#   others    always healthy
 set -u
 
 say() { printf '%s\n' "$1"; exit "$2"; }
 
-# The setting $1 of this container's process: the flag --$1, else the variable.
+# Prints setting $1 of the container's main process, taken from the flag --$1 or else from the environment.
 setting() {
   local variable=${1//-/_} word previous=''
   for word in "${words[@]}"; do
@@ -26,7 +26,7 @@ setting() {
   printf '%s' "${!variable:-}"
 }
 
-# Sets STATUS and BODY to the answer of HOST:PORT to a GET of a path; fails when there is none.
+# get HOST:PORT PATH: sends a GET request and sets STATUS and BODY. Fails if there is no response.
 get() {
   local line
   STATUS='' BODY=''
@@ -39,7 +39,7 @@ get() {
   [ -n "$STATUS" ]
 } 2>/dev/null
 
-# The HTTP addresses of all masters, or of the master $1, as the group says.
+# Prints the HTTP address of master $2 in group $1, or of all masters if $2 is empty.
 http_addresses() {
   local group=$1 id=$2 member
   for member in ${group//,/ }; do
@@ -53,8 +53,8 @@ http_addresses() {
 master() {
   local address
   address=$(http_addresses "$(setting group)" "$(setting id)")
-  [ -n "$address" ] || say "this master has no HTTP address, so there is nothing to ask" 0
-  get "${address% }" /readyz || say "no answer from $address" 1
+  [ -n "$address" ] || say "not checked: this master has no HTTP address" 0
+  get "${address% }" /readyz || say "no response from $address" 1
   [ "$STATUS" = 200 ] || say "$BODY" 1
   say "$BODY" 0
 }
@@ -63,7 +63,7 @@ worker() {
   local port id address
   port=$(setting probe-port)
   if [ -n "$port" ] && [ "$port" != 0 ]; then
-    get "127.0.0.1:$port" /livez || say "port $port does not answer" 1
+    get "127.0.0.1:$port" /livez || say "port $port is not responding" 1
     [ "$STATUS" = 200 ] || say "$BODY" 1
     say "$BODY" 0
   fi
@@ -72,30 +72,30 @@ worker() {
   if [ -n "$port" ] && [ "$port" != 0 ]; then
     # Without --listen-host, the worker listens on the container's own address.
     (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null || (exec 3<>"/dev/tcp/$HOSTNAME/$port") 2>/dev/null ||
-      say "port $port does not answer" 1
+      say "port $port is not responding" 1
   fi
   for address in $(http_addresses "${JANGADA_GROUP:-}" ''); do
     get "$address" /v1/workers || continue
     case $BODY in
       *'"stale":false'*) ;;
-      *) continue ;; # that master knows no leader either
+      *) continue ;; # this master does not know a leader
     esac
-    # The workers are objects in a list; look at the one with this id, up to the next.
+    # The response is a JSON list. Keep the text between this worker's id and the next id.
     BODY=${BODY#*\"id\":\"$id\"}
     BODY=${BODY%%\"id\":*}
     case $BODY in
-      *'"attached":true'*) say "attached, says $address" 0 ;;
-      *) say "not attached, says $address" 1 ;;
+      *'"attached":true'*) say "attached, according to $address" 0 ;;
+      *) say "not attached, according to $address" 1 ;;
     esac
   done
-  say "listens; no leader knows better" 0
+  say "listening; no leader is available to confirm that the worker is attached" 0
 }
 
 console() {
   local address
   address=$(setting http-address)
-  get "127.0.0.1:${address##*:}" / || say "no answer" 1
-  say "answers $STATUS" 0
+  get "127.0.0.1:${address##*:}" / || say "no response" 1
+  say "responding with status $STATUS" 0
 }
 
 # Process 1 is "tini -- jangada ROLE ...".
@@ -104,5 +104,5 @@ case " ${words[*]} " in
   *" jangada master "*) master ;;
   *" jangada worker "*) worker ;;
   *" jangada console "*) console ;;
-  *) say "runs" 0 ;;
+  *) say "running" 0 ;;
 esac

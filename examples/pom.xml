@@ -10,7 +10,7 @@
 
   <artifactId>jangada-examples</artifactId>
   <name>Jangada Examples</name>
-  <description>The workflow library</description>
+  <description>Example jobs, which are also the built-in jobs of the jangada command</description>
 
   <dependencies>
     <dependency>

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# pack.sh VERSION TIME: the last step of "mvn -Prelease". Order, owner, mode and time of all files are fixed here, so that
-# the same sources give the same bytes. Needs GNU tar.
+# Usage: pack.sh VERSION TIME
+# The last step of "mvn -Prelease". Normalizes the order, owner, mode and time of all files so that the build is
+# reproducible. Requires GNU tar.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 umask 022
@@ -8,7 +9,7 @@ version=$1 name=jangada-$1 work=release/target/work out=release/target/files
 SOURCE_DATE_EPOCH=$(date -d "$2" +%s)
 export SOURCE_DATE_EPOCH LC_ALL=C
 
-settle() {
+normalize() {
   chmod -R u=rwX,go=rX,a-s "$1"
   find "$1" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +
 }
@@ -19,7 +20,7 @@ cp -r bin cli/target/dist/lib docs README.md CHANGELOG.md LICENSE "$work/$name"
 cp -r examples/data "$work/$name/examples"
 cp release/target/bom.json "$out/$name.cdx.json"
 cp -r docker/monitoring "$work/$name/docker"
-settle "$work"
+normalize "$work"
 tar -C "$work" --format=gnu --sort=name --owner=0 --group=0 --numeric-owner -c "$name" | gzip -n >"$out/$name.tar.gz"
 
 if command -v dpkg-deb >/dev/null; then
@@ -31,15 +32,15 @@ if command -v dpkg-deb >/dev/null; then
   cp release/debian/*.service "$root/lib/systemd/system"
   cp release/debian/{postinst,prerm} "$root/DEBIAN"
   sed "s/@VERSION@/$version/" release/debian/control >"$root/DEBIAN/control"
-  settle "$root"
+  normalize "$root"
   dpkg-deb --root-owner-group -Zgzip -z1 --build "$root" "$out/jangada_${version}_all.deb"
 else
-  echo "SKIPPED: the Debian package, for there is no dpkg-deb"
+  echo "SKIPPED: the Debian package, because dpkg-deb is not installed"
 fi
 (cd "$out" && sha256sum jangada* >SHA256SUMS)
 
 if docker info >/dev/null 2>&1; then
   JANGADA_IMAGE=jangada:$version docker/build.sh
 else
-  echo "SKIPPED: the image, for no Docker engine answers"
+  echo "SKIPPED: the image, because no Docker engine is running"
 fi

@@ -1,5 +1,5 @@
 apiVersion: v2
 name: jangada
-description: A MapReduce engine whose coordinator cannot be lost
+description: A MapReduce engine with a replicated, fault-tolerant coordinator
 version: 0.1.0
 appVersion: 0.1.0

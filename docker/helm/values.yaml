@@ -1,21 +1,26 @@
 image: jangada:0.1.0
 masters:
-  # By id. Each has a StatefulSet of its own, for an id is never used again. {join: true} for one that is added later.
+  # The masters, by id. Each has its own StatefulSet because an id is never reused.
+  # Set {join: true} for a master that is added to an existing cluster.
   members: {m1: {}, m2: {}, m3: {}}
+  # Volume size and memory limit of each master.
   storage: 10Gi
   memory: 1Gi
 workers:
+  # Bounds for the autoscaler.
   min: 2
   max: 10
+  # Concurrent tasks and memory limit of each worker. A worker requests one CPU per slot.
   slots: 2
   memory: 3Gi
+  # Time that a terminating worker may spend draining.
   drainSeconds: 300
   sandbox: auto
 data:
-  # A volume that all workers mount at /data; "" for none.
+  # Size of a shared volume that all workers mount at /data. Set to "" to create no volume.
   storage: 100Gi
   storageClass: ""
-  # A secret with AWS_REGION and the other variables for S3.
+  # Name of a Secret that holds AWS_REGION and the other environment variables for S3.
   s3Secret: ""
-  # Where named data sets lie.
-  home: /data/home
+  # Location of named data sets.
+  warehouse: /data/home

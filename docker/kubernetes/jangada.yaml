@@ -24,7 +24,7 @@ apiVersion: v1
 kind: Service
 metadata: {name: jangada-m1}
 spec:
-  publishNotReadyAddresses: true # none is ready before they have found each other
+  publishNotReadyAddresses: true # masters must reach each other before any of them is ready
   selector: {app: jangada-master, master: m1}
   ports: [{name: raft, port: 7101}, {name: api, port: 7102}, {name: https, port: 7103}]
 ---
@@ -33,7 +33,7 @@ apiVersion: v1
 kind: Service
 metadata: {name: jangada-m2}
 spec:
-  publishNotReadyAddresses: true # none is ready before they have found each other
+  publishNotReadyAddresses: true # masters must reach each other before any of them is ready
   selector: {app: jangada-master, master: m2}
   ports: [{name: raft, port: 7101}, {name: api, port: 7102}, {name: https, port: 7103}]
 ---
@@ -42,7 +42,7 @@ apiVersion: v1
 kind: Service
 metadata: {name: jangada-m3}
 spec:
-  publishNotReadyAddresses: true # none is ready before they have found each other
+  publishNotReadyAddresses: true # masters must reach each other before any of them is ready
   selector: {app: jangada-master, master: m3}
   ports: [{name: raft, port: 7101}, {name: api, port: 7102}, {name: https, port: 7103}]
 ---
@@ -58,14 +58,14 @@ spec:
     metadata:
       labels: {app: jangada-console}
     spec:
-      enableServiceLinks: false # their variables would begin with JANGADA_, as settings do
+      enableServiceLinks: false # service variables would start with JANGADA_ and clash with settings
       automountServiceAccountToken: false
       securityContext: {runAsNonRoot: true, runAsUser: 7100, runAsGroup: 7100, fsGroup: 7100, fsGroupChangePolicy: OnRootMismatch}
       containers:
         - name: console
           image: jangada:0.1.0
           securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
-          args: [console] # on loopback, for kubectl port-forward
+          args: [console] # listens on loopback; use kubectl port-forward
           env:
             - {name: JANGADA_MASTERS, value: "/etc/jangada@jangada-m1:7102,jangada-m2:7102,jangada-m3:7102"}
           volumeMounts:
@@ -90,7 +90,7 @@ spec:
     metadata:
       labels: {app: jangada-worker}
     spec:
-      enableServiceLinks: false # their variables would begin with JANGADA_, as settings do
+      enableServiceLinks: false # service variables would start with JANGADA_ and clash with settings
       automountServiceAccountToken: false
       securityContext: {runAsNonRoot: true, runAsUser: 7100, runAsGroup: 7100, fsGroup: 7100, fsGroupChangePolicy: OnRootMismatch}
       containers:
@@ -119,7 +119,7 @@ spec:
         - {name: state, emptyDir: {}}
         - {name: keys, secret: {secretName: jangada-worker, defaultMode: 288}} # 0440
         - {name: data, persistentVolumeClaim: {claimName: jangada-data}}
-      terminationGracePeriodSeconds: 330 # SIGTERM drains
+      terminationGracePeriodSeconds: 330 # the worker drains on SIGTERM
 ---
 # Source: jangada/templates/workers.yaml
 apiVersion: autoscaling/v2
@@ -141,14 +141,14 @@ metadata: {name: jangada-m1}
 spec:
   serviceName: jangada-m1
   replicas: 1
-  updateStrategy: {type: OnDelete} # else a change would restart all masters at once
+  updateStrategy: {type: OnDelete} # prevents a change from restarting all masters at once
   selector:
     matchLabels: {app: jangada-master, master: m1}
   template:
     metadata:
       labels: {app: jangada-master, master: m1}
     spec:
-      enableServiceLinks: false # their variables would begin with JANGADA_, as settings do
+      enableServiceLinks: false # service variables would start with JANGADA_ and clash with settings
       automountServiceAccountToken: false
       securityContext: {runAsNonRoot: true, runAsUser: 7100, runAsGroup: 7100, fsGroup: 7100, fsGroupChangePolicy: OnRootMismatch}
       topologySpreadConstraints:
@@ -160,9 +160,9 @@ spec:
           env:
             - {name: JANGADA_GROUP, value: "m1=jangada-m1:7101/jangada-m1:7102/jangada-m1:7103,m2=jangada-m2:7101/jangada-m2:7102/jangada-m2:7103,m3=jangada-m3:7101/jangada-m3:7102/jangada-m3:7103"}
             - {name: JANGADA_CLUSTER_ID, value: "jangada"}
-            - {name: JANGADA_HOME, value: "/data/home"}
+            - {name: JANGADA_WAREHOUSE, value: "/data/home"}
             - {name: JANGADA_JAVA_OPTS, value: "-XX:MaxRAMPercentage=60"}
-            - name: JANGADA_BOOTSTRAP # there only while the cluster is founded
+            - name: JANGADA_BOOTSTRAP # set only during the first start of the cluster
               valueFrom: {configMapKeyRef: {name: jangada-founding, key: bootstrap, optional: true}}
           resources:
             requests: {cpu: 500m}
@@ -189,14 +189,14 @@ metadata: {name: jangada-m2}
 spec:
   serviceName: jangada-m2
   replicas: 1
-  updateStrategy: {type: OnDelete} # else a change would restart all masters at once
+  updateStrategy: {type: OnDelete} # prevents a change from restarting all masters at once
   selector:
     matchLabels: {app: jangada-master, master: m2}
   template:
     metadata:
       labels: {app: jangada-master, master: m2}
     spec:
-      enableServiceLinks: false # their variables would begin with JANGADA_, as settings do
+      enableServiceLinks: false # service variables would start with JANGADA_ and clash with settings
       automountServiceAccountToken: false
       securityContext: {runAsNonRoot: true, runAsUser: 7100, runAsGroup: 7100, fsGroup: 7100, fsGroupChangePolicy: OnRootMismatch}
       topologySpreadConstraints:
@@ -208,9 +208,9 @@ spec:
           env:
             - {name: JANGADA_GROUP, value: "m1=jangada-m1:7101/jangada-m1:7102/jangada-m1:7103,m2=jangada-m2:7101/jangada-m2:7102/jangada-m2:7103,m3=jangada-m3:7101/jangada-m3:7102/jangada-m3:7103"}
             - {name: JANGADA_CLUSTER_ID, value: "jangada"}
-            - {name: JANGADA_HOME, value: "/data/home"}
+            - {name: JANGADA_WAREHOUSE, value: "/data/home"}
             - {name: JANGADA_JAVA_OPTS, value: "-XX:MaxRAMPercentage=60"}
-            - name: JANGADA_BOOTSTRAP # there only while the cluster is founded
+            - name: JANGADA_BOOTSTRAP # set only during the first start of the cluster
               valueFrom: {configMapKeyRef: {name: jangada-founding, key: bootstrap, optional: true}}
           resources:
             requests: {cpu: 500m}
@@ -237,14 +237,14 @@ metadata: {name: jangada-m3}
 spec:
   serviceName: jangada-m3
   replicas: 1
-  updateStrategy: {type: OnDelete} # else a change would restart all masters at once
+  updateStrategy: {type: OnDelete} # prevents a change from restarting all masters at once
   selector:
     matchLabels: {app: jangada-master, master: m3}
   template:
     metadata:
       labels: {app: jangada-master, master: m3}
     spec:
-      enableServiceLinks: false # their variables would begin with JANGADA_, as settings do
+      enableServiceLinks: false # service variables would start with JANGADA_ and clash with settings
       automountServiceAccountToken: false
       securityContext: {runAsNonRoot: true, runAsUser: 7100, runAsGroup: 7100, fsGroup: 7100, fsGroupChangePolicy: OnRootMismatch}
       topologySpreadConstraints:
@@ -256,9 +256,9 @@ spec:
           env:
             - {name: JANGADA_GROUP, value: "m1=jangada-m1:7101/jangada-m1:7102/jangada-m1:7103,m2=jangada-m2:7101/jangada-m2:7102/jangada-m2:7103,m3=jangada-m3:7101/jangada-m3:7102/jangada-m3:7103"}
             - {name: JANGADA_CLUSTER_ID, value: "jangada"}
-            - {name: JANGADA_HOME, value: "/data/home"}
+            - {name: JANGADA_WAREHOUSE, value: "/data/home"}
             - {name: JANGADA_JAVA_OPTS, value: "-XX:MaxRAMPercentage=60"}
-            - name: JANGADA_BOOTSTRAP # there only while the cluster is founded
+            - name: JANGADA_BOOTSTRAP # set only during the first start of the cluster
               valueFrom: {configMapKeyRef: {name: jangada-founding, key: bootstrap, optional: true}}
           resources:
             requests: {cpu: 500m}

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# secrets.sh CA [RELEASE [MASTERS]] | kubectl apply --server-side -f -
-# Makes what is missing in the directory CA, and prints the secrets of the manifests. The key of the CA is in none.
+# Usage: secrets.sh CA [RELEASE [MASTERS]] | kubectl apply --server-side -f -
+# Creates the CA and any missing certificates in directory CA, and prints the Secrets that the manifests need.
+# No Secret contains the CA key.
 set -euo pipefail
 ca=${1:?usage: secrets.sh CA [RELEASE [MASTERS]]} release=${2:-jangada} masters=${3:-3}
 

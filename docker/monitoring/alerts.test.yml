@@ -1,4 +1,5 @@
-# promtool test rules alerts.test.yml: each rule is silent for ten minutes in which all is well, and fires in the ten after them.
+# Run with: promtool test rules alerts.test.yml
+# Each test has ten healthy minutes, in which the rule must be silent, followed by ten minutes in which it must fire.
 rule_files: [alerts.yml]
 tests:
   - name: JangadaNoLeader

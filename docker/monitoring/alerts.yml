@@ -1,5 +1,5 @@
-# Alerts for one cluster. When one fires, `jangada status` says why, and what mends it. Only the leader has the metrics of
-# workers: the rules drop its instance, so that an alert stays the same over a failover.
+# Alerts for one cluster. When an alert fires, `jangada status` shows the cause and a fix.
+# Only the leader exports worker metrics. The rules drop its instance label so that alerts survive a failover.
 groups:
   - name: jangada
     rules:
@@ -7,42 +7,42 @@ groups:
         expr: sum(jangada_raft_is_leader) < 1 or absent(jangada_raft_is_leader)
         for: 30s
         labels: {severity: critical}
-        annotations: {summary: "No master leads, so no job gets on."}
+        annotations: {summary: "The cluster has no leader. Jobs cannot make progress."}
       - alert: JangadaNoWorkers
         expr: jangada_workers_active == 0 and jangada_raft_is_leader == 1
         for: 1m
         labels: {severity: critical}
-        annotations: {summary: "No worker takes tasks."}
+        annotations: {summary: "The cluster has no active workers."}
       - alert: JangadaMasterDown
         expr: up{job="jangada"} == 0
         for: 30s
         labels: {severity: warning}
-        annotations: {summary: "Prometheus does not reach master {{ $labels.instance }}."}
+        annotations: {summary: "Prometheus cannot scrape master {{ $labels.instance }}."}
       - alert: JangadaMasterBehind
         expr: scalar(max(jangada_raft_commit_index offset 1m)) - jangada_raft_applied_index > 1000
         for: 1m
         labels: {severity: warning}
-        annotations: {summary: "Master {{ $labels.instance }} does not keep up with the log."}
+        annotations: {summary: "Master {{ $labels.instance }} is lagging behind the Raft log."}
       - alert: JangadaManyElections
         expr: max(changes(jangada_raft_term[15m])) >= 4
         for: 1m
         labels: {severity: warning}
-        annotations: {summary: "The leader keeps changing."}
+        annotations: {summary: "At least 4 elections took place in 15 minutes."}
       - alert: JangadaSlowDisk
         expr: jangada_raft_log_sync_p50_seconds > 0.1
         for: 2m
         labels: {severity: warning}
-        annotations: {summary: "The disk of master {{ $labels.instance }} is slow."}
+        annotations: {summary: "The median Raft log sync on master {{ $labels.instance }} takes over 100 ms."}
       - alert: JangadaMasterDiskFull
         expr: jangada_master_disk_free_bytes < clamp_max(jangada_master_disk_size_bytes / 20, 2 ^ 30)
         for: 1m
         labels: {severity: critical}
-        annotations: {summary: "The disk of master {{ $labels.instance }} is full."}
+        annotations: {summary: "The disk of master {{ $labels.instance }} is almost full."}
       - alert: JangadaWorkerDiskFull
         expr: max by (worker) (jangada_worker_disk_free_bytes < clamp_max(jangada_worker_disk_size_bytes / 20, 2 ^ 30))
         for: 1m
         labels: {severity: warning}
-        annotations: {summary: "The disk of worker {{ $labels.worker }} is full."}
+        annotations: {summary: "The disk of worker {{ $labels.worker }} is almost full."}
       - alert: JangadaWorkerLost
         expr: max by (worker) (jangada_worker_lost) == 1
         for: 2m
@@ -52,7 +52,7 @@ groups:
         expr: max by (worker) (jangada_worker_recent_losses) >= 3
         for: 0s
         labels: {severity: warning}
-        annotations: {summary: "Worker {{ $labels.worker }} is lost again and again."}
+        annotations: {summary: "Worker {{ $labels.worker }} has been lost at least 3 times recently."}
       - alert: JangadaLinkDown
         expr: max(jangada_problems{kind="link_down"}) > 0
         for: 1m
@@ -62,17 +62,17 @@ groups:
         expr: max(jangada_problems{kind="worker_excluded"}) > 0
         for: 1m
         labels: {severity: warning}
-        annotations: {summary: "Tasks fail on one worker, which may not reach the storage."}
+        annotations: {summary: "A worker is excluded because its tasks fail. Check its access to storage."}
       - alert: JangadaJobStalled
         expr: max(jangada_problems{kind="job_stalled"}) > 0
         for: 1m
         labels: {severity: warning}
-        annotations: {summary: "A job keeps failing attempts and makes no progress."}
+        annotations: {summary: "A job is making no progress because its attempts keep failing."}
       - alert: JangadaJobWaiting
         expr: max(jangada_problems{kind="job_waiting"}) > 0
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "A job gets no slot."}
+        annotations: {summary: "A job is waiting for a free slot."}
       - alert: JangadaJobFailed
         expr: max(jangada_problems{kind="job_failed"}) > 0
         for: 0s
@@ -82,14 +82,14 @@ groups:
         expr: max(jangada_problems{kind="job_skewed"}) > 0
         for: 0s
         labels: {severity: info}
-        annotations: {summary: "One key holds a job up."}
+        annotations: {summary: "A job is delayed by a hot key (data skew)."}
       - alert: JangadaCallsRefused
         expr: sum by (reason) (increase(jangada_refused_calls_total[5m])) > 20
         for: 1m
         labels: {severity: info}
-        annotations: {summary: "Many calls are refused: {{ $labels.reason }}."}
+        annotations: {summary: "More than 20 calls were refused in 5 minutes: {{ $labels.reason }}."}
       - alert: JangadaCertificateEnding
         expr: max(jangada_problems{kind="certificate_ending"}) > 0
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "A certificate ends soon, or new files can't be used."}
+        annotations: {summary: "A certificate expires soon, or its replacement cannot be loaded."}

@@ -1,4 +1,4 @@
-# For the cluster of compose.yaml. Only masters are scraped: the leader has the metrics of all workers and executors.
+# Scrapes the cluster of compose.yaml. Only masters are scraped, because the leader exports worker and executor metrics.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s

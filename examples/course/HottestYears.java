@@ -2,7 +2,7 @@ import dev.jangada.api.*;
 import dev.jangada.client.Jangada;
 import java.util.*;
 
-/** Finds the highest temperature of each year in the data set {@code ncdc}, as courses write it: see {@code docs/guides/course.md}. */
+/** Finds the highest temperature of each year in the named data set {@code ncdc}, using the course API {@link Exec}. */
 class HottestYears implements JobDefinition {
     @Override
     public void define(JobBuilder job) {
@@ -17,7 +17,7 @@ class HottestYears implements JobDefinition {
                 .define(job);
     }
 
-    public static void main(String... words) {
-        Jangada.launch(HottestYears.class, words);
+    public static void main(String... args) {
+        Jangada.launch(HottestYears.class, args);
     }
 }

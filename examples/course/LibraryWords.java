@@ -1,7 +1,7 @@
 import dev.jangada.api.*;
 import dev.jangada.client.Jangada;
 
-/** Counts the words of the data set {@code dlib}, as courses write it: see {@code docs/guides/course.md}. */
+/** Counts the words in the named data set {@code dlib}, using the course API {@link Exec}. */
 class LibraryWords implements JobDefinition {
     @Override
     public void define(JobBuilder job) {
@@ -18,7 +18,7 @@ class LibraryWords implements JobDefinition {
                 .define(job);
     }
 
-    public static void main(String... words) {
-        Jangada.launch(LibraryWords.class, words);
+    public static void main(String... args) {
+        Jangada.launch(LibraryWords.class, args);
     }
 }

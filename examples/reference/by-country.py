@@ -1,4 +1,4 @@
-"""Each country's users; here one output after the other."""
+"""Groups users by country. Prints the outputs of all countries in sequence."""
 from common import rows, write
 
 write(sorted(rows(), key=lambda user: user[1]))

@@ -1,4 +1,4 @@
-"""What the references have in common: their arguments, which are those of `jangada run`, and lines of columns."""
+"""Shared helpers that parse the arguments of `jangada run` and handle tab-separated lines."""
 import sys
 
 arguments = [each for each in sys.argv[1:] if each != "--arg"]

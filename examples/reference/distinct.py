@@ -1,4 +1,4 @@
-"""Each line once."""
+"""Removes duplicate lines."""
 from common import files, text, write
 
 write([line] for line in sorted(set(text(files))))

@@ -1,4 +1,4 @@
-"""The lines in which a pattern is found."""
+"""Prints the lines that match a pattern."""
 import re
 from common import files, given, text, write
 

@@ -1,4 +1,4 @@
-"""The places of each word, as file:line."""
+"""Lists the occurrences of each word as file:line."""
 from common import files, text, words, write
 
 places = {}

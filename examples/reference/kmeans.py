@@ -1,4 +1,4 @@
-"""Centres in the middle of the points that are nearest to them."""
+"""Clusters points with k-means."""
 from math import fsum
 from common import given, rows, write
 

@@ -1,4 +1,4 @@
-"""Which pages link to each target."""
+"""Lists the pages that link to each target."""
 from html.parser import HTMLParser
 from common import files, write
 

@@ -1,4 +1,4 @@
-"""The highest temperature of each year."""
+"""Finds the highest temperature of each year."""
 from common import files, rows, write
 
 highest = {}

@@ -1,4 +1,4 @@
-"""The rank of each page by the links to it."""
+"""Computes the PageRank of each page."""
 from math import fsum
 from common import given, rows, write
 

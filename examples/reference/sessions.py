@@ -1,4 +1,4 @@
-"""What each user did without a longer pause."""
+"""Groups each user's visits into sessions."""
 from common import given, rows, write
 
 times = {}

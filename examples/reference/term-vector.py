@@ -1,4 +1,4 @@
-"""The most frequent words of each host."""
+"""Finds the most frequent words of each host."""
 from collections import Counter
 from urllib.parse import urlsplit
 from common import given, rows, words, write

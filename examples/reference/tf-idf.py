@@ -1,4 +1,4 @@
-"""How much each word tells about each document."""
+"""Computes the TF-IDF weight of each word in each document."""
 from collections import Counter
 from math import log
 from common import files, text, words, write

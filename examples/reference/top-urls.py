@@ -1,4 +1,4 @@
-"""The URLs that were visited most."""
+"""Finds the most visited URLs."""
 from collections import Counter
 from common import given, rows, write
 

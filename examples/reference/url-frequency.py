@@ -1,4 +1,4 @@
-"""How often each URL was requested."""
+"""Counts the requests for each URL."""
 import re
 from collections import Counter
 from common import files, text, write

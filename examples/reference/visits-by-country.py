@@ -1,4 +1,4 @@
-"""The visits of each URL from each country, in SQL."""
+"""Counts visits by country and URL, using SQL."""
 import sqlite3
 from common import given, rows, write
 

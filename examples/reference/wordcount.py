@@ -1,4 +1,4 @@
-"""How often each word occurs."""
+"""Counts the occurrences of each word."""
 from collections import Counter
 from common import files, text, words, write
 

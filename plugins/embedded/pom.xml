@@ -11,7 +11,7 @@
 
   <artifactId>jangada-embedded</artifactId>
   <name>Jangada Embedded</name>
-  <description>A cluster within the JVM of the program that uses it</description>
+  <description>A single-node cluster that runs inside the application's JVM</description>
 
   <dependencies>
     <dependency>
@@ -25,6 +25,12 @@
     <dependency>
       <groupId>dev.jangada</groupId>
       <artifactId>jangada-worker</artifactId>
+    </dependency>
+    <!-- The built-in jobs. -->
+    <dependency>
+      <groupId>dev.jangada</groupId>
+      <artifactId>jangada-examples</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

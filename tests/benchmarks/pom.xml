@@ -55,7 +55,7 @@
           </annotationProcessorPaths>
         </configuration>
       </plugin>
-      <!-- What the product does not bring: tests/benchmarks/run adds it. -->
+      <!-- Copies the libraries that are not part of the product. The run script adds them to the class path. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

@@ -10,7 +10,7 @@
 {{- end }}
 
 {{- define "jangada.pod" -}}
-      enableServiceLinks: false # their variables would begin with JANGADA_, as settings do
+      enableServiceLinks: false # service variables would start with JANGADA_ and clash with settings
       automountServiceAccountToken: false
       securityContext: {runAsNonRoot: true, runAsUser: 7100, runAsGroup: 7100, fsGroup: 7100, fsGroupChangePolicy: OnRootMismatch}
 {{- end }}

@@ -15,7 +15,7 @@ spec:
         - name: console
           image: {{ .Values.image }}
           {{ include "jangada.container" . }}
-          args: [console] # on loopback, for kubectl port-forward
+          args: [console] # listens on loopback; use kubectl port-forward
           env:
             - {name: JANGADA_MASTERS, value: "/etc/jangada@{{ include "jangada.masters" . }}"}
           {{- with .Values.data.s3Secret }}

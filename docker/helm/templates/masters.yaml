@@ -12,7 +12,7 @@ apiVersion: v1
 kind: Service
 metadata: {name: {{ $name }}-{{ $id }}}
 spec:
-  publishNotReadyAddresses: true # none is ready before they have found each other
+  publishNotReadyAddresses: true # masters must reach each other before any of them is ready
   selector: {app: {{ $name }}-master, master: {{ $id }}}
   ports: [{name: raft, port: 7101}, {name: api, port: 7102}, {name: https, port: 7103}]
 ---
@@ -22,7 +22,7 @@ metadata: {name: {{ $name }}-{{ $id }}}
 spec:
   serviceName: {{ $name }}-{{ $id }}
   replicas: 1
-  updateStrategy: {type: OnDelete} # else a change would restart all masters at once
+  updateStrategy: {type: OnDelete} # prevents a change from restarting all masters at once
   selector:
     matchLabels: {app: {{ $name }}-master, master: {{ $id }}}
   template:
@@ -39,9 +39,9 @@ spec:
           env:
             - {name: JANGADA_GROUP, value: "{{ include "jangada.group" $ }}"}
             - {name: JANGADA_CLUSTER_ID, value: {{ quote $name }}}
-            - {name: JANGADA_HOME, value: {{ quote $.Values.data.home }}}
+            - {name: JANGADA_WAREHOUSE, value: {{ quote (default $.Values.data.warehouse $.Values.data.home) }}}
             - {name: JANGADA_JAVA_OPTS, value: "-XX:MaxRAMPercentage=60"}
-            - name: JANGADA_BOOTSTRAP # there only while the cluster is founded
+            - name: JANGADA_BOOTSTRAP # set only during the first start of the cluster
               valueFrom: {configMapKeyRef: {name: {{ $name }}-founding, key: bootstrap, optional: true}}
           resources:
             requests: {cpu: 500m}

@@ -42,7 +42,7 @@ spec:
         {{- if .Values.data.storage }}
         - {name: data, persistentVolumeClaim: {claimName: {{ $name }}-data}}
         {{- end }}
-      terminationGracePeriodSeconds: {{ add .Values.workers.drainSeconds 30 }} # SIGTERM drains
+      terminationGracePeriodSeconds: {{ add .Values.workers.drainSeconds 30 }} # the worker drains on SIGTERM
 ---
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler

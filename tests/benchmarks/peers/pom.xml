@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- What Jangada is measured against. Not a module of the product, so that none of this is near it. -->
+  <!-- The systems that Jangada is compared with. This is not a module, so the product never depends on them. -->
   <groupId>dev.jangada</groupId>
   <artifactId>jangada-peers</artifactId>
   <version>0.1.0-SNAPSHOT</version>
@@ -26,7 +26,7 @@
       <groupId>org.apache.hadoop</groupId>
       <artifactId>hadoop-mapreduce-examples</artifactId>
       <version>${hadoop.version}</version>
-      <!-- Spark brings the client of Hadoop whole. -->
+      <!-- Spark already includes the complete Hadoop client. -->
       <exclusions>
         <exclusion>
           <groupId>*</groupId>

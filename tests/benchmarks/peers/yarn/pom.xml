@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- Hadoop's own daemons, with the libraries that they want and Spark does not: apart from the other peers. -->
+  <!-- The YARN daemons. They are a separate project because they need different libraries than Spark. -->
   <groupId>dev.jangada</groupId>
   <artifactId>jangada-peers-yarn</artifactId>
   <version>0.1.0-SNAPSHOT</version>
@@ -24,13 +24,13 @@
       <artifactId>hadoop-yarn-server-resourcemanager</artifactId>
       <version>${hadoop.version}</version>
     </dependency>
-    <!-- The resource manager wants its classes, though the service does not run. -->
+    <!-- The resource manager needs these classes even though the service is disabled. -->
     <dependency>
       <groupId>org.apache.hadoop</groupId>
       <artifactId>hadoop-yarn-server-timelineservice</artifactId>
       <version>${hadoop.version}</version>
     </dependency>
-    <!-- Brings the node manager and its shuffle. -->
+    <!-- Includes the node manager and its shuffle service. -->
     <dependency>
       <groupId>org.apache.hadoop</groupId>
       <artifactId>hadoop-mapreduce-client-app</artifactId>

@@ -12,8 +12,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Loads the classes that servers and commands need, for the class-data archive that the launcher has the JVM write at the end: it runs
- * two masters and a worker with certificates in this process, the usual commands against them, and an embedded job. Decision 12.
+ * The training run for the class data sharing (CDS) archive. The launcher script runs this class, and the JVM archives
+ * the loaded classes when it exits.
+ *
+ * <p>To load the classes that servers and commands need, it starts two masters and a worker with certificates in this
+ * process, runs common commands against them, and runs an embedded job. See decision 12.
  */
 final class ArchiveTraining {
     private final Path directory;
@@ -26,8 +29,10 @@ final class ArchiveTraining {
     }
 
     /**
-     * Takes an empty directory, which the caller removes, and then maybe the command that starts a JVM with a {@link ClientTraining}. Ends
-     * the process, with 0 if all commands have succeeded.
+     * Runs the training and halts the JVM, with exit code 0 if every command succeeded.
+     *
+     * @param arguments an empty directory, which the caller deletes afterwards, optionally followed by the command line
+     *     of a JVM that runs {@link ClientTraining}
      */
     public static void main(String[] arguments) throws Exception {
         LogProfile.chooseFor();
@@ -36,18 +41,19 @@ final class ArchiveTraining {
     }
 
     private boolean train(List<String> client) throws IOException, InterruptedException {
-        List<String> at = FreePorts.find(6, directory).stream()
+        List<String> endpoints = FreePorts.find(6, directory).stream()
                 .map(port -> "127.0.0.1:" + port)
                 .toList();
-        String group = "--group=m1=" + String.join("/", at.subList(0, 3)) + ",m2=" + String.join("/", at.subList(3, 6));
-        String addresses = at.get(1) + "," + at.get(4);
+        String group = "--group=m1=" + String.join("/", endpoints.subList(0, 3)) + ",m2="
+                + String.join("/", endpoints.subList(3, 6));
+        String addresses = endpoints.get(1) + "," + endpoints.get(4);
         serve("master", "m1", group, "--bootstrap");
         serve("master", "m2", group, "--bootstrap");
         serve("worker", "w1", "--masters=" + addresses, "--executor=in-process");
         String masters = "--masters=" + issue("user/trainer/operate") + "@" + addresses;
         String text = Files.writeString(directory.resolve("text"), "some words\nand some more\n")
                 .toString();
-        return commands.ask(text, directory.resolve("there"), masters)
+        return commands.runCommands(text, directory.resolve("there"), masters)
                 && (client.isEmpty()
                         || succeeds(client, text, directory.resolve("apart").toString(), masters))
                 && commands.succeeds("run", "wordcount", text, "--output=" + directory.resolve("here"));

@@ -11,30 +11,31 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A training run that loads the classes of the usual commands, and no server's: it runs them against the cluster of an {@link ArchiveTraining}. Decision 12.
+ * The training run for the class data sharing archive of client commands. It runs common commands against the cluster
+ * that {@link ArchiveTraining} started, and loads no server classes. See decision 12.
  */
 final class ClientTraining {
-    /** Then the archive has what was loaded so far. */
+    /** After this time the JVM halts, and the archive contains the classes loaded so far. */
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Terminal terminal;
 
     ClientTraining() {
         Terminal own = Terminal.ofProcess();
-        // Without the user's variables, which may name a real cluster.
+        // Use an empty environment, because the user's variables may name a real cluster.
         this.terminal = new Terminal(own.out(), own.err(), Map.of(), false, own.width(), true);
     }
 
-    /** Takes a text file, a place for an output, and the option that names the masters. */
+    /** Runs the training. The arguments are an input file, an output directory and the {@code --masters} option. */
     public static void main(String[] arguments) throws Exception {
         LogProfile.chooseFor();
         haltAfter(() -> {
             ConnectionWarmUp.begin(new String[] {"run", arguments[2]});
-            return new ClientTraining().ask(arguments[0], Path.of(arguments[1]), arguments[2]);
+            return new ClientTraining().runCommands(arguments[0], Path.of(arguments[1]), arguments[2]);
         });
     }
 
-    /** Runs a training and ends the process, with 0 if all commands have succeeded. */
+    /** Runs {@code training} and halts the JVM, with exit code 0 if it returned true. */
     static void haltAfter(Callable<Boolean> training) throws Exception {
         CompletableFuture.delayedExecutor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .execute(() -> Runtime.getRuntime().halt(ExitCode.FAILED));
@@ -46,8 +47,8 @@ final class ClientTraining {
         }
     }
 
-    /** Runs a job on a cluster, and asks it for two lists. */
-    boolean ask(String text, Path output, String masters) {
+    /** Runs a job and two list commands on the cluster. Returns true if all succeeded. */
+    boolean runCommands(String text, Path output, String masters) {
         return succeeds("run", "wordcount", text, "--output=" + output, masters)
                 && succeeds("jobs", "list", masters)
                 && succeeds("masters", "list", masters);

@@ -4,13 +4,13 @@ import dev.jangada.cli.terminal.Terminal;
 import picocli.CommandLine;
 
 /**
- * A command that another module adds to {@code jangada}; found by {@link java.util.ServiceLoader} when it is called for,
- * or for help.
+ * A subcommand that another module adds to {@code jangada}. Extensions are loaded with {@link java.util.ServiceLoader},
+ * and only if the command line names no built-in command.
  */
 public interface CommandExtension {
-    /** The word after {@code jangada}. */
+    /** Returns the name of the subcommand, such as {@code chaos}. */
     String name();
 
-    /** The command with its own subcommands. */
+    /** Creates the subcommand, including its own subcommands. */
     CommandLine command(Terminal terminal);
 }

@@ -7,18 +7,18 @@ import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code jangada completion}. */
+/** Implements {@code jangada completion}, which prints a shell completion script. */
 @Command(
         name = "completion",
-        description = "Print a script that completes commands and options: source <(jangada completion bash).")
+        description = "Print a shell completion script. To enable it, run: source <(jangada completion bash)")
 final class CompletionCommand implements Callable<Integer> {
     enum Shell {
         BASH,
         ZSH
     }
 
-    @SuppressWarnings("UnusedVariable") // one script serves both; the name is checked
-    @Parameters(paramLabel = "bash|zsh")
+    @SuppressWarnings("UnusedVariable") // both shells use the same script; picocli only validates the name
+    @Parameters(paramLabel = "bash|zsh", description = "the shell")
     private Shell shell = Shell.BASH;
 
     private final Terminal terminal;

@@ -9,30 +9,30 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A call to the masters that nobody waits for, made while the command line is still being read: most of a first call's
- * time is loading classes, which another core can do meanwhile.
+ * Makes a background call to the masters while the command line is being parsed, and discards the result. Most of the
+ * time of a first call goes into class loading, which this moves to another core.
  */
 final class ConnectionWarmUp {
-    private static final Set<String> CALLERS =
+    private static final Set<String> CLUSTER_COMMANDS =
             Set.of("run", "jobs", "output", "workers", "masters", "status", "top", "events", "logs", "why");
     private static final String OPTION = "--masters";
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private ConnectionWarmUp() {}
 
-    /** Begins, if the command is one that calls masters; what is wrong with the command line is said by others. */
+    /** Starts the call if the command uses a cluster. Errors in the command line are ignored here. */
     static void begin(String[] arguments) {
-        if (arguments.length == 0 || !CALLERS.contains(arguments[0])) {
+        if (arguments.length == 0 || !CLUSTER_COMMANDS.contains(arguments[0])) {
             return;
         }
-        named(arguments).filter(masters -> !masters.isBlank()).ifPresent(masters -> {
-            Thread thread = new Thread(() -> call(masters), "first-call");
+        findMasters(arguments).filter(masters -> !masters.isBlank()).ifPresent(masters -> {
+            Thread thread = new Thread(() -> call(masters), "connection-warm-up");
             thread.setDaemon(true);
             thread.start();
         });
     }
 
-    private static Optional<String> named(String[] arguments) {
+    private static Optional<String> findMasters(String[] arguments) {
         for (int i = 1; i < arguments.length; i++) {
             if (arguments[i].startsWith(OPTION + "=")) {
                 return Optional.of(arguments[i].substring(OPTION.length() + 1));
@@ -48,7 +48,7 @@ final class ConnectionWarmUp {
         try (MasterClient client = new MasterClient(MasterAddresses.parse(masters), TIMEOUT)) {
             client.masterList();
         } catch (IllegalArgumentException | JangadaException e) {
-            // the command itself meets the same, and says so
+            // The command will hit the same error and report it.
         }
     }
 }

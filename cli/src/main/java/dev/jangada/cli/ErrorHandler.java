@@ -20,7 +20,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Turns what went wrong into one sentence and an exit code; shows a stack trace only when asked to. */
+/** Converts an exception to a message and an exit code. Stack traces are printed only with {@code --verbose}. */
 final class ErrorHandler implements IExecutionExceptionHandler, IParameterExceptionHandler {
     private final Terminal terminal;
 
@@ -53,7 +53,7 @@ final class ErrorHandler implements IExecutionExceptionHandler, IParameterExcept
         if (hasUserMessage(e)) {
             terminal.printMessage(String.valueOf(e.getMessage()));
         } else {
-            terminal.printMessage("this should not have happened: " + e + (verbose ? "" : " (--verbose shows where)"));
+            terminal.printMessage("internal error: " + e + (verbose ? "" : " (--verbose prints the stack trace)"));
         }
         if (verbose) {
             e.printStackTrace(terminal.err());
@@ -61,17 +61,17 @@ final class ErrorHandler implements IExecutionExceptionHandler, IParameterExcept
         return exitCode(e);
     }
 
-    /** What to say when the process itself cannot go on. */
+    /** Returns the message for an error that the process cannot recover from. */
     static String describe(Error e) {
         if (e instanceof OutOfMemoryError && String.valueOf(e.getMessage()).contains("native thread")) {
-            return "the system lets this process have no more threads: raise the limit of the user (ulimit -u) or of the"
-                    + " container (--pids-limit), 500 are enough";
+            return "cannot create more threads: raise the limit for the user (ulimit -u) or the"
+                    + " container (--pids-limit) to at least 500";
         }
         if (e instanceof OutOfMemoryError) {
             return "this process ran out of memory (" + e.getMessage()
-                    + "): give it more, such as JANGADA_JAVA_OPTS=-Xmx2g";
+                    + "): increase the heap, for example with JANGADA_JAVA_OPTS=-Xmx2g";
         }
-        return "this should not have happened: " + e;
+        return "internal error: " + e;
     }
 
     private static boolean hasUserMessage(Exception e) {

@@ -42,12 +42,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /**
- * The {@code jangada} command. Of its many commands it loads only the one that is called, since most of the time of a
- * short command goes into loading classes.
+ * The entry point of the {@code jangada} command. It builds only the subcommand that was invoked, because class loading
+ * dominates the run time of short commands.
  */
 @Command(
         name = "jangada",
-        description = "MapReduce that does not lose its coordinator.",
+        description = "Run MapReduce jobs and manage clusters whose coordinator survives failures.",
         versionProvider = JangadaCommand.Version.class,
         subcommandsRepeatable = false,
         synopsisSubcommandLabel = "COMMAND",
@@ -56,9 +56,9 @@ import picocli.CommandLine.ScopeType;
             "  jangada run wordcount README.md docs --output counts",
             "  jangada cluster start --dir /tmp/jangada --masters 3 --workers 2",
             "  jangada status --masters PROFILE",
-            "%n'jangada COMMAND --help' tells more; 'jangada chaos --help' is about breaking clusters on purpose."
+            "%nRun 'jangada COMMAND --help' for details, or 'jangada chaos --help' for fault injection."
         })
-@SuppressWarnings("UnusedVariable") // picocli reads the fields of its options
+@SuppressWarnings("UnusedVariable") // picocli sets and reads the option fields
 public final class JangadaCommand {
     private static final Map<String, Function<Terminal, Object>> COMMANDS = commands();
     private static final Set<String> GROUPS = Set.of("jobs", "workers", "masters");
@@ -98,19 +98,22 @@ public final class JangadaCommand {
         return commands;
     }
 
-    /** The process's entry. */
+    /** Runs the command and exits the JVM. */
     public static void main(String[] arguments) {
         LogProfile.chooseFor(arguments);
         ConnectionWarmUp.begin(arguments);
         ResultStream results = new ResultStream(new FileOutputStream(FileDescriptor.out));
         Terminal terminal = Terminal.ofProcess(results);
         if (!LogProfile.isServer()) {
-            System.setOut(System.err); // what the code of an embedded job prints is not a result of this command
+            System.setOut(System.err); // Keep the output of an embedded job out of the command's results.
         }
         int code;
         try {
             code = execute(terminal, arguments);
-        } catch (Error e) { // such as no memory or no thread: what already runs must not hold the process
+        } catch (
+                Error
+                        e) { // For example, out of memory or threads. Halt, so that running threads cannot keep the
+                             // process alive.
             terminal.printMessage(ErrorHandler.describe(e));
             Runtime.getRuntime().halt(ExitCode.FAILED);
             throw e;
@@ -120,14 +123,17 @@ public final class JangadaCommand {
         System.exit(ended);
     }
 
-    /** Runs one command line and returns the exit code. */
+    /** Runs one command line and returns its exit code. */
     static int execute(Terminal terminal, String... arguments) {
         List<String> words = withDefaultVerb(arguments);
         CommandLine root = root(terminal, words.get(0), words.size() > 1 ? words.get(1) : "");
         return root.execute(words.toArray(String[]::new));
     }
 
-    /** The command line with the one command and verb that are called; with all where there is none of that name. */
+    /**
+     * Builds the picocli model for the command {@code first} and its subcommand {@code verb}. If a name is unknown, all
+     * alternatives are included, so that help and suggestions are complete.
+     */
     static CommandLine root(Terminal terminal, String first, String verb) {
         CommandLine root = new CommandLine(new JangadaCommand());
         COMMANDS.forEach((name, command) -> {
@@ -142,14 +148,16 @@ public final class JangadaCommand {
         ErrorHandler errors = new ErrorHandler(terminal);
         return root.registerConverter(Duration.class, Format::parseDuration)
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .setExpandAtFiles(false) // Keys and names of files may begin with @.
+                .setExpandAtFiles(false) // Keys and file names may start with @.
                 .setOut(Terminal.writer(terminal.out()))
                 .setErr(Terminal.writer(terminal.err()))
                 .setExecutionExceptionHandler(errors)
                 .setParameterExceptionHandler(errors);
     }
 
-    /** {@code jangada jobs} means {@code jangada jobs list}, and {@code jangada help jobs} is {@code jangada jobs --help}. */
+    /**
+     * Expands shorthands: {@code jobs} becomes {@code jobs list}, and {@code help jobs} becomes {@code jobs --help}.
+     */
     private static List<String> withDefaultVerb(String[] arguments) {
         List<String> words = Arrays.asList(arguments);
         if (words.isEmpty()) {
@@ -168,14 +176,11 @@ public final class JangadaCommand {
         return words;
     }
 
-    /** The version in the jar's manifest. */
+    /** Supplies the text for {@code --version}. */
     public static final class Version implements IVersionProvider {
         @Override
         public String[] getVersion() {
-            String version = JangadaCommand.class.getPackage().getImplementationVersion();
-            return new String[] {
-                "jangada " + (version == null ? "(not packaged)" : version) + " on Java " + Runtime.version()
-            };
+            return new String[] {Format.version()};
         }
     }
 }

@@ -6,13 +6,16 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /**
- * The methods of a group of commands, such as {@code list} of {@code jangada jobs}. Groups leave them to this class with
- * {@code addMethodSubcommands = false}, because reading the annotations of all takes a short command noticeable time.
+ * Adds only the invoked subcommand to a command group, such as {@code list} for {@code jangada jobs list}. Groups set
+ * {@code addMethodSubcommands = false}, because reading the annotations of every subcommand slows startup.
  */
 final class LazySubcommands {
     private LazySubcommands() {}
 
-    /** A command with the verb that is called; with all when it has none of that name, for its help and for proposals. */
+    /**
+     * Returns the group with the subcommand {@code called}. If no subcommand has that name, all are added, for help and
+     * suggestions.
+     */
     static CommandLine complete(Object command, String called) {
         if (command instanceof CommandLine whole) {
             return whole;

@@ -14,9 +14,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Walks over all commands with all their options, so that a new one is met by the same questions. */
+/** Applies the same checks to every command and option, so that new ones are covered automatically. */
 class EveryOptionTest {
-    /** What {@code Object.toString} makes of something that nobody wrote a text for. */
+    /** Matches the default {@code Object.toString} and Java class names, which must not reach the user. */
     private static final Pattern ADDRESS =
             Pattern.compile("\\$\\$Lambda|[\\w$]@\\p{XDigit}{3,}|\\bdev\\.jangada\\.|java\\.");
 
@@ -38,15 +38,15 @@ class EveryOptionTest {
         return words.toArray(String[]::new);
     }
 
-    /** Texts and paths take any value, and the command would go on and do something. */
+    /** Excludes strings and paths: they accept any value, so the command would really run. */
     private static boolean hasForm(OptionSpec option) {
-        Class<?> one = option.auxiliaryTypes()[0]; // of a list, what it holds
+        Class<?> one = option.auxiliaryTypes()[0]; // the element type, for a list
         return option.arity().max() > 0 && one != String.class && one != Path.class;
     }
 
     @ParameterizedTest
     @MethodSource("commands")
-    void wrongValueIsNamedInWords(CommandLine command) {
+    void invalidValueGivesAReadableMessage(CommandLine command) {
         for (OptionSpec option : command.getCommandSpec().options()) {
             if (hasForm(option)) {
                 TestTerminal console = new TestTerminal();
@@ -59,7 +59,7 @@ class EveryOptionTest {
 
     @ParameterizedTest
     @MethodSource("commands")
-    void helpIsInWords(CommandLine command) {
+    void helpContainsNoJavaInternals(CommandLine command) {
         TestTerminal console = new TestTerminal();
         assertThat(console.run(words(command, "--help"))).isZero();
         assertThat(console.out()).doesNotContainPattern(ADDRESS);

@@ -27,7 +27,7 @@ class JangadaCommandTest {
                 "run wordcount a --output b --arg x             | KEY=VALUE",
                 "run wordcount a --output b --arg x=1           | does not know the argument",
                 "run wordcount a --output b --class X           | add --jar FILE",
-                "run wordcount a --output b --detach            | --detach needs a cluster",
+                "run wordcount a --output b --detach            | --detach requires a cluster",
                 "run wordcount a --output b --timeout 3x        | not a duration",
                 "run --class X a --output b                     | add --jar FILE",
                 "run --jar no-such.jar --output b               | JOB",
@@ -46,10 +46,10 @@ class JangadaCommandTest {
     }
 
     @Test
-    void emptyPlaceIsNotTheCurrentDirectory() {
+    void emptyPathIsNotTheCurrentDirectory() {
         assertThat(console.run("run", "wordcount", "", "--output", "b")).isEqualTo(ExitCode.USAGE);
         assertThat(console.run("run", "wordcount", "a", "--output", "")).isEqualTo(ExitCode.USAGE);
-        assertThat(console.err()).contains("the input is an empty text", "the output is an empty text");
+        assertThat(console.err()).contains("the input path is empty", "the output path is empty");
     }
 
     @Test
@@ -67,7 +67,7 @@ class JangadaCommandTest {
 
     @ParameterizedTest
     @CsvSource({"''", "run", "jobs", "jobs list", "jobs watch", "workers", "masters transfer"})
-    void everyCommandHelps(String command) {
+    void everyCommandHasHelp(String command) {
         String[] words = command.isEmpty() ? new String[0] : command.split(" ");
         String[] line = java.util.Arrays.copyOf(words, words.length + 1);
         line[words.length] = "--help";
@@ -89,19 +89,19 @@ class JangadaCommandTest {
     }
 
     @Test
-    void unknownVerbIsMetWithProposals() {
+    void unknownSubcommandGetsSuggestions() {
         assertThat(console.run("jobs", "lits", "--masters", "m1:1")).isEqualTo(ExitCode.USAGE);
         assertThat(console.err()).contains("lits", "jobs list");
     }
 
     @Test
-    void versionIsTold() {
+    void versionIsPrinted() {
         assertThat(console.run("--version")).isZero();
         assertThat(console.out()).startsWith("jangada ");
     }
 
     @Test
-    void nothingAtAllIsHelp() {
+    void noArgumentsPrintsHelp() {
         assertThat(console.run()).isZero();
         assertThat(console.out()).contains("run", "jobs", "workers", "masters");
     }

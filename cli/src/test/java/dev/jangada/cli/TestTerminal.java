@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** A console whose output a test reads. */
+/** Runs commands in this JVM and captures their output. */
 public final class TestTerminal {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -31,9 +31,9 @@ public final class TestTerminal {
     }
 
     /**
-     * Starts a cluster of processes on this machine.
+     * Starts a local cluster of processes.
      *
-     * @return what {@code --masters} takes
+     * @return the value for {@code --masters}
      */
     public static String startCluster(Path directory, int masters, int workers, int slots) {
         return startCluster(

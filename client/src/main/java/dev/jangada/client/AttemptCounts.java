@@ -1,11 +1,11 @@
 package dev.jangada.client;
 
 /**
- * The attempts of a job, by fate.
+ * The number of task attempts of a job, by outcome. Immutable.
  *
- * @param started all that were ever assigned
- * @param failed those whose code or surroundings failed
- * @param lost those whose worker was lost
- * @param live those that run now
+ * @param started all attempts that have been assigned to a worker
+ * @param failed attempts that failed because of the job's code or its environment
+ * @param lost attempts whose worker was lost
+ * @param live attempts that are running now
  */
 public record AttemptCounts(int started, int failed, int lost, int live) {}

@@ -1,11 +1,17 @@
 package dev.jangada.client;
 
-/** The calling thread was interrupted while it waited; its interrupt status is set again. */
+/**
+ * Thrown when the calling thread is interrupted while it waits for the cluster. The thread's interrupt status is set.
+ */
 public final class InterruptedCallException extends JangadaException {
 
     private static final long serialVersionUID = 1L;
 
-    /** With what was being waited for. */
+    /**
+     * Creates the exception.
+     *
+     * @param awaited a description of what the thread was waiting for
+     */
     public InterruptedCallException(String awaited) {
         super("interrupted while waiting for " + awaited, null);
     }

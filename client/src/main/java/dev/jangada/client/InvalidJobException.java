@@ -2,28 +2,38 @@ package dev.jangada.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** The job cannot be run as described; found on this side, before anything was sent. */
+/** Thrown when the client finds that a job cannot run as described. Nothing has been submitted. */
 public final class InvalidJobException extends JangadaException {
 
     private static final long serialVersionUID = 1L;
 
-    /** Names the kind of fault. */
+    /** The part of the job that is invalid. */
     public enum Fault {
-        /** The call lacks something or names something that does not exist: wrong whatever the classes contain. */
+        /** The {@link Job} is incomplete or names something that does not exist, such as a missing jar. */
         REQUEST,
-        /** The classes or the definition in them are at fault. */
+        /** The job's classes cannot be loaded, or its definition is invalid. */
         DEFINITION
     }
 
     private final Fault fault;
 
-    /** With a sentence for the user. */
+    /**
+     * Creates the exception.
+     *
+     * @param fault the part of the job that is invalid
+     * @param message a message for the user
+     * @param cause the underlying error, or null
+     */
     public InvalidJobException(Fault fault, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.fault = fault;
     }
 
-    /** What kind of fault it is. */
+    /**
+     * Tells whether the request or the job's code is at fault.
+     *
+     * @return the part of the job that is invalid
+     */
     public Fault fault() {
         return fault;
     }

@@ -1,113 +1,118 @@
 package dev.jangada.client;
 
 import dev.jangada.api.JobDefinition;
-import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.client.address.MasterAddresses;
-import dev.jangada.client.internal.rpc.MasterClient;
-import dev.jangada.client.internal.rpc.StatusDecoder;
-import dev.jangada.client.internal.shipping.JobSubmission;
-import dev.jangada.client.internal.shipping.SharedPathCheck;
-import dev.jangada.client.spi.EmbeddedClusterProvider;
-import dev.jangada.client.spi.EmbeddedClusterProvider.RunningCluster;
-import dev.jangada.data.DataSetAddress;
 import dev.jangada.data.NamedDataSet;
 import dev.jangada.data.Warehouse;
-import dev.jangada.protocol.RemovalJob;
-import dev.jangada.storage.AbsolutePaths;
 import dev.jangada.storage.StorageException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
- * The way to a cluster, or to a whole cluster in this JVM.
+ * A client for submitting and monitoring jobs. It connects to a cluster or runs an embedded cluster in this JVM.
  *
  * <pre>{@code
- * try (Jangada jangada = Jangada.connect("m1:7101,m2:7101,m3:7101")) {
+ * try (Jangada jangada = Jangada.connect("m1:7102,m2:7102,m3:7102")) {
  *     jangada.run(Job.of(WordCount.class).input("books").output("counts"));
  * }
  * }</pre>
  *
- * <p>Nothing is sent before the first call. A call looks for the leader for ten seconds; waiting for a job looks for
- * {@link #WAIT_TIMEOUT} each time the leader is lost. Thread-safe.
+ * <p>The client connects on its first call and follows the leader across failovers. Every method that calls the
+ * cluster can throw these exceptions:
+ *
+ * <ul>
+ *   <li>{@link NoLeaderException} if it finds no leader within {@link #CALL_TIMEOUT}
+ *   <li>{@link RefusedException} if the masters refuse the request
+ *   <li>{@link InterruptedCallException} if the calling thread is interrupted
+ * </ul>
+ *
+ * <p>Instances are thread-safe. Applications should not implement this interface, because methods may be added.
  */
-public final class Jangada implements AutoCloseable {
-    /** The environment variable that names the masters. */
-    public static final String MASTERS_VARIABLE = "JANGADA_MASTERS";
+public interface Jangada extends AutoCloseable {
 
-    /** How long a call looks for a leader. */
-    public static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
+    /** The environment variable from which {@link #connect()} reads the masters. */
+    String MASTERS_VARIABLE = "JANGADA_MASTERS";
 
-    /** How long a wait for a job looks for a leader, each time there is none. */
-    public static final Duration WAIT_TIMEOUT = Duration.ofSeconds(90);
+    /** The default time that a call looks for a leader: 10 seconds. */
+    Duration CALL_TIMEOUT = Duration.ofSeconds(10);
 
-    private final MasterClient masters;
-    private final Duration waitPatience;
-    private final @Nullable RunningCluster embedded;
-
-    /** Keeps the classes of embedded jobs from being unloaded: the worker finds them by a weak reference. */
-    private final Set<Class<?>> embeddedClasses = ConcurrentHashMap.newKeySet();
-
-    private Jangada(MasterClient masters, Duration waitPatience, @Nullable RunningCluster embedded) {
-        this.masters = masters;
-        this.waitPatience = waitPatience;
-        this.embedded = embedded;
-    }
-
-    /** Goes to the cluster that the environment variable {@code JANGADA_MASTERS} names; without it, runs one in here. */
-    public static Jangada connect() {
-        String named = System.getenv(MASTERS_VARIABLE);
-        return named == null || named.isBlank() ? embedded() : connect(named);
-    }
+    /** The default time that a wait for a job looks for a leader, each time the leader is lost: 90 seconds. */
+    Duration WAIT_TIMEOUT = Duration.ofSeconds(90);
 
     /**
-     * Goes to a cluster.
+     * Creates a client for the cluster named by {@value #MASTERS_VARIABLE}. If the variable is not set, starts an
+     * {@linkplain #embedded embedded} cluster.
      *
-     * @param masters {@code host:port,host:port,...}; one is enough to find the others, more survive its loss
-     * @throws IllegalArgumentException when it is not such a list
+     * @return a client, which the caller must close
+     * @throws IllegalArgumentException if the variable is malformed
+     * @throws IllegalStateException if the variable is not set and {@code jangada-embedded} is not on the class path
      */
-    public static Jangada connect(String masters) {
-        return over(MasterAddresses.parse(masters), CALL_TIMEOUT, WAIT_TIMEOUT);
+    static Jangada connect() {
+        String masters = System.getenv(MASTERS_VARIABLE);
+        return masters == null || masters.isBlank() ? embedded() : connect(masters);
     }
 
     /**
-     * Runs a cluster of one master and one worker in this JVM, with nothing left behind once this is closed.
+     * Creates a client for a cluster. One master is enough to discover the others, but the first call fails if no
+     * listed master is reachable.
      *
-     * @throws IllegalStateException when {@code jangada-embedded} is not on the class path, or its cluster cannot start
+     * @param masters the path of a profile, {@code PROFILE@host:port,...}, or {@code host:port,...} for a cluster
+     *     without security
+     * @return a client, which the caller must close
+     * @throws IllegalArgumentException if {@code masters} is malformed or the profile cannot be read
      */
-    public static Jangada embedded() {
-        RunningCluster cluster = EmbeddedClusterProvider.find().start();
-        return new Jangada(new MasterClient(cluster.masters(), CALL_TIMEOUT), WAIT_TIMEOUT, cluster);
-    }
-
-    /** Goes to a cluster with patience of one's own choice. */
-    public static Jangada over(MasterAddresses masters, Duration callPatience, Duration waitPatience) {
-        return new Jangada(new MasterClient(masters, callPatience), waitPatience, null);
+    static Jangada connect(String masters) {
+        return connect(MasterAddresses.parse(masters), CALL_TIMEOUT, WAIT_TIMEOUT);
     }
 
     /**
-     * Runs the job that a class defines, from the main method of its program:
+     * Creates a client for a cluster, with custom timeouts.
+     *
+     * @param masters the addresses and credentials of the cluster
+     * @param callTimeout how long a call looks for a leader
+     * @param waitTimeout how long a wait for a job looks for a leader, each time the leader is lost
+     * @return a client, which the caller must close
+     */
+    static Jangada connect(MasterAddresses masters, Duration callTimeout, Duration waitTimeout) {
+        return ProviderLoader.get().connect(masters, callTimeout, waitTimeout);
+    }
+
+    /**
+     * Starts a cluster of one master and one worker in this JVM. Closing the client stops the cluster and deletes its
+     * temporary files.
+     *
+     * @return a client for the new cluster, which the caller must close
+     * @throws IllegalStateException if {@code jangada-embedded} is not on the class path
+     * @throws JangadaException if the cluster cannot start, for example for lack of disk space
+     */
+    static Jangada embedded() {
+        return ProviderLoader.get().embedded();
+    }
+
+    /**
+     * Runs a job from a program's {@code main} method and prints the result to stderr.
      *
      * <pre>{@code
-     * public static void main(String... words) {
-     *     Jangada.launch(WordCount.class, words);
+     * public static void main(String... args) {
+     *     Jangada.launch(WordCount.class, args);
      * }
      * }</pre>
      *
-     * <p>The words are those of {@code jangada run}: {@code INPUT... --output DIR}, and if need be {@code --overwrite} or {@code --append}, {@code --home PLACE},
-     * {@code --reducers N}, {@code --arg KEY=VALUE}, {@code --library FILE} and {@code --masters HOST:PORT,...}. The
-     * libraries on the class path travel with the job. It says how the job has ended. If it has
-     * not succeeded, that ends the JVM, with exit code 2 when the words are wrong and 1 otherwise.
+     * <p>The arguments are a subset of those of {@code jangada run}: {@code INPUT... --output DIR}, and optionally
+     * {@code --overwrite}, {@code --append}, {@code --warehouse LOCATION}, {@code --reducers N},
+     * {@code --arg KEY=VALUE}, {@code --library FILE} and {@code --masters PROFILE}. Without {@code --masters}, the
+     * cluster is chosen as in {@link #connect()}. The libraries on the class path are uploaded with the job.
+     *
+     * <p>This method returns only if the job succeeds. Otherwise it exits the JVM, with code 2 if the arguments are
+     * malformed and with code 1 for any other failure.
+     *
+     * @param program the class that defines the job
+     * @param args the command-line arguments
      */
-    @SuppressWarnings("SystemExitOutsideMain") // it stands for the main method
-    public static void launch(Class<? extends JobDefinition> program, String... words) {
+    @SuppressWarnings("SystemExitOutsideMain") // this method acts as the program's main method
+    static void launch(Class<? extends JobDefinition> program, String... args) {
         try {
-            JobStatus end = MainLauncher.launch(program, List.of(words));
+            JobStatus end = MainLauncher.launch(program, List.of(args));
             System.err.println(end.id() + " has succeeded"
                     + end.output().map(output -> ": " + output).orElse(""));
         } catch (IllegalArgumentException e) {
@@ -120,115 +125,115 @@ public final class Jangada implements AutoCloseable {
     }
 
     /**
-     * Submits a job and returns once the masters hold it safely. Changes of leader on the way are survived, and submit it
-     * once.
+     * Submits a job and returns once a majority of the masters has stored it. The job is submitted only once, even if
+     * the leader changes during the call.
      *
-     * @throws InvalidJobException when the job cannot be run as described; nothing was sent then
-     * @throws PathMismatchException when a path does not mean the same on this host and on all workers; nothing was submitted then
-     * @throws RefusedException when the masters refuse it
-     * @throws NoLeaderException when no leader was found in time; the job may have been accepted or not, and a repeat with
-     *     the same {@link Job#token} is safe
+     * @param job the job to submit
+     * @return a handle for monitoring the job
+     * @throws InvalidJobException if the job cannot run as described; nothing was submitted
+     * @throws PathMismatchException if a path refers to different files on this host and on the workers; nothing was
+     *     submitted
+     * @throws RefusedException if the masters refuse the job
+     * @throws NoLeaderException if no leader is found in time; the job may have been accepted, so retry only with the
+     *     same {@linkplain Job#token(String) token}
      */
-    public JobHandle submit(Job job) {
-        JobSubmission submission = JobSubmission.of(job, embedded != null, this::warehouse);
-        if (embedded != null) {
-            job.type().ifPresent(embeddedClasses::add);
-        }
-        SharedPathCheck paths = new SharedPathCheck(
-                masters, job, notice -> LoggerFactory.getLogger(Jangada.class).info("{}", notice));
-        JobSubmission checked = embedded == null ? paths.prepare(submission) : submission;
-        String token = job.token().orElseGet(() -> UUID.randomUUID().toString());
-        try {
-            String id = masters.submit(token, checked.request(), checked.artifacts());
-            return new JobHandle(masters, id, waitPatience, paths::verifyOutput);
-        } catch (RefusedException e) {
-            if (e.reason() != RefusedException.Reason.TOKEN_CONFLICT) {
-                throw e;
-            }
-            String hint =
-                    ", or submit what was submitted then: a jar that was built anew makes another job, and so does any"
-                            + " other argument, input or option";
-            throw new RefusedException(e.reason(), e.getMessage() + hint, e);
-        }
-    }
+    JobHandle submit(Job job);
 
     /**
-     * Submits a job and waits for its success.
+     * Submits a job and waits until it succeeds. This is shorthand for {@code submit(job).await()} and throws the
+     * exceptions of both {@link #submit} and {@link JobHandle#await()}.
      *
-     * @see #submit
-     * @see JobHandle#await()
+     * @param job the job to run
+     * @return the final status of the job
+     * @throws InvalidJobException if the job cannot run as described
+     * @throws JobFailedException if the job fails
+     * @throws JobCancelledException if the job is cancelled
      */
-    public JobStatus run(Job job) {
+    default JobStatus run(Job job) {
         return submit(job).await();
     }
 
     /**
-     * Where named data sets lie: what {@value Warehouse#VARIABLE} names, or else the cluster's home, which for an embedded one is {@link Warehouse#forUser the user's}.
+     * Returns the default location of named data sets.
      *
-     * @throws InvalidJobException when the cluster has none
+     * @return the warehouse named by {@code JANGADA_WAREHOUSE} if that is set; otherwise the cluster's warehouse, or
+     *     the {@linkplain Warehouse#ofUser user's warehouse} for an embedded cluster
+     * @throws InvalidJobException if the variable is not set and the masters have no warehouse or disagree about it
      */
-    public Warehouse warehouse() {
-        return embedded != null
-                ? Warehouse.forUser(System.getenv())
-                : Warehouse.fromEnvironment(System.getenv()).orElseGet(masters::warehouse);
-    }
+    Warehouse warehouse();
 
-    /** A named data set in the {@link #warehouse}, to read or add objects without a job. This program has to reach that storage itself. */
-    public <K, V> NamedDataSet<K, V> data(String name, Class<K> keyClass, Class<V> valueClass) throws StorageException {
+    /**
+     * Opens a named data set in the {@linkplain #warehouse warehouse}, to read or add objects without running a job.
+     * This program needs direct access to the storage.
+     *
+     * @param <K> the key type
+     * @param <V> the value type
+     * @param name the name of the data set, without the {@code data:} prefix
+     * @param keyClass the class of the keys
+     * @param valueClass the class of the values
+     * @return the data set
+     * @throws StorageException if the storage cannot be accessed
+     */
+    default <K, V> NamedDataSet<K, V> data(String name, Class<K> keyClass, Class<V> valueClass)
+            throws StorageException {
         return warehouse().data(name, keyClass, valueClass);
     }
 
     /**
-     * Deletes the output of a job or a named data set, and waits until that is done. Workers do it, so this program needs no access to
-     * the storage. On a cluster with certificates, only the owner or an operator may.
+     * Deletes a job's output or a named data set, and waits until it is gone. The workers delete it, so this program
+     * needs no access to the storage. On a secure cluster, the caller must be the owner or an operator.
      *
-     * @param output a directory as it was given to {@link Job#output(String)}, or {@code data:NAME} for a data set in the {@link #warehouse}
-     * @throws JobFailedException when there is no such output, it belongs to another user, or it holds files that no job wrote
-     * @throws PathMismatchException when the path does not mean the same on this host and on all workers
-     * @throws RefusedException when a job is writing there, or the caller may not submit jobs
+     * @param output a directory as given to {@link Job#output(String)}, or {@code data:NAME} for a data set in the
+     *     {@linkplain #warehouse warehouse}
+     * @throws JobFailedException if the output does not exist, belongs to another user, or contains files that no job
+     *     wrote
+     * @throws PathMismatchException if the path refers to different files on this host and on the workers
+     * @throws RefusedException if a job is writing to the output, or the caller may not submit jobs
      */
-    public void remove(String output) {
-        String place = output.startsWith(DataSetNames.PREFIX)
-                ? new DataSetAddress(warehouse().location(), output.substring(DataSetNames.PREFIX.length()), false)
-                        .toString()
-                : AbsolutePaths.of(output);
-        SharedPathCheck.checkRemoval(masters, place);
-        job(masters.submit(UUID.randomUUID().toString(), RemovalJob.of(place), Map.of()))
-                .await();
-    }
+    void remove(String output);
 
-    /** A job that was submitted before, here or elsewhere. */
-    public JobHandle job(String id) {
-        return new JobHandle(masters, id, waitPatience, () -> {});
-    }
+    /**
+     * Returns a handle for a job that any client submitted earlier. This method does not check that the job exists.
+     *
+     * @param id the job's id, such as {@code job-17}
+     * @return a handle for the job
+     */
+    JobHandle job(String id);
 
-    /** The newest jobs first; a limit of 0 means all. */
-    public List<JobStatus> jobs(int limit) {
-        return masters.jobs(limit).stream().map(StatusDecoder::job).toList();
-    }
+    /**
+     * Lists jobs, newest first.
+     *
+     * @param limit the maximum number of jobs, or 0 for all that the masters retain
+     * @return the status of each job
+     */
+    List<JobStatus> jobs(int limit);
 
-    /** All workers that the leader knows. */
-    public List<WorkerStatus> workers() {
-        return masters.workers().stream().map(StatusDecoder::worker).toList();
-    }
+    /**
+     * Lists the workers.
+     *
+     * @return the status of every worker that the leader knows
+     */
+    List<WorkerStatus> workers();
 
-    /** Gives a worker no more work, and lets it go once nobody needs it. */
-    public List<WorkerStatus> drain(String worker) {
-        return masters.drain(worker).stream().map(StatusDecoder::worker).toList();
-    }
+    /**
+     * Stops assigning tasks to a worker. The worker leaves the cluster when no job needs its map outputs. This method
+     * does not wait for that.
+     *
+     * @param worker the worker's id
+     * @return the status of the workers after the request
+     * @throws RefusedException if the worker is unknown or the caller is not an operator
+     */
+    List<WorkerStatus> drain(String worker);
 
-    /** The masters, as any one of them sees them; works without a leader. */
-    public MastersStatus masters() {
-        return StatusDecoder.masters(masters.masterList());
-    }
+    /**
+     * Lists the masters. This method works without a leader.
+     *
+     * @return the state of all masters, as reported by the first one that responds
+     * @throws NoLeaderException if no master responds
+     */
+    MastersStatus masters();
 
-    /** Ends the connections, and the cluster if it is embedded. Jobs on other clusters go on. */
+    /** Closes the connections and stops an embedded cluster. Jobs on a remote cluster keep running. */
     @Override
-    public void close() {
-        masters.close();
-        if (embedded != null) {
-            embedded.close();
-            embeddedClasses.clear();
-        }
-    }
+    void close();
 }

@@ -2,16 +2,28 @@ package dev.jangada.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** Something that was asked for did not happen. The message is for people: what, why and what to do. */
+/**
+ * The base class of all exceptions that the client throws. The message is written for users: it says what failed, why,
+ * and what to do.
+ */
 public abstract class JangadaException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** With a sentence for the user, and what led to it. */
+    /**
+     * Creates the exception.
+     *
+     * @param message a message for the user
+     * @param cause the underlying error, or null
+     */
     protected JangadaException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 
-    /** Whether the same call may succeed later, with nothing changed by the caller. */
+    /**
+     * Tells whether a retry can help.
+     *
+     * @return true if the same call may succeed later without any change by the caller
+     */
     public abstract boolean retryable();
 }

@@ -1,8 +1,6 @@
 package dev.jangada.client;
 
 import dev.jangada.api.JobDefinition;
-import dev.jangada.client.internal.classpath.ClassPathLibraries;
-import dev.jangada.client.internal.classpath.SourceFileCompiler;
 import dev.jangada.data.Warehouse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,11 +15,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes a job: its program, inputs, output and options. Immutable: each method returns a changed copy.
+ * Describes a job to submit: its program, inputs, output and options.
  *
  * <pre>{@code
- * Job.of(WordCount.class).input("books").output("counts").reducers(4)
+ * Job job = Job.of(WordCount.class).input("books").output("counts").reducers(4);
+ * jangada.run(job);
  * }</pre>
+ *
+ * <p>A {@code Job} is immutable and thread-safe. Methods that set an option return a modified copy. Relative paths are
+ * resolved against the client's working directory when the job is submitted.
  */
 public final class Job {
     private static final String BUILT_IN = "builtin:";
@@ -82,14 +84,22 @@ public final class Job {
     }
 
     /**
-     * The job that a class of this program defines; its classes travel to the cluster by themselves, also from a source file that
-     * {@code java} has started. A source file also brings the libraries on its class path.
+     * Creates a job from a class of this program. The jar or directory that contains the class is uploaded when the job
+     * is submitted. Add other jars with {@link #library}.
+     *
+     * <p>If the program was started from a source file, as in {@code java WordCount.java}, the file is compiled and
+     * uploaded together with the libraries on the class path.
+     *
+     * @param type the class that defines the job
+     * @return a job without inputs or output
+     * @throws InvalidJobException if the program was started from a source file that cannot be compiled
      */
     public static Job of(Class<? extends JobDefinition> type) {
-        Optional<Path> source = SourceFileCompiler.of(type);
-        if (source.isPresent()) {
-            Job compiled = jar(SourceFileCompiler.compile(source.get()), type.getName());
-            compiled.libraries = ClassPathLibraries.ofThisProgram();
+        JangadaProvider provider = ProviderLoader.get();
+        Optional<Path> sourceJar = provider.compileSourceFile(type);
+        if (sourceJar.isPresent()) {
+            Job compiled = jar(sourceJar.get(), type.getName());
+            compiled.libraries = provider.classPathLibraries();
             return compiled;
         }
         Job job = new Job(type.getName(), type.isHidden() ? "lambda" : simpleName(type.getName()));
@@ -97,14 +107,26 @@ public final class Job {
         return job;
     }
 
-    /** The job that a class in a jar defines. */
+    /**
+     * Creates a job from a class in a jar. The jar does not need to be on this program's class path.
+     *
+     * @param jar the jar, at most 256 MiB
+     * @param className the binary name of the class that defines the job, such as {@code com.example.TopUsers}
+     * @return a job without inputs or output
+     */
     public static Job jar(Path jar, String className) {
         Job job = new Job(className, simpleName(className));
         job.jar = jar;
         return job;
     }
 
-    /** A job that comes with Jangada, such as {@code wordcount}. */
+    /**
+     * Creates one of the built-in jobs. Submitting it requires {@code dev.jangada:jangada-examples} on the class path;
+     * {@code jangada-embedded} already depends on it.
+     *
+     * @param name the name of the job, such as {@code wordcount}
+     * @return a job without inputs or output
+     */
     public static Job builtIn(String name) {
         return new Job(BUILT_IN + name, name);
     }
@@ -119,15 +141,22 @@ public final class Job {
         return copy;
     }
 
-    /** Gives the job a name for people; without it, the class gives the name. */
+    /**
+     * Sets the display name. The default is the simple name of the job's class.
+     *
+     * @param newName the name to show in job lists and the console
+     * @return the modified copy
+     */
     public Job named(String newName) {
         return with(job -> job.name = newName);
     }
 
     /**
-     * Adds an input: a file, a directory, a glob, or a named data set as {@code data:NAME}.
+     * Adds an input.
      *
-     * @throws IllegalArgumentException if it is empty
+     * @param path a file, directory, glob pattern or URI, or {@code data:NAME} for a named data set
+     * @return the modified copy
+     * @throws IllegalArgumentException if {@code path} is blank
      */
     public Job input(String path) {
         String checked = checkNotEmpty("input", path);
@@ -135,39 +164,53 @@ public final class Job {
     }
 
     /**
-     * Sends this host's input files with the job, up to 256 MiB together, even if workers have files of the same names. Without
-     * this, only inputs that no worker has are sent. An embedded cluster ignores it.
+     * Uploads the input files from this host, even if the workers have files at the same paths. By default, only inputs
+     * that no worker has are uploaded. Uploads are limited to 256 MiB in total. An embedded cluster ignores this
+     * option.
+     *
+     * @return the modified copy
      */
     public Job uploadInputs() {
         return with(job -> job.uploadsInputs = true);
     }
 
     /**
-     * Says that the job's paths name the workers' storage, so they are not compared with this host's files. The workers must still
-     * agree among themselves.
+     * Declares that the job's paths refer to the workers' storage, so they are not compared with this host's files. All
+     * workers must still see the same files.
+     *
+     * @return the modified copy
      */
     public Job remotePaths() {
         return with(job -> job.hasRemotePaths = true);
     }
 
-    /** Without this, an empty variable of a shell would name the current directory. */
+    /** Rejects a blank path. An unset shell variable would otherwise select the current directory. */
     private static String checkNotEmpty(String what, String path) {
         if (path.isBlank()) {
-            throw new IllegalArgumentException("the " + what + " is an empty text: name a place, or . for the current"
-                    + " directory; perhaps a variable is not set");
+            throw new IllegalArgumentException("the " + what
+                    + " path is empty: give a path, or . for the current directory; a shell variable may be unset");
         }
         return path;
     }
 
-    /** Adds an input. */
+    /**
+     * Adds an input.
+     *
+     * @param path a file or directory
+     * @return the modified copy
+     * @throws IllegalArgumentException if {@code path} is empty
+     */
     public Job input(Path path) {
         return input(path.toString());
     }
 
     /**
-     * Adds an input by the name that the definition has for it, as in {@code job.readTsv(User.class, "users")}.
+     * Adds a named input. The definition reads it by name, as in {@code job.readTsv(User.class, "users")}.
      *
-     * @throws IllegalArgumentException if the path is empty
+     * @param inputName the name that the definition uses
+     * @param path the location, in any form that {@link #input(String)} accepts
+     * @return the modified copy
+     * @throws IllegalArgumentException if {@code path} is blank
      */
     public Job input(String inputName, String path) {
         String checked = inputName + "=" + checkNotEmpty("input", path);
@@ -178,44 +221,78 @@ public final class Job {
     }
 
     /**
-     * Sets the output, which must not exist yet: a directory, or a named data set as {@code data:NAME}.
+     * Sets the output. It must not exist, unless {@link #overwrite} or {@link #append()} is used.
      *
-     * @throws IllegalArgumentException if it is empty
+     * @param path a directory or URI, or {@code data:NAME} for a named data set
+     * @return the modified copy
+     * @throws IllegalArgumentException if {@code path} is blank
      */
     public Job output(String path) {
         String checked = checkNotEmpty("output", path);
         return with(job -> job.output = checked);
     }
 
-    /** Sets the output directory, which must not exist yet. */
+    /**
+     * Sets the output directory. It must not exist, unless {@link #overwrite} is used.
+     *
+     * @param path the directory
+     * @return the modified copy
+     * @throws IllegalArgumentException if {@code path} is empty
+     */
     public Job output(Path path) {
         return output(path.toString());
     }
 
-    /** Replaces an output that exists, once this job is published. */
+    /**
+     * Replaces an existing output. The old output stays in place until this job publishes its own.
+     *
+     * @return the modified copy
+     */
     public Job overwrite() {
         return with(job -> job.overwrite = true);
     }
 
-    /** Adds to the named data set that is the output, {@code data:NAME}; keys that it has already get the new values. */
+    /**
+     * Adds the output to an existing named data set. Keys that already exist get the new values. The output must have
+     * the form {@code data:NAME}.
+     *
+     * @return the modified copy
+     */
     public Job append() {
         return with(job -> job.append = true);
     }
 
-    /** Says where the named data sets of this job lie; without it, {@link Jangada#warehouse} does. */
-    public Job warehouse(Warehouse place) {
-        return with(job -> job.warehouse = place);
+    /**
+     * Sets the warehouse that holds this job's named data sets. The default is {@link Jangada#warehouse}.
+     *
+     * @param location the warehouse
+     * @return the modified copy
+     */
+    public Job warehouse(Warehouse location) {
+        return with(job -> job.warehouse = location);
     }
 
-    /** Sets the number of reduce tasks, and so of parts; without it, the plan chooses. */
+    /**
+     * Sets the number of reduce tasks, which is also the number of output parts. By default, the planner chooses.
+     *
+     * @param number the number of reduce tasks
+     * @return the modified copy
+     * @throws IllegalArgumentException if {@code number} is less than 1
+     */
     public Job reducers(int number) {
         if (number < 1) {
-            throw new IllegalArgumentException("a job has at least 1 reducer, not " + number);
+            throw new IllegalArgumentException("the number of reducers must be at least 1, not " + number);
         }
         return with(job -> job.reducers = number);
     }
 
-    /** Gives the job an argument. */
+    /**
+     * Sets an argument that the job's definition can read. It replaces any earlier value for the key.
+     *
+     * @param key the name of the argument
+     * @param value its value
+     * @return the modified copy
+     */
     public Job arg(String key, String value) {
         return with(job -> {
             job.arguments = new TreeMap<>(arguments);
@@ -224,8 +301,14 @@ public final class Job {
     }
 
     /**
-     * Adds a label, by which operators find jobs and sum up their slot time; the job's code does not see it. Key and value are 1 to 63
-     * ASCII letters, digits, dots, dashes, slashes or underscores, and all labels have 250 characters at most: else the submit is refused.
+     * Adds a label. Operators use labels to search for jobs and to report usage. The job's code does not see them.
+     *
+     * <p>Keys and values consist of 1 to 63 ASCII letters, digits, dots, hyphens, slashes or underscores. All labels
+     * together may have at most 250 characters. The masters refuse a job that breaks these rules.
+     *
+     * @param key the name of the label
+     * @param value its value
+     * @return the modified copy
      */
     public Job label(String key, String value) {
         return with(job -> {
@@ -234,65 +317,114 @@ public final class Job {
         });
     }
 
-    /** Its labels. */
+    /**
+     * Returns the labels.
+     *
+     * @return an unmodifiable map, sorted by key
+     */
     public Map<String, String> labels() {
         return Collections.unmodifiableMap(labels);
     }
 
-    /** Adds a jar with classes that the job uses and the cluster does not have. */
+    /**
+     * Adds a library that the job needs and the cluster does not provide. It is uploaded with the job.
+     *
+     * @param path a jar of at most 256 MiB
+     * @return the modified copy
+     */
     public Job library(Path path) {
         return with(job -> job.libraries = append(libraries, path));
     }
 
-    /** Sets how often a task may be tried before the job fails; without it, the masters choose. */
+    /**
+     * Sets how many attempts of one task may fail before the job fails. By default, the masters choose, and a class
+     * that runs in an embedded cluster gets one attempt.
+     *
+     * @param number the maximum number of attempts per task
+     * @return the modified copy
+     * @throws IllegalArgumentException if {@code number} is less than 1
+     */
     public Job attempts(int number) {
         if (number < 1) {
-            throw new IllegalArgumentException("a task has at least 1 attempt, not " + number);
+            throw new IllegalArgumentException("the number of attempts must be at least 1, not " + number);
         }
         return with(job -> job.attempts = number);
     }
 
-    /** Never runs a second attempt beside a slow one, such as for user code that must not run twice at a time. */
+    /**
+     * Disables speculative execution, so a slow task does not get a second, concurrent attempt. Use this if the job's
+     * code has side effects that should not run twice at the same time.
+     *
+     * @return the modified copy
+     */
     public Job withoutSpeculation() {
         return with(job -> job.speculates = false);
     }
 
-    /** Fails an attempt that makes no progress for so long, at least a second; zero: never. Without it, 10 minutes. */
-    public Job attemptTimeout(Duration patience) {
-        return with(job -> job.attemptTimeout = notNegative("the attempt timeout", patience));
+    /**
+     * Sets how long an attempt may run without progress before it fails. The default is 10 minutes.
+     *
+     * @param timeout at least one second, or zero for no timeout
+     * @return the modified copy
+     * @throws IllegalArgumentException if {@code timeout} is negative
+     */
+    public Job attemptTimeout(Duration timeout) {
+        return with(job -> job.attemptTimeout = notNegative("the attempt timeout", timeout));
     }
 
     /**
-     * Lets a job of several steps write a checkpoint beside its output when a step ends so long after the last checkpoint; zero: never.
-     * If a worker is lost, the job goes back to there. Without it, 30 seconds, and never in an embedded cluster.
+     * Sets the checkpoint interval of a multi-step job. When a step ends and the interval has passed, the job writes a
+     * checkpoint next to its output. If a worker with intermediate results is lost, the job resumes from the last
+     * checkpoint.
+     *
+     * <p>The default is 30 seconds. An embedded cluster writes no checkpoints by default.
+     *
+     * @param interval the minimum time between checkpoints, or zero for no checkpoints
+     * @return the modified copy
+     * @throws IllegalArgumentException if {@code interval} is negative
      */
     public Job checkpointEvery(Duration interval) {
         return with(job -> job.checkpointEvery = notNegative("the checkpoint interval", interval));
     }
 
-    /** Fails the job if it takes longer than this from its submission; zero: never. */
+    /**
+     * Sets a time limit after which the job fails. By default, there is none.
+     *
+     * @param limit the maximum time from submission to completion, or zero for no limit
+     * @return the modified copy
+     * @throws IllegalArgumentException if {@code limit} is negative
+     */
     public Job deadline(Duration limit) {
         return with(job -> job.deadline = notNegative("the deadline", limit));
     }
 
-    /** Leaves out at most so many records of the whole job that its code fails on, instead of failing the job. */
+    /**
+     * Lets the job skip records on which its code fails repeatedly. By default, such a record fails the job.
+     *
+     * @param number the maximum number of records to skip in the whole job
+     * @return the modified copy
+     * @throws IllegalArgumentException if {@code number} is negative
+     */
     public Job skippableRecords(int number) {
         if (number < 0) {
-            throw new IllegalArgumentException("a job may skip 0 records or more, not " + number);
+            throw new IllegalArgumentException("the number of skippable records must be at least 0, not " + number);
         }
         return with(job -> job.skippableRecords = number);
     }
 
     private static Duration notNegative(String what, Duration time) {
         if (time.isNegative()) {
-            throw new IllegalArgumentException(what + " is zero or more, not " + time);
+            throw new IllegalArgumentException(what + " must not be negative, but is " + time);
         }
         return time;
     }
 
     /**
-     * Makes the submit repeatable across processes: jobs submitted with the same token are one job. Without it, each
-     * {@link Jangada#submit} is a job of its own.
+     * Sets an idempotency token. Submitting the same job again with the same token returns the existing job, even from
+     * another process. Without a token, every call of {@link Jangada#submit} creates a new job.
+     *
+     * @param unique a string that identifies this submission
+     * @return the modified copy
      */
     public Job token(String unique) {
         return with(job -> job.token = unique);
@@ -304,119 +436,211 @@ public final class Job {
         return Collections.unmodifiableList(longer);
     }
 
-    /** The defining class, if it is at hand. */
+    /**
+     * Returns the class that defines the job.
+     *
+     * @return the class, or empty for a built-in job or a job in a separate jar
+     */
     public Optional<Class<?>> type() {
         return Optional.ofNullable(type);
     }
 
-    /** The jar that holds the defining class, if one was named. */
+    /**
+     * Returns the jar that contains the job's class.
+     *
+     * @return the jar, or empty if the job does not come from a separate jar
+     */
     public Optional<Path> jar() {
         return Optional.ofNullable(jar);
     }
 
-    /** The class name, or {@code builtin:NAME}. */
+    /**
+     * Returns the name of the job's definition.
+     *
+     * @return the class name, or {@code builtin:NAME}
+     */
     public String definition() {
         return definition;
     }
 
-    /** The name of the built-in job, if it is one. */
+    /**
+     * Returns the name of the built-in job.
+     *
+     * @return the name, or empty if this is not a built-in job
+     */
     public Optional<String> builtInName() {
         return definition.startsWith(BUILT_IN)
                 ? Optional.of(definition.substring(BUILT_IN.length()))
                 : Optional.empty();
     }
 
-    /** The name for people. */
+    /**
+     * Returns the display name.
+     *
+     * @return the name set by {@link #named}, or the default name
+     */
     public String name() {
         return name;
     }
 
-    /** Jars beside the job's own classes. */
+    /**
+     * Returns the libraries.
+     *
+     * @return an unmodifiable list of jars, in class path order
+     */
     public List<Path> libraries() {
         return libraries;
     }
 
-    /** The inputs as given; one with a name as {@code name=path}. */
+    /**
+     * Returns the inputs as they were given.
+     *
+     * @return an unmodifiable list in which a named input has the form {@code name=path}
+     */
     public List<String> inputs() {
         return inputs;
     }
 
-    /** The names that inputs were given by. */
+    /**
+     * Returns the names of the inputs that were added with {@link #input(String, String)}.
+     *
+     * @return an unmodifiable list
+     */
     public List<String> inputNames() {
         return inputNames;
     }
 
-    /** The output as given. */
+    /**
+     * Returns the output as it was given.
+     *
+     * @return the output, or empty if none is set
+     */
     public Optional<String> outputPath() {
         return Optional.ofNullable(output);
     }
 
-    /** The arguments. */
+    /**
+     * Returns the arguments.
+     *
+     * @return an unmodifiable map, sorted by key
+     */
     public SortedMap<String, String> arguments() {
         return Collections.unmodifiableSortedMap(arguments);
     }
 
-    /** The number of reduce tasks; 0 if left to the plan. */
+    /**
+     * Returns the number of reduce tasks.
+     *
+     * @return the number, or 0 if the planner chooses
+     */
     public int reducers() {
         return reducers;
     }
 
-    /** Whether an existing output is replaced. */
+    /**
+     * Tells whether the job replaces an existing output.
+     *
+     * @return true if {@link #overwrite} was called
+     */
     public boolean overwrites() {
         return overwrite;
     }
 
-    /** Whether the job adds to a named data set. */
+    /**
+     * Tells whether the job adds to a named data set.
+     *
+     * @return true if {@link #append()} was called
+     */
     public boolean appends() {
         return append;
     }
 
-    /** Whether {@link #uploadInputs} was called. */
+    /**
+     * Tells whether all local inputs are uploaded.
+     *
+     * @return true if {@link #uploadInputs} was called
+     */
     public boolean uploadsInputs() {
         return uploadsInputs;
     }
 
-    /** Whether {@link #remotePaths} was called. */
+    /**
+     * Tells whether the job's paths refer to the workers' storage.
+     *
+     * @return true if {@link #remotePaths} was called
+     */
     public boolean hasRemotePaths() {
         return hasRemotePaths;
     }
 
-    /** The home, if one was set. */
+    /**
+     * Returns the job's own warehouse.
+     *
+     * @return the warehouse, or empty if the job uses the default
+     */
     public Optional<Warehouse> warehouse() {
         return Optional.ofNullable(warehouse);
     }
 
-    /** Tries for each task; 0 if left to the masters. */
+    /**
+     * Returns the maximum number of attempts per task.
+     *
+     * @return the number, or 0 for the default
+     */
     public int attempts() {
         return attempts;
     }
 
-    /** Whether a slow attempt may get a second one beside it. */
+    /**
+     * Tells whether slow tasks may get speculative attempts.
+     *
+     * @return false if {@link #withoutSpeculation} was called
+     */
     public boolean speculates() {
         return speculates;
     }
 
-    /** How long an attempt may make no progress, zero for ever; empty if left to the masters. */
+    /**
+     * Returns the attempt timeout.
+     *
+     * @return the timeout, zero if it is disabled, or empty for the default
+     */
     public Optional<Duration> attemptTimeout() {
         return Optional.ofNullable(attemptTimeout);
     }
 
-    /** The interval between checkpoints, if one was given. */
+    /**
+     * Returns the checkpoint interval.
+     *
+     * @return the interval, zero if checkpoints are disabled, or empty for the default
+     */
     public Optional<Duration> checkpointEvery() {
         return Optional.ofNullable(checkpointEvery);
     }
 
-    /** How long the job may take; zero for ever. */
+    /**
+     * Returns the time limit of the job.
+     *
+     * @return the limit, or zero if there is none
+     */
     public Duration deadline() {
         return deadline;
     }
 
-    /** How many records may be skipped. */
+    /**
+     * Returns how many records the job may skip.
+     *
+     * @return the limit for the whole job
+     */
     public int skippableRecords() {
         return skippableRecords;
     }
 
-    /** The token, if one was set. */
+    /**
+     * Returns the idempotency token.
+     *
+     * @return the token, or empty if none is set
+     */
     public Optional<String> token() {
         return Optional.ofNullable(token);
     }

@@ -1,13 +1,17 @@
 package dev.jangada.client;
 
-/** A job that was waited for has been cancelled. */
+/** Thrown when a job that the caller is waiting for is cancelled. */
 public final class JobCancelledException extends JangadaException {
 
     private static final long serialVersionUID = 1L;
 
     private final transient JobStatus status;
 
-    /** With the job as it ended. */
+    /**
+     * Creates the exception.
+     *
+     * @param status the final status of the job
+     */
     public JobCancelledException(JobStatus status) {
         super(
                 status.id() + " (" + status.name() + ") was cancelled"
@@ -16,7 +20,11 @@ public final class JobCancelledException extends JangadaException {
         this.status = status;
     }
 
-    /** The job as it ended. */
+    /**
+     * Returns the final status of the job.
+     *
+     * @return the status, including the reason for the cancellation
+     */
     public JobStatus status() {
         return status;
     }

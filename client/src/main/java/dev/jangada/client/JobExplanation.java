@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Explains the result of a job from its history.
+ * The history of a job and an analysis of its retries and delays. Immutable.
  *
- * @param job the job
- * @param findings sentences: failovers and their cost, tasks that ran again and why, what it waits for
- * @param history what happened, oldest first
- * @param tasks the tasks with more than one attempt, and those not done
+ * @param job the status of the job
+ * @param findings sentences that describe failovers, retried tasks and anything that the job is waiting for
+ * @param history the job's events, oldest first
+ * @param tasks the tasks that are unfinished or had more than one attempt
  */
 public record JobExplanation(JobStatus job, List<String> findings, List<Event> history, List<Task> tasks) {
 
@@ -22,24 +22,24 @@ public record JobExplanation(JobStatus job, List<String> findings, List<Event> h
     }
 
     /**
-     * Something that happened.
+     * An event in the history of a job.
      *
-     * @param at when, by the leader's clock
-     * @param term in which term of leadership
-     * @param index at which index of the log
-     * @param kind such as {@code FAILOVER} or {@code WORKER_LOST}
-     * @param text a sentence
+     * @param at the time, by the leader's clock
+     * @param term the Raft term
+     * @param index the index in the Raft log
+     * @param kind the kind of event, such as {@code FAILOVER} or {@code WORKER_LOST}
+     * @param text a description for the user
      */
     public record Event(Instant at, long term, long index, String kind, String text) {}
 
     /**
-     * A task of note.
+     * A task that is unfinished or had more than one attempt.
      *
-     * @param step the id of its step; that of the first one is the job's
-     * @param stage its stage
-     * @param index its number in the stage
-     * @param state its state
-     * @param attempts its attempts in order
+     * @param step the id of the task's step; the first step has the job's id
+     * @param stage the task's stage
+     * @param index the task's number within the stage
+     * @param state the task's state
+     * @param attempts the task's attempts, oldest first
      */
     public record Task(String step, Stage stage, int index, String state, List<Attempt> attempts) {
 
@@ -50,17 +50,17 @@ public record JobExplanation(JobStatus job, List<String> findings, List<Event> h
     }
 
     /**
-     * One try at a task.
+     * One attempt to run a task.
      *
-     * @param number 0 for the first
-     * @param state its state
-     * @param worker the worker that has it
-     * @param epoch that worker's incarnation
-     * @param term the term in which it was assigned
-     * @param assigned when it was assigned
-     * @param ended when it ended
-     * @param reason why it was assigned
-     * @param endReason why it ended, if not by success
+     * @param number the attempt's number within the task, starting at 0
+     * @param state the attempt's state
+     * @param worker the id of the worker that it was assigned to
+     * @param epoch the incarnation number of that worker
+     * @param term the Raft term in which it was assigned
+     * @param assigned the time of assignment
+     * @param ended the end time, or empty while it is running
+     * @param reason why the attempt was started
+     * @param endReason why the attempt ended, if it did not succeed
      */
     public record Attempt(
             int number,

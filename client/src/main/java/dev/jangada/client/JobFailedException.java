@@ -1,19 +1,27 @@
 package dev.jangada.client;
 
-/** A job that was waited for has failed. */
+/** Thrown when a job that the caller is waiting for fails. */
 public final class JobFailedException extends JangadaException {
 
     private static final long serialVersionUID = 1L;
 
     private final transient JobStatus status;
 
-    /** With the job as it ended. */
+    /**
+     * Creates the exception.
+     *
+     * @param status the final status of the job
+     */
     public JobFailedException(JobStatus status) {
         super(status.id() + " (" + status.name() + ") failed: " + status.reason(), null);
         this.status = status;
     }
 
-    /** The job as it ended, with the reason and the end of the failed attempt's log. */
+    /**
+     * Returns the final status of the job.
+     *
+     * @return the status, including the reason and the end of the failed attempt's log
+     */
     public JobStatus status() {
         return status;
     }

@@ -1,119 +1,101 @@
 package dev.jangada.client;
 
-import dev.jangada.client.internal.rpc.JobWatch;
-import dev.jangada.client.internal.rpc.MasterClient;
-import dev.jangada.client.internal.rpc.StatusDecoder;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * A submitted job. The job lives on the masters and needs neither this object nor this process. Thread-safe; every method
- * works across changes of leader.
+ * Monitors and controls a submitted job. The job runs independently of this handle and of this process.
+ *
+ * <pre>{@code
+ * JobHandle handle = jangada.submit(job);
+ * JobStatus result = handle.await(Duration.ofMinutes(10));
+ * }</pre>
+ *
+ * <p>A handle is thread-safe, works across leader changes, and is usable until its {@link Jangada} client is closed.
+ * Its methods can throw the exceptions listed for {@link Jangada}; an unknown job causes a {@link RefusedException}.
+ * Applications should not implement this interface, because methods may be added.
  */
-public final class JobHandle {
-    private final MasterClient masters;
-    private final String id;
-    private final Duration waitPatience;
+public interface JobHandle {
 
-    /** Throws if the output of the job, which has succeeded, is not where its submitter will look. */
-    private final Runnable outputCheck;
+    /**
+     * Returns the job's id.
+     *
+     * @return an id such as {@code job-17}
+     */
+    String id();
 
-    JobHandle(MasterClient masters, String id, Duration waitPatience, Runnable outputCheck) {
-        this.outputCheck = outputCheck;
-        this.masters = masters;
-        this.id = id;
-        this.waitPatience = waitPatience;
-    }
+    /**
+     * Fetches the job's status from the leader.
+     *
+     * @return the current status
+     */
+    JobStatus status();
 
-    /** The job's id, such as {@code job-17}. */
-    public String id() {
-        return id;
-    }
-
-    /** The job as it is now. */
-    public JobStatus status() {
-        return StatusDecoder.job(masters.job(id));
-    }
-
-    /** The counters of its committed attempts; each task counts once, whatever its attempts. */
-    public SortedMap<String, Long> counters() {
+    /**
+     * Fetches the job's counters. Only the committed attempt of each task is counted, so retries do not inflate them.
+     *
+     * @return an unmodifiable map from counter name to value
+     */
+    default SortedMap<String, Long> counters() {
         return status().counters();
     }
 
     /**
-     * Asks for the job to be stopped. A job that has already published its output succeeds nevertheless.
+     * Requests the cancellation of the job, without waiting for it to stop. A job that has already published its
+     * output still succeeds.
      *
-     * @param reason why, for those who look at the job later
-     * @return the job as it is after that
+     * @param reason the reason to record in the job's history
+     * @return the status after the request
      */
-    public JobStatus cancel(String reason) {
-        return StatusDecoder.job(masters.cancel(id, reason));
-    }
-
-    /** What happened to the job and why. */
-    public JobExplanation explain() {
-        return StatusDecoder.explanation(masters.explain(id));
-    }
+    JobStatus cancel(String reason);
 
     /**
-     * Waits for the end.
+     * Fetches the job's history and an analysis of its retries and delays.
      *
-     * @return the job, which has succeeded
-     * @throws JobFailedException when it has failed
-     * @throws JobCancelledException when it has been cancelled
-     * @throws PathMismatchException when this handle has submitted it, and its output is on a worker but not on this host
-     * @throws NoLeaderException when no leader was found for {@link Jangada#WAIT_TIMEOUT}
+     * @return the information that {@code jangada jobs explain} prints
      */
-    public JobStatus await() {
-        return successful(watch(status -> {}));
-    }
+    JobExplanation explain();
 
     /**
-     * Waits for the end, but not for ever.
+     * Waits until the job succeeds.
      *
-     * @throws WaitTimedOutException when the time is over; the job goes on
-     * @see #await()
+     * @return the final status
+     * @throws JobFailedException if the job fails
+     * @throws JobCancelledException if the job is cancelled
+     * @throws PathMismatchException if this handle submitted the job, and its output exists on a worker but not on
+     *     this host
+     * @throws NoLeaderException if there is no leader for {@link Jangada#WAIT_TIMEOUT}
      */
-    public JobStatus await(Duration atMost) {
-        return successful(watch(status -> {}, atMost));
-    }
-
-    /** Follows the job, telling the listener of each change, and returns it as it ended, whichever way. */
-    public JobStatus watch(JobListener listener) {
-        return watch(listener, Optional.empty());
-    }
+    JobStatus await();
 
     /**
-     * Follows the job, but not for ever.
+     * Waits for a limited time until the job succeeds. Also throws the exceptions of {@link #await()}.
      *
-     * @throws WaitTimedOutException when the time is over; the job goes on
+     * @param timeout the maximum time to wait
+     * @return the final status
+     * @throws WaitTimedOutException if the timeout expires; the job keeps running
      */
-    public JobStatus watch(JobListener listener, Duration atMost) {
-        return watch(listener, Optional.of(atMost));
-    }
+    JobStatus await(Duration timeout);
 
-    private JobStatus watch(JobListener listener, Optional<Duration> atMost) {
-        JobStatus end = StatusDecoder.job(masters.watch(
-                id,
-                new JobWatch.Options(
-                        atMost, waitPatience, info -> listener.onStatus(StatusDecoder.job(info)), listener::onNotice)));
-        if (end.state() == JobState.SUCCEEDED) {
-            outputCheck.run();
-        }
-        return end;
-    }
+    /**
+     * Waits until the job ends and reports each change to a listener. Unlike {@link #await()}, this method does not
+     * throw if the job fails or is cancelled.
+     *
+     * @param listener receives the changes on the calling thread
+     * @return the final status
+     * @throws PathMismatchException if this handle submitted the job, and its output exists on a worker but not on
+     *     this host
+     * @throws NoLeaderException if there is no leader for {@link Jangada#WAIT_TIMEOUT}
+     */
+    JobStatus watch(JobListener listener);
 
-    private static JobStatus successful(JobStatus end) {
-        return switch (end.state()) {
-            case FAILED -> throw new JobFailedException(end);
-            case CANCELLED -> throw new JobCancelledException(end);
-            default -> end;
-        };
-    }
-
-    @Override
-    public String toString() {
-        return id;
-    }
+    /**
+     * Like {@link #watch(JobListener)}, but waits for a limited time.
+     *
+     * @param listener receives the changes on the calling thread
+     * @param timeout the maximum time to wait
+     * @return the final status
+     * @throws WaitTimedOutException if the timeout expires; the job keeps running
+     */
+    JobStatus watch(JobListener listener, Duration timeout);
 }

@@ -1,12 +1,23 @@
 package dev.jangada.client;
 
-/** Receives the progress of a job while somebody waits for it; called on the waiting thread, in order. */
+/**
+ * Receives the progress of a job during {@link JobHandle#watch(JobListener)}. Methods are called in order on the
+ * waiting thread, so an implementation does not need to be thread-safe.
+ */
 @FunctionalInterface
 public interface JobListener {
 
-    /** The job has changed, or is seen for the first time. It never goes back to an earlier state. */
+    /**
+     * Called with the initial status and after each change. A status is never older than the previous one.
+     *
+     * @param status the current status of the job
+     */
     void onStatus(JobStatus status);
 
-    /** Something about the wait that a person may want to know, such as that no leader is found at the moment. */
+    /**
+     * Called with a notice for the user, for example that there is currently no leader. Does nothing by default.
+     *
+     * @param message the notice
+     */
     default void onNotice(String message) {}
 }

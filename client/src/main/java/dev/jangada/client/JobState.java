@@ -1,27 +1,31 @@
 package dev.jangada.client;
 
-/** Names the state of a job in its life. */
+/** The states in the life cycle of a job. */
 public enum JobState {
-    /** Accepted and replicated; nothing has run. */
+    /** The job has been accepted and replicated. No task has run yet. */
     SUBMITTED,
-    /** A worker finds the input and cuts it into splits. */
+    /** A worker is listing the input and dividing it into splits. */
     PLANNING,
-    /** Map and reduce tasks run. */
+    /** Map and reduce tasks are running. */
     RUNNING,
-    /** The output is being made visible; nothing stops the job any more. */
+    /** The output is being made visible. A normal cancellation no longer stops the job. */
     PUBLISHING,
-    /** Done; the output is complete. */
+    /** The job has finished, and its output is complete. */
     SUCCEEDED,
-    /** A cancel was accepted; attempts are being stopped. */
+    /** A cancellation was accepted, and attempts are being stopped. */
     CANCELLING,
-    /** Cancelled; no output. */
+    /** The job was cancelled and has no output. */
     CANCELLED,
-    /** It cannot succeed any more; attempts are being stopped. */
+    /** The job can no longer succeed, and attempts are being stopped. */
     FAILING,
-    /** Failed. There is no output, unless the reason says that it may have been published. */
+    /** The job failed. It has no output, unless the reason says that the output may have been published. */
     FAILED;
 
-    /** Whether the job has ended for good. */
+    /**
+     * Tells whether this state is final.
+     *
+     * @return true for {@link #SUCCEEDED}, {@link #CANCELLED} and {@link #FAILED}
+     */
     public boolean isTerminal() {
         return this == SUCCEEDED || this == CANCELLED || this == FAILED;
     }

@@ -10,27 +10,27 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A job as the leader knew it at one index of the log.
+ * An immutable snapshot of a job, as the leader knew it at one index of the Raft log.
  *
  * @param id the job's id, such as {@code job-17}
- * @param name its name, for people
- * @param definition the class that defines it, or {@code builtin:NAME}
- * @param state where it is
- * @param reason why it failed or was cancelled; otherwise empty
- * @param progress 0 to 1; of a job of several steps, that of the step
- * @param steps where it is among its steps, if it is known to have several
- * @param stages the stages of the step that runs, or was the last
- * @param counters the counters of the committed attempts, each task counted once
- * @param parts the published files, once it has succeeded
- * @param output the output directory, if it writes one
- * @param inputs the inputs as the user wrote them
- * @param arguments its arguments
- * @param times when what happened
- * @param attempts attempts by fate
- * @param failovers changes of leader while it was live
- * @param inputFiles files that it reads; 0 until planned
- * @param inputBytes bytes that it reads; 0 until planned
- * @param failureLogTail the last lines that the failed attempt wrote; otherwise empty
+ * @param name the display name
+ * @param definition the class that defines the job, or {@code builtin:NAME}
+ * @param state the state of the job
+ * @param reason why the job failed or was cancelled; otherwise empty
+ * @param progress the progress from 0 to 1; for a multi-step job, the progress of the current step
+ * @param steps the position among the job's steps; empty unless the job is known to have several
+ * @param stages the stages of the current or last step
+ * @param counters the counters, summed over one committed attempt per task
+ * @param parts the published files; empty until the job has succeeded
+ * @param output the output location, if the job writes one
+ * @param inputs the inputs as the user gave them
+ * @param arguments the job's arguments
+ * @param times when the job was submitted, started and finished
+ * @param attempts the number of attempts by outcome
+ * @param failovers the number of leader changes while the job was active
+ * @param inputFiles the number of input files; 0 until the job is planned
+ * @param inputBytes the size of the input; 0 until the job is planned
+ * @param failureLogTail the last log lines of the attempt that failed the job; otherwise empty
  */
 public record JobStatus(
         String id,
@@ -63,75 +63,103 @@ public record JobStatus(
     }
 
     /**
-     * Holds the times of a job's events, by the clock of the leader of that time.
+     * The milestones of a job, each by the clock of the leader at that time.
      *
-     * @param submitted when it was accepted
-     * @param started when its first attempt was assigned
-     * @param finished when it ended
+     * @param submitted when the job was accepted
+     * @param started when its first attempt was assigned, if that has happened
+     * @param finished when it ended, if it has
      */
     public record Times(Instant submitted, Optional<Instant> started, Optional<Instant> finished) {}
 
     /**
-     * Places a job among its steps.
+     * The position of a multi-step job among its steps.
      *
-     * @param number the step that runs, or was the last: from 1; it goes back when the job does
-     * @param all how many there are; empty if that depends on what they find, as in a loop, and 1 if one task takes them all, for the input is small
-     * @param id by which the attempts of this step are known, such as {@code job-17-2}
-     * @param call the call of the program that it computes, such as {@code join (Visits.java:17)}; empty until it is planned
-     * @param round the round of a loop that it belongs to, if it does
-     * @param restarts how often the job went back, to a checkpoint or to its beginning, since a result that it needed was lost
-     * @param restartCause why that was lost the last time; otherwise empty
-     * @param restartSteps how many steps stayed done then, by a checkpoint; 0 if it went back to its beginning
-     * @param restartRound the round of a loop that the last of those belongs to; 0 if to none
-     * @param checkpoints how many checkpoints it has written
+     * @param number the current or last step, starting at 1; it decreases when the job restarts
+     * @param total the number of steps; empty if it depends on the data, as in a loop, and 1 if the input is so small
+     *     that one task runs all steps
+     * @param id the id that the attempts of this step use, such as {@code job-17-2}
+     * @param call the operator that the step computes, such as {@code join (Visits.java:17)}; empty until the step is
+     *     planned
+     * @param iteration the loop iteration that the step belongs to, if any
+     * @param restarts how often the job restarted from a checkpoint or from its inputs because an intermediate result
+     *     was lost
+     * @param restartCause the cause of the last restart; otherwise empty
+     * @param restartSteps the number of steps that a checkpoint preserved at the last restart; 0 if the job restarted
+     *     from its inputs
+     * @param restartIteration the loop iteration of the last preserved step; 0 if it is not in a loop
+     * @param checkpoints the number of checkpoints that the job has written
      */
     public record Steps(
             int number,
-            OptionalInt all,
+            OptionalInt total,
             String id,
             String call,
-            Optional<Round> round,
+            Optional<Iteration> iteration,
             int restarts,
             String restartCause,
             int restartSteps,
-            int restartRound,
+            int restartIteration,
             int checkpoints) {
 
-        /** Whether one task takes all steps. */
+        /**
+         * Tells whether the job runs as a single task.
+         *
+         * @return true if one task runs all steps
+         */
         public boolean areInOneTask() {
-            return all.orElse(0) == 1;
+            return total.orElse(0) == 1;
         }
     }
 
     /**
-     * A round of a loop.
+     * An iteration of a loop.
      *
-     * @param number from 1
-     * @param most how many there are at most
+     * @param number the number of the iteration, starting at 1
+     * @param limit the maximum number of iterations
      */
-    public record Round(int number, int most) {}
+    public record Iteration(int number, int limit) {}
 
-    /** Whether the job has ended for good. */
+    /**
+     * Tells whether the job has ended.
+     *
+     * @return true if the job has succeeded, failed or been cancelled
+     */
     public boolean isTerminal() {
         return state.isTerminal();
     }
 
-    /** From its acceptance to its end; empty while it has not ended. */
+    /**
+     * Returns the time from submission to the end of the job.
+     *
+     * @return the duration, or empty if the job has not ended
+     */
     public Optional<Duration> duration() {
         return times.finished().map(end -> Duration.between(times.submitted(), end));
     }
 
-    /** The records in all published parts. */
+    /**
+     * Returns the number of output records.
+     *
+     * @return the total over all published parts
+     */
     public long outputRecords() {
         return parts.stream().mapToLong(OutputPart::records).sum();
     }
 
-    /** The bytes in all published parts. */
+    /**
+     * Returns the size of the output.
+     *
+     * @return the total number of bytes in all published parts
+     */
     public long outputBytes() {
         return parts.stream().mapToLong(OutputPart::bytes).sum();
     }
 
-    /** The tasks of these stages. */
+    /**
+     * Returns the number of tasks in the current or last step.
+     *
+     * @return the total over all {@link #stages}
+     */
     public int tasks() {
         return stages.stream().mapToInt(StageProgress::tasks).sum();
     }

@@ -1,35 +1,33 @@
 package dev.jangada.client;
 
 import dev.jangada.api.JobDefinition;
-import dev.jangada.client.internal.classpath.ClassPathLibraries;
 import dev.jangada.data.Warehouse;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 
-/** Launches a program from its main method. */
+/** Parses the arguments of {@link Jangada#launch} and runs the job. */
 final class MainLauncher {
-    private static final String USAGE =
-            "write INPUT... --output DIR, and if you like --overwrite, --append, --home PLACE, --reducers N,"
-                    + " --arg KEY=VALUE, --library FILE and --masters HOST:PORT,...";
+    private static final String USAGE = "the arguments are INPUT... --output DIR, and optionally --overwrite, --append,"
+            + " --warehouse LOCATION, --reducers N, --arg KEY=VALUE, --library FILE and --masters HOST:PORT,...";
 
-    private final Iterator<String> words;
+    private final Iterator<String> arguments;
     private Job job;
     private String masters = "";
 
-    private MainLauncher(Job job, List<String> words) {
+    private MainLauncher(Job job, List<String> arguments) {
         this.job = job;
-        this.words = words.iterator();
+        this.arguments = arguments.iterator();
     }
 
     /**
-     * Runs the job of a program.
+     * Runs the job that {@code program} defines.
      *
-     * @return the job, which has succeeded
-     * @throws IllegalArgumentException when the words are not as {@link #USAGE} says
+     * @return the final status of the successful job
+     * @throws IllegalArgumentException if the arguments do not match {@link #USAGE}
      */
-    static JobStatus launch(Class<? extends JobDefinition> program, List<String> words) {
-        MainLauncher launcher = new MainLauncher(Job.of(program), words);
+    static JobStatus launch(Class<? extends JobDefinition> program, List<String> arguments) {
+        MainLauncher launcher = new MainLauncher(Job.of(program), arguments);
         launcher.read();
         launcher.addClassPath();
         try (Jangada jangada = launcher.masters.isEmpty() ? Jangada.connect() : Jangada.connect(launcher.masters)) {
@@ -37,33 +35,33 @@ final class MainLauncher {
         }
     }
 
-    /** A source file has its libraries already, and an embedded cluster has the class path itself. */
+    /** Adds the class path as libraries. A source file already has them, and an embedded cluster needs none. */
     private void addClassPath() {
         boolean isEmbedded = masters.isEmpty()
                 && System.getenv().getOrDefault(Jangada.MASTERS_VARIABLE, "").isBlank();
         if (!isEmbedded && job.type().isPresent()) {
-            for (Path library : ClassPathLibraries.ofThisProgram()) {
+            for (Path library : ProviderLoader.get().classPathLibraries()) {
                 job = job.library(library);
             }
         }
     }
 
     private void read() {
-        while (words.hasNext()) {
-            String word = words.next();
-            int equals = word.indexOf('=');
-            if (!word.startsWith("--")) {
-                job = job.input(word);
-            } else if (word.equals("--overwrite")) {
+        while (arguments.hasNext()) {
+            String argument = arguments.next();
+            int equals = argument.indexOf('=');
+            if (!argument.startsWith("--")) {
+                job = job.input(argument);
+            } else if (argument.equals("--overwrite")) {
                 job = job.overwrite();
-            } else if (word.equals("--append")) {
+            } else if (argument.equals("--append")) {
                 job = job.append();
             } else if (equals > 0) {
-                set(word.substring(0, equals), word.substring(equals + 1));
-            } else if (words.hasNext()) {
-                set(word, words.next());
+                set(argument.substring(0, equals), argument.substring(equals + 1));
+            } else if (arguments.hasNext()) {
+                set(argument, arguments.next());
             } else {
-                throw new IllegalArgumentException("nothing follows " + word + ": " + USAGE);
+                throw new IllegalArgumentException("missing value for " + argument + ": " + USAGE);
             }
         }
     }
@@ -72,7 +70,7 @@ final class MainLauncher {
         switch (name) {
             case "--output" -> job = job.output(value);
             case "--reducers" -> job = job.reducers(number(value));
-            case "--home" -> job = job.warehouse(Warehouse.at(value));
+            case "--warehouse", "--home" -> job = job.warehouse(Warehouse.at(value));
             case "--library" -> job = job.library(Path.of(value));
             case "--masters" -> masters = value;
             case "--arg" -> {

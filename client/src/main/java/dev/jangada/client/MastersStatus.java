@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The masters as one of them sees them.
+ * The state of all masters, as reported by one of them. Immutable.
  *
- * @param masters all of them
- * @param lastFailover the last change of leader, if there was one
+ * @param masters all members of the Raft group
+ * @param lastFailover the most recent change of leader, if any
  */
 public record MastersStatus(List<Master> masters, Optional<Failover> lastFailover) {
 
@@ -18,25 +18,29 @@ public record MastersStatus(List<Master> masters, Optional<Failover> lastFailove
         masters = List.copyOf(masters);
     }
 
-    /** The leader, if one is known. */
+    /**
+     * Returns the current leader.
+     *
+     * @return the leader, or empty if the reporting master knows none
+     */
     public Optional<Master> leader() {
         return masters.stream().filter(master -> master.role().equals("LEADER")).findFirst();
     }
 
     /**
-     * One master.
+     * The state of one master.
      *
-     * @param id its id
-     * @param role LEADER, FOLLOWER, CANDIDATE or UNREACHABLE
-     * @param apiAddress where it answers clients and workers
-     * @param raftAddress where it answers other masters
-     * @param httpAddress where it serves its console; empty if it does not
-     * @param term its term of leadership
-     * @param appliedIndex the last index of the log that it has applied
-     * @param commitIndex the last index that it knows to be committed
-     * @param stateHash hash of its state at the applied index, in hex
-     * @param alive whether its raft division works
-     * @param version its version
+     * @param id the master's id
+     * @param role {@code LEADER}, {@code FOLLOWER}, {@code CANDIDATE} or {@code UNREACHABLE}
+     * @param apiAddress the address for clients and workers
+     * @param raftAddress the address for other masters
+     * @param httpAddress the address of the web console; empty if the master serves none
+     * @param term its current Raft term
+     * @param appliedIndex the last log index that it has applied
+     * @param commitIndex the last log index that it knows to be committed
+     * @param stateHash the hash of its state at the applied index, in hexadecimal
+     * @param alive whether its Raft server is running
+     * @param version its Jangada version
      */
     public record Master(
             String id,
@@ -54,12 +58,13 @@ public record MastersStatus(List<Master> masters, Optional<Failover> lastFailove
     /**
      * A change of leader.
      *
-     * @param term the new leader's term
-     * @param leader the new leader
-     * @param previousLeader the old one
-     * @param at when the new leader was ready
-     * @param outage from the last sign of the old leader until the new one was ready; zero if it never heard of one
-     * @param firstAssignment from then until the next task was assigned; empty if none was yet
+     * @param term the Raft term of the new leader
+     * @param leader the id of the new leader
+     * @param previousLeader the id of the previous leader; empty if unknown
+     * @param at when the new leader became ready
+     * @param outage the time from the last contact with the previous leader until the new one was ready; zero if
+     *     unknown
+     * @param firstAssignment the time from then until the next task assignment; empty if there has been none
      */
     public record Failover(
             long term,

@@ -1,11 +1,15 @@
 package dev.jangada.client;
 
-/** No master that leads could be reached within the time allowed; what was asked may or may not have happened. */
+/** Thrown when no leader can be reached within the timeout. The request may or may not have taken effect. */
 public final class NoLeaderException extends JangadaException {
 
     private static final long serialVersionUID = 1L;
 
-    /** With what each master said. */
+    /**
+     * Creates the exception.
+     *
+     * @param message a message for the user, including the response of each master
+     */
     public NoLeaderException(String message) {
         super(message, null);
     }

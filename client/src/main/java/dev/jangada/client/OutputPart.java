@@ -1,12 +1,12 @@
 package dev.jangada.client;
 
 /**
- * What one task wrote of a published output: a file or, where the job names its outputs, several.
+ * The part of a published output that one task wrote. This is one file, or several if the job writes named outputs.
  *
- * @param name the file's name, such as {@code part-r-00000}; {@code part-r-00000.files} stands for several, which the output's
- *     manifest lists
- * @param records its records
- * @param bytes its length
- * @param crc32c the checksum of its bytes (CRC-32C), unsigned; of several files that of their list
+ * @param name the file name, such as {@code part-r-00000}; a name such as {@code part-r-00000.files} stands for several
+ *     files that the output's manifest lists
+ * @param records the number of records
+ * @param bytes the size in bytes
+ * @param crc32c the unsigned CRC-32C of the file, or of the file list if there are several
  */
 public record OutputPart(String name, long records, long bytes, long crc32c) {}

@@ -2,11 +2,19 @@ package dev.jangada.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** A path of a job does not mean the same on the client and on all workers. The message names the hosts and the remedy. */
+/**
+ * Thrown when a path does not refer to the same files on the client and on all workers. The message names the hosts and
+ * suggests a fix.
+ */
 public final class PathMismatchException extends JangadaException {
     private static final long serialVersionUID = 1L;
 
-    /** Creates one with a message for the user. */
+    /**
+     * Creates the exception.
+     *
+     * @param message a message for the user
+     * @param cause the underlying error, or null
+     */
     public PathMismatchException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

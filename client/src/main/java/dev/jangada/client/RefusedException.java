@@ -2,50 +2,60 @@ package dev.jangada.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** The leader refused a request. */
+/** Thrown when the masters refuse a request. */
 public final class RefusedException extends JangadaException {
 
     private static final long serialVersionUID = 1L;
 
-    /** Names the reason of a refusal. */
+    /** The reason for a refusal. */
     public enum Reason {
         /** There is no such job. */
         UNKNOWN_JOB,
         /** There is no such worker. */
         UNKNOWN_WORKER,
-        /** The same token was used for another job. */
+        /** The idempotency token was already used for a different job. */
         TOKEN_CONFLICT,
-        /** Another live job writes to this output. */
+        /** Another active job is writing to the same output. */
         OUTPUT_IN_USE,
-        /** The masters do not hold the classes of the job. */
+        /** The masters do not have a jar or uploaded input of the job. */
         MISSING_ARTIFACT,
-        /** The masters belong to another cluster than the one seen before. */
+        /** The masters belong to a different cluster than the one that this client contacted earlier. */
         WRONG_CLUSTER,
-        /** Not possible in the present state. */
+        /** The request is not possible in the current state. */
         WRONG_STATE,
-        /** The request itself is wrong. */
+        /** The request is malformed. */
         INVALID,
-        /** The request is larger than a fixed bound. */
+        /** The request exceeds a fixed limit. */
         LIMIT,
-        /** The masters have forgotten what this client has seen acknowledged. */
+        /** The masters have lost changes that they acknowledged to this client. */
         DATA_LOSS,
-        /** A bound of the master is reached for now. */
+        /** The master is temporarily at capacity. */
         OVERLOADED,
-        /** The certificate is missing, foreign, expired or revoked, or its role does not allow this. */
+        /** The certificate is missing, untrusted, expired or revoked, or its role does not permit the request. */
         NOT_ALLOWED,
-        /** The master failed to do it. */
+        /** The master had an internal error. */
         INTERNAL
     }
 
     private final Reason reason;
 
-    /** With the leader's sentence. */
+    /**
+     * Creates the exception.
+     *
+     * @param reason the reason for the refusal
+     * @param message a message for the user
+     * @param cause the underlying error, or null
+     */
     public RefusedException(Reason reason, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.reason = reason;
     }
 
-    /** Why. */
+    /**
+     * Returns the reason for the refusal.
+     *
+     * @return the reason
+     */
     public Reason reason() {
         return reason;
     }

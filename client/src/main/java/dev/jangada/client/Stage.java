@@ -1,15 +1,15 @@
 package dev.jangada.client;
 
-/** The kinds of tasks in a job, in the order in which they run. */
+/** The stages of a job, in the order in which they run. Each stage has its own kind of task. */
 public enum Stage {
-    /** Finds the input and cuts it. */
+    /** Lists the input and divides it into splits. */
     PLAN,
-    /** Reads a split. */
+    /** Processes one split per task. */
     MAP,
-    /** Merges a partition. */
+    /** Merges and processes one partition of the map output per task. */
     REDUCE,
     /** Makes the output visible. */
     PUBLISH,
-    /** Clears away what a failed or cancelled job has written. */
+    /** Deletes the temporary files of a failed or cancelled job. */
     ABORT
 }

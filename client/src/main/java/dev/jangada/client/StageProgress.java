@@ -1,16 +1,16 @@
 package dev.jangada.client;
 
 /**
- * Holds the progress of one stage of a job.
+ * The progress of one stage of a job. Immutable.
  *
- * @param stage which
- * @param tasks all its tasks; 0 while the plan is not known
- * @param blocked those that wait for an earlier stage
- * @param ready those that wait for a free slot
- * @param running those with a live attempt
- * @param committed those that are done
- * @param failed those that cannot be done
- * @param progress 0 to 1, with what the running attempts say of themselves
+ * @param stage the stage
+ * @param tasks the number of tasks; 0 until the job is planned
+ * @param blocked tasks that are waiting for an earlier stage
+ * @param ready tasks that are waiting for a free slot
+ * @param running tasks that have a running attempt
+ * @param committed tasks that have finished successfully
+ * @param failed tasks that have failed permanently
+ * @param progress the progress from 0 to 1, including the progress that running attempts report
  */
 public record StageProgress(
         Stage stage, int tasks, int blocked, int ready, int running, int committed, int failed, double progress) {}

@@ -2,22 +2,24 @@ package dev.jangada.client;
 
 import java.time.Duration;
 
-/** The wait is over before the job is; the job goes on. */
+/** Thrown when a wait times out before the job ends. The job keeps running. */
 public final class WaitTimedOutException extends JangadaException {
 
     private static final long serialVersionUID = 1L;
 
     /**
-     * With the job and how long it was waited for.
+     * Creates the exception.
      *
-     * @param isHeard whether a leader said how the job stands
+     * @param job the job's id
+     * @param waited the time that the caller waited
+     * @param hasStatus whether a leader reported the job's status during the wait
      */
-    public WaitTimedOutException(String job, Duration waited, boolean isHeard) {
+    public WaitTimedOutException(String job, Duration waited, boolean hasStatus) {
         super(
-                isHeard
-                        ? job + " has not ended within " + seconds(waited) + "; it goes on"
-                        : "no leader has said within " + seconds(waited) + " how " + job
-                                + " stands; whatever it does goes on",
+                hasStatus
+                        ? job + " has not ended within " + seconds(waited) + "; it is still running"
+                        : "no leader responded within " + seconds(waited) + ", so the state of " + job
+                                + " is unknown; if it is still running, it is not affected",
                 null);
     }
 

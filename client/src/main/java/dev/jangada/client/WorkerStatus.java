@@ -3,18 +3,18 @@ package dev.jangada.client;
 import java.time.Duration;
 
 /**
- * A worker as the leader knows it.
+ * An immutable snapshot of a worker, as the leader knows it.
  *
- * @param id its id
- * @param epoch its incarnation
- * @param state ACTIVE, DRAINING, FENCED or GONE
- * @param address where it serves map outputs
- * @param slots how many attempts it runs at a time
- * @param liveAttempts how many it has
- * @param outputs committed map outputs that it holds
+ * @param id the worker's id
+ * @param epoch the incarnation number, which increases when the worker registers again
+ * @param state {@code ACTIVE}, {@code DRAINING}, {@code FENCED} or {@code GONE}
+ * @param address the address at which it serves map outputs
+ * @param slots the number of attempts that it can run concurrently
+ * @param liveAttempts the number of attempts assigned to it
+ * @param outputs the number of committed map outputs that it stores
  * @param attached whether it has a session with the leader
- * @param lastHeard how long ago it was last heard
- * @param reason why it was fenced, or gets no tasks now; otherwise empty
+ * @param lastHeard the time since its last message
+ * @param reason why it was fenced or currently receives no tasks; otherwise empty
  */
 public record WorkerStatus(
         String id,

@@ -1,9 +1,9 @@
 /**
- * The Java client: describe a {@link dev.jangada.client.Job}, hand it to a {@link dev.jangada.client.Jangada} and follow
- * it by its {@link dev.jangada.client.JobHandle}.
+ * The Java client. Describe a {@link dev.jangada.client.Job}, submit it with {@link dev.jangada.client.Jangada}, and
+ * monitor it through its {@link dev.jangada.client.JobHandle}.
  *
- * <p>What users see is here and immutable: records, and exceptions that say whether a retry can help. The packages below
- * ({@code rpc}, {@code shipping}, {@code spi}) are how it works, not for use by others. Generated messages do not appear in this package's public signatures.
+ * <p>Status records are immutable, and every {@link dev.jangada.client.JangadaException} says whether a retry can help.
+ * This package does not depend on {@code client.internal} and exposes no generated protobuf classes.
  */
 @NullMarked
 package dev.jangada.client;

@@ -10,10 +10,13 @@ import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The jobs that can be run by name, as {@code META-INF/jangada/jobs.properties} lists them. */
+/** The catalog of built-in jobs, read from {@code META-INF/jangada/jobs.properties}. */
 public final class BuiltInJobs {
 
-    /** The resource that lists the jobs: {@code NAME.class}, {@code NAME.about} and {@code NAME.arguments}. */
+    /**
+     * The resource that lists the jobs, with the keys {@code NAME.class}, {@code NAME.description} and
+     * {@code NAME.arguments}.
+     */
     public static final String RESOURCE = "META-INF/jangada/jobs.properties";
 
     private static final String CLASS = ".class";
@@ -23,23 +26,23 @@ public final class BuiltInJobs {
     /**
      * A job that can be run by name.
      *
-     * @param name what to call it
+     * @param name the name for {@code jangada run}
      * @param className the class that implements {@link dev.jangada.api.JobDefinition}
-     * @param description what it does, in one line
-     * @param arguments its arguments as a usage line shows them; empty if it takes none
+     * @param description a one-line description
+     * @param arguments the arguments in usage syntax; empty if there are none
      */
     public record BuiltInJob(String name, String className, String description, String arguments) {}
 
-    /** All of them by name, sorted. */
+    /** Returns all built-in jobs, sorted by name. */
     public static SortedMap<String, BuiltInJob> all() {
         Properties properties = load();
         SortedMap<String, BuiltInJob> jobs = new TreeMap<>();
         for (String key : properties.stringPropertyNames()) {
             if (key.endsWith(CLASS)) {
                 String name = key.substring(0, key.length() - CLASS.length());
-                String about = properties.getProperty(name + ".about", "");
+                String description = properties.getProperty(name + ".description", "");
                 String arguments = properties.getProperty(name + ".arguments", "");
-                jobs.put(name, new BuiltInJob(name, properties.getProperty(key, ""), about, arguments));
+                jobs.put(name, new BuiltInJob(name, properties.getProperty(key, ""), description, arguments));
             }
         }
         return Collections.unmodifiableSortedMap(jobs);
@@ -49,7 +52,7 @@ public final class BuiltInJobs {
         Properties properties = new Properties();
         try (InputStream resource = BuiltInJobs.class.getClassLoader().getResourceAsStream(RESOURCE)) {
             if (resource == null) {
-                throw new IllegalStateException("the jar of the examples lacks " + RESOURCE);
+                throw new IllegalStateException("jangada-examples is missing the resource " + RESOURCE);
             }
             properties.load(new InputStreamReader(resource, StandardCharsets.UTF_8));
         } catch (IOException e) {

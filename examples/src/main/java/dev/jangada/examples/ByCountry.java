@@ -5,7 +5,12 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Type;
 
-/** Writes one output for each country, such as {@code BR}, with the lines of its {@link User users} as they were. */
+/**
+ * Partitions users by country. Shows how to write several outputs whose names depend on the data.
+ *
+ * <p>Input: one {@link User} per line. Output: one directory per country, such as {@code BR}, with the unchanged lines
+ * of that country's users.
+ */
 public final class ByCountry implements JobDefinition {
 
     @Override

@@ -3,7 +3,7 @@ package dev.jangada.examples;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 
-/** Keeps each line once, however often it occurs, sorted by its bytes within a part. */
+/** Removes duplicate lines. Each output part is sorted in byte order. */
 public final class Distinct implements JobDefinition {
 
     @Override

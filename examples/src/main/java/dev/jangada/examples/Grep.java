@@ -8,14 +8,16 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * Keeps the lines in which a Java regular expression is found, in input order. The lines keep their bytes, a CR at the end
- * included; only a last line without a newline gets one.
+ * Keeps the lines that contain a match for a regular expression, in input order. This is a map-only job, so it needs no
+ * shuffle.
  *
- * <p>Argument: {@code pattern}. Lines are matched as UTF-8, with U+FFFD for bytes that are not. Only LF ends a line: to
- * {@code .} and {@code $} a CR, U+0085 or U+2028 is a character like others, as it is to {@code grep -E}.
+ * <p>Argument: {@code pattern}, a Java regular expression. Lines are decoded as UTF-8 for matching, with U+FFFD for
+ * invalid bytes. As in {@code grep -E}, only LF ends a line: CR, U+0085 and U+2028 are ordinary characters.
+ *
+ * <p>Matching lines are written unchanged, including a trailing CR. A final line without a newline gets one.
  */
 public final class Grep implements JobDefinition {
-    /** ASCII without what means something in a regular expression: found faster as bytes. */
+    /** Matches ASCII patterns without metacharacters. These can be found with a faster byte search. */
     private static final Pattern LITERAL = Pattern.compile("[\\p{ASCII}&&[^\\\\\\[\\](){}.*+?^$|]]+");
 
     @Override
@@ -33,10 +35,10 @@ public final class Grep implements JobDefinition {
         try {
             return Pattern.compile(regex, Pattern.UNIX_LINES);
         } catch (PatternSyntaxException e) {
-            String place = e.getIndex() < 0 ? "" : " near character " + (e.getIndex() + 1);
+            String position = e.getIndex() < 0 ? "" : " near character " + (e.getIndex() + 1);
             throw new JobDefinitionException(
-                    "argument 'pattern' is '" + regex + "', which is no regular expression: " + e.getDescription()
-                            + place,
+                    "argument 'pattern' is '" + regex + "', which is not a valid regular expression: "
+                            + e.getDescription() + position,
                     e);
         }
     }

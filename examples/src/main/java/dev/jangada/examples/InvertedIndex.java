@@ -13,23 +13,26 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 
 /**
- * Lists where each word occurs: lines of word, tab, and {@code file:line} separated by commas, each once, sorted by the
- * bytes of the file's name and then by the number of the line. Words are those of {@link WordCount}.
+ * Builds an inverted index, which lists the occurrences of each word. Shows a custom {@linkplain Posting#TYPE type},
+ * and how to get the file name and line number of a record.
  *
- * <p>The places of one word are held in memory, 8 bytes each and as much again while they are sorted.
+ * <p>Input: text, split into words as in {@link WordCount}. Output: each word, a tab, and a comma-separated list of
+ * distinct {@code file:line} entries, sorted by file name and line number.
+ *
+ * <p>The occurrences of one word must fit in memory. Each takes 8 bytes, or 16 while they are sorted.
  */
 public final class InvertedIndex implements JobDefinition {
 
     @Override
     public void define(JobBuilder job) {
         job.readNumberedText()
-                .map(Type.TEXT, Posting.TYPE, new PlaceWords())
+                .map(Type.TEXT, Posting.TYPE, new WordPostings())
                 .reduce(Type.TEXT, Type.TEXT, InvertedIndex::list)
                 .writeText();
     }
 
-    /** Keeps the encoded name of the file at hand, which is the same for line after line. Used by one attempt. */
-    private static final class PlaceWords implements PairFlatMapFunction<Utf8, Utf8, Posting> {
+    /** Emits each word with its position. Caches the encoded file name, which rarely changes. Used by one attempt. */
+    private static final class WordPostings implements PairFlatMapFunction<Utf8, Utf8, Posting> {
 
         private String name = "";
         private Utf8 file = Utf8.of(name);
@@ -48,13 +51,14 @@ public final class InvertedIndex implements JobDefinition {
         }
     }
 
-    /** Puts the places of a word in order, in whatever order they come. */
+    /** Sorts the occurrences of a word, removes duplicates and emits them as one list. */
     static void list(Utf8 word, Values<Posting> postings, Emitter<Utf8, Utf8> out) {
         Map<Utf8, LongStream.Builder> byFile = new TreeMap<>();
         for (Posting posting : postings) {
             LongStream.Builder lines = byFile.get(posting.file());
             if (lines == null) {
                 lines = LongStream.builder();
+                // The file name is a view of a buffer that is reused, so the map needs a copy.
                 byFile.put(posting.file().copy(), lines);
             }
             lines.add(posting.line());

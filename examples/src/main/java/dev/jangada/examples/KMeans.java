@@ -10,22 +10,26 @@ import dev.jangada.api.error.JobDefinitionException;
 import java.util.List;
 
 /**
- * Moves centres to the middle of the points that are nearest to them, until none moves (Lloyd, 1957): lines of id, x and y. Reads points,
- * lines of x and y, from the input {@code points}, and where centres begin, lines of id, x and y, from {@code centres}. Of centres that
- * are equally near to a point the one with the least id has it; one that has no points stays.
+ * Clusters two-dimensional points with k-means (Lloyd, 1957). Shows a loop that broadcasts a small data set to all
+ * tasks in each iteration.
  *
- * <p>Argument: {@code rounds}, how often they move at most; 100 if it is not given.
+ * <p>The input {@code points} has the columns x and y. The input {@code centres} has the columns id, x and y of the
+ * initial centres, and the output has the same columns. The loop ends when no centre moves. If several centres are
+ * equally near to a point, the smallest id wins. A centre without points stays in place.
+ *
+ * <p>Argument: {@code rounds}, the maximum number of iterations (default 100).
  */
 public final class KMeans implements JobDefinition {
 
-    private static final int ROUNDS = 100;
+    private static final int DEFAULT_ITERATIONS = 100;
 
     record Point(double x, double y) {
         Point {
             if (!Double.isFinite(x) || !Double.isFinite(y)) {
-                throw new JobDefinitionException("there is no point at " + x + " and " + y + ": leave it out");
+                throw new JobDefinitionException(
+                        "the coordinates " + x + " and " + y + " are not finite: remove this point");
             }
-            x += 0.0; // -0.0 becomes 0.0, which equals() would tell apart.
+            x += 0.0; // Normalizes -0.0 to 0.0, because equals() distinguishes them.
             y += 0.0;
         }
 
@@ -38,55 +42,58 @@ public final class KMeans implements JobDefinition {
 
     record Centre(String id, Point at) {}
 
-    /** Points that are added up, and how many they are. */
+    /** The coordinate sums and the number of the points that are assigned to a centre. */
     record Total(double x, double y, long points) {
         Total(Point point) {
             this(point.x(), point.y(), 1);
         }
 
-        Point middle() {
+        Point mean() {
             return new Point(x / points, y / points);
         }
     }
 
     @Override
     public void define(JobBuilder job) {
-        int most = job.arguments().intValue("rounds", ROUNDS, 1, Integer.MAX_VALUE);
+        int maxIterations = job.arguments().intValue("rounds", DEFAULT_ITERATIONS, 1, Integer.MAX_VALUE);
         Counter moved = job.counter("moved");
         DataSet<Point> points = job.readTsv(Point.class, "points");
-        KeyedDataSet<String, Centre> begin =
-                job.readTsv(Centre.class, "centres").keyBy(Centre::id).reduce(KMeans::refuse);
-        begin.iterate(most, (centres, round) -> {
-                    round.until(moved, n -> n == 0);
-                    Broadcast<List<Centre>> all = centres.values().toList();
-                    KeyedDataSet<String, Total> totals = points.keyBy(point -> nearest(all.get(), point))
+        KeyedDataSet<String, Centre> initial =
+                job.readTsv(Centre.class, "centres").keyBy(Centre::id).reduce(KMeans::rejectDuplicate);
+        initial.iterate(maxIterations, (centres, iteration) -> {
+                    iteration.until(moved, n -> n == 0);
+                    Broadcast<List<Centre>> allCentres = centres.values().toList();
+                    // Assign each point to its nearest centre.
+                    KeyedDataSet<String, Total> totals = points.keyBy(point -> nearest(allCentres.get(), point))
                             .mapValues(Total::new)
                             .sum();
+                    // Move each centre to the mean of its points.
                     return centres.leftJoin(totals, (old, total) -> {
-                        Point now = total.map(Total::middle).orElse(old.at());
-                        moved.add(now.equals(old.at()) ? 0 : 1);
-                        return new Centre(old.id(), now);
+                        Point updated = total.map(Total::mean).orElse(old.at());
+                        moved.add(updated.equals(old.at()) ? 0 : 1);
+                        return new Centre(old.id(), updated);
                     });
                 })
                 .writeValues();
     }
 
-    private static Centre refuse(Centre one, Centre other) {
-        throw new JobDefinitionException("two centres have the id '" + one.id() + "': give each one of its own");
+    private static Centre rejectDuplicate(Centre one, Centre other) {
+        throw new JobDefinitionException("two centres have the id '" + one.id() + "': ids must be unique");
     }
 
     private static String nearest(List<Centre> centres, Point point) {
         if (centres.isEmpty()) {
-            throw new JobDefinitionException("there are no centres: give at least one, a line of id, x and y");
+            throw new JobDefinitionException("there are no centres: give at least one line with id, x and y");
         }
         Centre nearest = centres.get(0);
-        double least = nearest.at().squaredDistance(point);
+        double minDistance = nearest.at().squaredDistance(point);
         for (int i = 1; i < centres.size(); i++) {
             Centre centre = centres.get(i);
             double distance = centre.at().squaredDistance(point);
-            if (distance < least || (distance == least && centre.id().compareTo(nearest.id()) < 0)) {
+            if (distance < minDistance
+                    || (distance == minDistance && centre.id().compareTo(nearest.id()) < 0)) {
                 nearest = centre;
-                least = distance;
+                minDistance = distance;
             }
         }
         return nearest.id();

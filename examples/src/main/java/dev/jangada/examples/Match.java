@@ -5,7 +5,11 @@ import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import java.util.regex.Pattern;
 
-/** Finds the objects or files in which a Java regular expression, the argument {@code pattern}, is found: their keys or names, sorted. */
+/**
+ * Lists the files or objects whose content matches a regular expression, like {@code grep -l}.
+ *
+ * <p>Argument: {@code pattern}, a Java regular expression. Output: the sorted file names or object keys.
+ */
 public final class Match implements JobDefinition {
     @Override
     public void define(JobBuilder job) {

@@ -7,17 +7,18 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 
 /**
- * Finds the highest temperature of each year: lines of year, tab, temperature. A reading is a line of key, tab and value,
- * where the value's second word is the year and its fourth the temperature with a sign. Lines that are none are skipped and
- * counted as {@value #MALFORMED}.
+ * Finds the highest temperature of each year. Shows how to skip and count malformed input.
+ *
+ * <p>Input: a key, a tab and a weather reading per line. The second word of a reading is the year, and the fourth is
+ * the signed temperature. Output: year and temperature. Other lines are counted as {@value #MALFORMED}.
  */
 public final class MaxTemperature implements JobDefinition {
 
-    /** The counter of lines that are no readings. */
+    /** The name of the counter for skipped lines. */
     public static final String MALFORMED = "malformed lines";
 
-    private static final int YEAR = 1;
-    private static final int TEMPERATURE = 3;
+    private static final int YEAR_INDEX = 1;
+    private static final int TEMPERATURE_INDEX = 3;
 
     @Override
     public void define(JobBuilder job) {
@@ -32,20 +33,20 @@ public final class MaxTemperature implements JobDefinition {
                     return;
                 }
             } catch (NumberFormatException e) {
-                // A word that should be a number and is none makes the line malformed, like a missing word.
+                // Falls through to count the line as malformed.
             }
         }
         out.context().count(MALFORMED, 1);
     }
 
-    /** Emits the year and the temperature; false if the value has too few words. */
+    /** Emits the year and the temperature. Returns false if the reading has too few words. */
     private static boolean readValue(Utf8 value, Emitter<Long, Long> out) {
         long year = 0;
         int index = 0;
         for (Utf8 word : value.words()) {
-            if (index == YEAR) {
+            if (index == YEAR_INDEX) {
                 year = word.parseLong();
-            } else if (index == TEMPERATURE) {
+            } else if (index == TEMPERATURE_INDEX) {
                 out.emit(year, word.parseLong());
                 return true;
             }

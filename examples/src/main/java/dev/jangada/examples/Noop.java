@@ -3,13 +3,17 @@ package dev.jangada.examples;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 
-/** Runs {@code tasks} map tasks that do nothing and write nothing, to measure how fast tasks are scheduled. */
+/**
+ * Runs map tasks that do nothing, to measure scheduling throughput.
+ *
+ * <p>Argument: {@code tasks}, the number of tasks (default 10,000).
+ */
 public final class Noop implements JobDefinition {
 
-    private static final int TASKS = 10_000;
+    private static final int DEFAULT_TASKS = 10_000;
 
     @Override
     public void define(JobBuilder job) {
-        job.generate(job.arguments().intValue("tasks", TASKS)).discard();
+        job.generate(job.arguments().intValue("tasks", DEFAULT_TASKS)).discard();
     }
 }

@@ -9,65 +9,77 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Ranks pages by the links to them (Brin and Page, 1998): lines of page and rank, for each page named anywhere. Reads lines of {@link Link}; a link that stands there twice counts twice.
+ * Computes PageRank (Brin and Page, 1998). Shows a loop that joins in each iteration and stops on convergence.
  *
- * <p>Arguments: {@code rounds}, how many there are at most, 50 if it is not given; {@code tolerance}, by how much ranks may still move
- * when they are good enough, 0.001 if it is not given.
+ * <p>Input: one {@link Link} per line; a repeated link counts each time. Output: every page that occurs as a source or
+ * target, and its rank.
+ *
+ * <p>Arguments:
+ *
+ * <ul>
+ *   <li>{@code rounds}: the maximum number of iterations (default 50)
+ *   <li>{@code tolerance}: the loop ends when no rank changes by more than this (default 0.001)
+ * </ul>
  */
 public final class PageRank implements JobDefinition {
 
-    private static final int ROUNDS = 50;
-    private static final double TOLERANCE = 0.001;
-    /** How much of its rank a page gives to those that it links to. */
-    private static final double GIVEN = 0.85;
-    /** What each has without any links. */
-    private static final double LEAST = 0.15;
+    private static final int DEFAULT_ITERATIONS = 50;
+    private static final double DEFAULT_TOLERANCE = 0.001;
+    /** The fraction of its rank that a page passes on through its links. */
+    private static final double DAMPING = 0.85;
+    /** The rank of a page without incoming links. */
+    private static final double BASE_RANK = 0.15;
 
-    /** A line of a page that links to nothing ends after its tab. */
+    /** A link from one page to another. A page without outgoing links has an empty second column. */
     record Link(String from, Optional<String> to) {
-        /** So that a page is known which others name only. */
-        List<Link> andItsTarget() {
+        /** Returns this link and an entry for its target, so that pages that occur only as targets are also ranked. */
+        List<Link> withTarget() {
             return to.map(page -> List.of(this, new Link(page, Optional.empty())))
                     .orElse(List.of(this));
         }
     }
 
+    /** The outgoing links of a page. */
     record Page(List<String> links) {
         List<Share> shares(double rank) {
             return links.stream().map(to -> new Share(to, rank / links.size())).toList();
         }
     }
 
+    /** The rank that one link contributes to its target. */
     record Share(String page, double rank) {}
 
     @Override
     public void define(JobBuilder job) {
-        double tolerance = job.arguments().doubleValue("tolerance", TOLERANCE, 0);
+        double tolerance = job.arguments().doubleValue("tolerance", DEFAULT_TOLERANCE, 0);
         Counter moved = job.counter("moved");
         KeyedDataSet<String, Page> pages = job.readTsv(Link.class)
-                .flatMap(Link::andItsTarget)
+                .flatMap(Link::withTarget)
                 .keyBy(Link::from)
                 .mapGroups((name, links) -> {
-                    List<String> all = new ArrayList<>();
-                    links.forEach(link -> link.to().ifPresent(all::add));
-                    return new Page(all);
+                    List<String> targets = new ArrayList<>();
+                    links.forEach(link -> link.to().ifPresent(targets::add));
+                    return new Page(targets);
                 });
         pages.mapValues(page -> 1.0)
-                .iterate(job.arguments().intValue("rounds", ROUNDS, 1, Integer.MAX_VALUE), (ranks, round) -> {
-                    round.until(moved, n -> n == 0);
-                    KeyedDataSet<String, Double> given = pages.flatJoin(ranks, Page::shares)
-                            .values()
-                            .keyBy(Share::page)
-                            .mapValues(Share::rank)
-                            .sum();
-                    return ranks.leftJoin(given, (old, sum) -> {
-                        double now = LEAST + GIVEN * sum.orElse(0.0);
-                        if (Math.abs(now - old) > tolerance) {
-                            moved.add(1);
-                        }
-                        return now;
-                    });
-                })
+                .iterate(
+                        job.arguments().intValue("rounds", DEFAULT_ITERATIONS, 1, Integer.MAX_VALUE),
+                        (ranks, iteration) -> {
+                            iteration.until(moved, n -> n == 0);
+                            // Split the rank of each page among its links, and add up the shares by target.
+                            KeyedDataSet<String, Double> received = pages.flatJoin(ranks, Page::shares)
+                                    .values()
+                                    .keyBy(Share::page)
+                                    .mapValues(Share::rank)
+                                    .sum();
+                            return ranks.leftJoin(received, (old, sum) -> {
+                                double updated = BASE_RANK + DAMPING * sum.orElse(0.0);
+                                if (Math.abs(updated - old) > tolerance) {
+                                    moved.add(1);
+                                }
+                                return updated;
+                            });
+                        })
                 .writeText();
     }
 }

@@ -7,22 +7,24 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.type.Type;
 
 /**
- * Runs {@code tasks} map tasks that take {@code millis} each and reduces them to one line per task: its number, tab, the
- * milliseconds. Made to watch a cluster at work and to take processes away from it.
+ * Runs map tasks that sleep, for observing a cluster or testing failures.
+ *
+ * <p>Arguments: {@code tasks}, the number of tasks (default 20), and {@code millis}, the duration of each (default
+ * 500). Output: the number and duration of each task.
  */
 public final class Pause implements JobDefinition {
 
-    private static final int TASKS = 20;
-    private static final long MILLIS = 500;
+    private static final int DEFAULT_TASKS = 20;
+    private static final long DEFAULT_MILLIS = 500;
 
     @Override
     public void define(JobBuilder job) {
         Arguments arguments = job.arguments();
-        long millis = arguments.longValue("millis", MILLIS);
+        long millis = arguments.longValue("millis", DEFAULT_MILLIS);
         if (millis < 0) {
             throw new JobDefinitionException("argument 'millis' is " + millis + ", but must not be negative");
         }
-        job.generate(arguments.intValue("tasks", TASKS))
+        job.generate(arguments.intValue("tasks", DEFAULT_TASKS))
                 .map(Type.LONG, Type.LONG, (task, out) -> {
                     Thread.sleep(millis);
                     out.emit(task.longValue(), millis);

@@ -6,14 +6,16 @@ import dev.jangada.api.type.Type;
 import java.nio.ByteBuffer;
 
 /**
- * A place where a word occurs; an example of a type of one's own.
+ * One occurrence of a word. Shows how to implement a custom {@link Type}.
  *
- * @param file the name of the file
- * @param line the number of the line, from 1
+ * @param file the file name
+ * @param line the line number, starting at 1
  */
 record Posting(Utf8 file, long line) {
 
-    /** Encoded as the file's bytes, a zero, and the line in 8 bytes, so that places sort by file and then by line. */
+    /**
+     * Encodes the file name, a zero byte and the 8-byte line number, so that postings sort by file and then by line.
+     */
     static final Type<Posting> TYPE = new PostingType();
 
     private static final class PostingType implements Type<Posting> {
@@ -33,7 +35,7 @@ record Posting(Utf8 file, long line) {
             out.writeLong(posting.line());
         }
 
-        /** Each posting's file is a view of the encoded bytes, valid as long as they are. */
+        /** The file name of a decoded posting is a view of the encoded bytes, and is valid only as long as they are. */
         @Override
         public Decoder<Posting> decoder() {
             return PostingType::decode;

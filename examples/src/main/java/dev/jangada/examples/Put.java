@@ -11,8 +11,10 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 
 /**
- * Makes objects of files or of their lines, for {@code jangada data put}. Argument: {@code key}, which column of a line is its key, from 1; the
- * other columns are the value. Without it each file is an object, with its name as the key.
+ * Converts files or lines to key-value objects. {@code jangada data put} runs this job.
+ *
+ * <p>Argument: {@code key}, the tab-separated column to use as the key, counting from 1. The other columns form the
+ * value. Without this argument, each file becomes one object, keyed by its name.
  */
 public final class Put implements JobDefinition {
     @Override
@@ -25,12 +27,12 @@ public final class Put implements JobDefinition {
                     .writeText();
         } else {
             job.readText()
-                    .map(Type.TEXT, Type.TEXT, (line, out) -> cut(line, column, out))
+                    .map(Type.TEXT, Type.TEXT, (line, out) -> splitAtColumn(line, column, out))
                     .writeText();
         }
     }
 
-    private static void cut(Utf8 line, int column, Emitter<Utf8, Utf8> out) {
+    private static void splitAtColumn(Utf8 line, int column, Emitter<Utf8, Utf8> out) {
         int start = 0;
         for (int passed = 1; passed < column; passed++) {
             start = line.indexOf((byte) '\t', start) + 1;
@@ -41,7 +43,7 @@ public final class Put implements JobDefinition {
         }
         int tab = line.indexOf((byte) '\t', start);
         if (tab < 0) {
-            // The CR of a line from Windows would be in a key that nobody can ask for.
+            // Drop the CR of a Windows line ending, which would otherwise become an invisible part of the key.
             int end =
                     line.length() > start && line.byteAt(line.length() - 1) == '\r' ? line.length() - 1 : line.length();
             out.emit(line.slice(start, end), line.slice(0, Math.max(0, start - 1)));

@@ -7,20 +7,22 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds what each user did without a longer pause: lines of user, begin, end and number of visits. Reads lines of {@link Visit}.
+ * Groups each user's visits into sessions. Shows a secondary sort: the visits of a user arrive ordered by time.
  *
- * <p>Argument: {@code gap}, the longest pause within a session in seconds; half an hour if it is not given.
+ * <p>Input: one {@link Visit} per line. Output: the user, start time, end time and number of visits of each session.
+ *
+ * <p>Argument: {@code gap}, the longest pause within a session, in seconds (default 1800).
  */
 public final class Sessions implements JobDefinition {
 
-    private static final int GAP = 1800;
+    private static final int DEFAULT_GAP_SECONDS = 1800;
 
-    /** The times of the first and last visit, and how many there were. */
+    /** The times of the first and last visit of a session, and the number of visits. */
     record Session(long begin, long end, long visits) {}
 
     @Override
     public void define(JobBuilder job) {
-        long gap = job.arguments().longValue("gap", GAP);
+        long gap = job.arguments().longValue("gap", DEFAULT_GAP_SECONDS);
         if (gap < 0) {
             throw new JobDefinitionException("argument 'gap' is " + gap + ", but must not be negative");
         }
@@ -36,8 +38,9 @@ public final class Sessions implements JobDefinition {
         for (Visit visit : visits) {
             long time = visit.time();
             int last = sessions.size() - 1;
+            // The pause is negative for the first visit, and if the subtraction overflows.
             long pause = last < 0 ? -1 : time - sessions.get(last).end();
-            if (pause >= 0 && pause <= gap) { // It is negative, too, if it leaves the range of a long.
+            if (pause >= 0 && pause <= gap) {
                 Session session = sessions.get(last);
                 sessions.set(last, new Session(session.begin(), time, session.visits() + 1));
             } else {

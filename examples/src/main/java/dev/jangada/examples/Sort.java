@@ -8,9 +8,12 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 
 /**
- * Sorts by unsigned bytes, over all parts in turn: lines, or with {@code record=BYTES} records of that length by their
- * first {@code key=BYTES} (all of the record if not given). Records keep the newline that follows each of them, if there is
- * one; records with the same key stay in input order.
+ * Sorts lines or fixed-length records in unsigned byte order. Shows {@code totalOrder}, which partitions by key range
+ * so that the concatenated output parts are sorted.
+ *
+ * <p>Without arguments, the job sorts lines. To sort fixed-length records, as TeraSort does, set {@code record} to
+ * their length in bytes and optionally {@code key} to the length of the key prefix. Records with equal keys keep their
+ * input order.
  */
 public final class Sort implements JobDefinition {
 
@@ -23,16 +26,16 @@ public final class Sort implements JobDefinition {
             sortRecords(job, record, arguments.intValue("key", record));
         } else if (keyed) {
             throw new JobDefinitionException(
-                    "argument 'key' goes with records of a fixed length: give --arg record=BYTES too");
+                    "argument 'key' applies only to fixed-length records: also give --arg record=BYTES");
         } else {
             sortLines(job);
         }
     }
 
     private static void sortLines(JobBuilder job) {
-        Utf8 nothing = Utf8.of("");
+        Utf8 empty = Utf8.of("");
         job.readText()
-                .map(Type.TEXT, Type.TEXT, (line, out) -> out.emit(line, nothing))
+                .map(Type.TEXT, Type.TEXT, (line, out) -> out.emit(line, empty))
                 .totalOrder()
                 .sorted()
                 .writeKeys();

@@ -11,17 +11,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the words that are most frequent on the pages of each host: lines of host, word and count, for each host the most frequent first,
- * then by word. Reads lines of URL and text. Words are those of {@link WordCount}; hosts are written in small letters, since these are
- * the same.
+ * Finds the most frequent words of each host, as in the MapReduce paper. Shows a composite key and a top-N per key.
  *
- * <p>Argument: {@code top}, how many words of each host; 20 if it is not given.
+ * <p>Input: a URL, a tab and the page's text per line, split into words as in {@link WordCount}. Output: the host in
+ * lowercase, the word and its count. The words of a host are ordered by descending count and then by word.
+ *
+ * <p>Argument: {@code top}, the number of words per host (default 20).
  */
 public final class TermVector implements JobDefinition {
 
-    private static final int TOP = 20;
-    private static final int MOST = 100_000;
-    /** After the protocol, and a user if there is one; before a port and the rest. */
+    private static final int DEFAULT_TOP = 20;
+    private static final int MAX_TOP = 100_000;
+    /** Captures the host of a URL, without user information and port. */
     private static final Pattern HOST =
             Pattern.compile("[A-Za-z][A-Za-z0-9+.-]*://(?:[^/?#@]*@)?(\\[[^]/?#]+]|[^]\\[:/?#@]+)(?:[:/?#].*)?");
 
@@ -33,7 +34,7 @@ public final class TermVector implements JobDefinition {
 
     @Override
     public void define(JobBuilder job) {
-        int top = job.arguments().intValue("top", TOP, 1, MOST);
+        int top = job.arguments().intValue("top", DEFAULT_TOP, 1, MAX_TOP);
         job.readTsv(Page.class)
                 .flatMap(Type.record(Term.class), (page, out) -> {
                     String host = host(page.url());
@@ -52,7 +53,7 @@ public final class TermVector implements JobDefinition {
         Matcher parts = HOST.matcher(url);
         if (!parts.matches()) {
             throw new JobDefinitionException(
-                    "a URL with a host begins as https://example.org, and not as " + PrintableText.quoted(url));
+                    "expected a URL with a host, such as https://example.org, but found " + PrintableText.quoted(url));
         }
         return parts.group(1).toLowerCase(Locale.ROOT);
     }

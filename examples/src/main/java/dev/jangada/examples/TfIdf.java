@@ -15,14 +15,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Says how much each word tells about each document that has it: lines of word, document and weight. The weight is how often the word
- * occurs in the document, times ln(documents / documents with the word), so a word that all have weighs nothing (Spärck Jones, 1972).
- * Each file is a document; words are those of {@link WordCount}.
+ * Computes the TF-IDF weight of each word in each document (Spärck Jones, 1972). Shows how to broadcast a single value,
+ * here the number of documents.
  *
- * <p>The documents of one word are held in memory. The last digit of a logarithm may be another one on another kind of processor.
+ * <p>Input: one document per file, split into words as in {@link WordCount}. Output: word, document and weight. The
+ * weight is the word's count in the document times ln(all documents / documents that contain the word).
+ *
+ * <p>The documents of one word must fit in memory. The last digit of a weight can differ between processor types.
  */
 public final class TfIdf implements JobDefinition {
 
+    /** The number of occurrences of a word in one document. */
     record Times(long count, Utf8 document) {}
 
     record Weight(Utf8 document, double weight) {}
@@ -30,14 +33,14 @@ public final class TfIdf implements JobDefinition {
     @Override
     public void define(JobBuilder job) {
         DataSet<Document> documents = job.readDocuments();
-        Broadcast<Long> all = documents.map(document -> 1L).fold(0L, Long::sum);
+        Broadcast<Long> documentCount = documents.map(document -> 1L).fold(0L, Long::sum);
         documents
                 .map(Type.TEXT, Type.record(Times.class), TfIdf::count)
-                .flatMapGroups((word, times) -> weights(times, all.get()))
+                .flatMapGroups((word, times) -> weights(times, documentCount.get()))
                 .writeText();
     }
 
-    /** A document is at hand as a whole, so counting its words takes no shuffle. */
+    /** Counts the words of one document. The whole document is in one task, so this needs no shuffle. */
     private static void count(Document document, Emitter<Utf8, Times> out) {
         Map<Utf8, Long> counts = new HashMap<>();
         for (Utf8 word : document.content().words()) {
@@ -48,12 +51,12 @@ public final class TfIdf implements JobDefinition {
     }
 
     private static List<Weight> weights(Iterable<Times> times, double documents) {
-        List<Times> each = new ArrayList<>();
-        times.forEach(each::add);
-        each.sort(Comparator.comparing(Times::document));
-        double rarity = Math.log(documents / each.size());
-        return each.stream()
-                .map(in -> new Weight(in.document(), in.count() * rarity))
+        List<Times> sorted = new ArrayList<>();
+        times.forEach(sorted::add);
+        sorted.sort(Comparator.comparing(Times::document));
+        double inverseFrequency = Math.log(documents / sorted.size());
+        return sorted.stream()
+                .map(entry -> new Weight(entry.document(), entry.count() * inverseFrequency))
                 .toList();
     }
 }

@@ -4,20 +4,22 @@ import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 
 /**
- * Finds the URLs that were visited most: lines of URL and count, the most frequent first, then by URL. Reads lines of {@link Visit}.
+ * Finds the most visited URLs. Shows counting followed by a global top-N.
  *
- * <p>Argument: {@code top}, how many; 10 if it is not given.
+ * <p>Input: one {@link Visit} per line. Output: URL and count, ordered by descending count and then by URL.
+ *
+ * <p>Argument: {@code top}, the number of URLs (default 10).
  */
 public final class TopUrls implements JobDefinition {
 
-    private static final int TOP = 10;
-    private static final int MOST = 100_000;
+    private static final int DEFAULT_TOP = 10;
+    private static final int MAX_TOP = 100_000;
 
     record Hits(String url, long count) {}
 
     @Override
     public void define(JobBuilder job) {
-        int top = job.arguments().intValue("top", TOP, 1, MOST);
+        int top = job.arguments().intValue("top", DEFAULT_TOP, 1, MAX_TOP);
         job.readTsv(Visit.class)
                 .map(Visit::url)
                 .count()

@@ -11,10 +11,11 @@ import dev.jangada.api.internal.text.PrintableText;
 import dev.jangada.api.text.Utf8;
 
 /**
- * Counts how often each URL was requested: lines of URL and count. Reads logs of web servers in the combined format, and takes the URL as
- * it stands there between method and protocol.
+ * Counts the requests for each URL, as in the MapReduce paper. Shows how to parse lines as bytes, without creating
+ * strings.
  *
- * <p>Servers also log connections that asked for nothing, as {@code "-"}, and what is not HTTP: a counter says how many.
+ * <p>Input: web server logs in the combined log format. Output: each URL as it appears in the log, and its count. Empty
+ * requests, logged as {@code "-"}, and requests that are not HTTP are counted as {@code lines without URL}.
  */
 public final class UrlFrequency implements JobDefinition {
 
@@ -37,7 +38,7 @@ public final class UrlFrequency implements JobDefinition {
         }
     }
 
-    /** What stands in quotes after the time. Quotes in it have a backslash before them. */
+    /** Returns the quoted request that follows the timestamp. Quotes within it are escaped with a backslash. */
     private static Utf8 request(Utf8 line) {
         int start = line.indexOf(BEFORE_REQUEST) + BEFORE_REQUEST.length();
         for (int i = start; start >= BEFORE_REQUEST.length() && i < line.length(); i++) {

@@ -1,9 +1,9 @@
 package dev.jangada.examples;
 
 /**
- * Somebody who visits a web server.
+ * A user of a web site.
  *
- * @param name by which visits know them
- * @param country where they live
+ * @param name the name that {@link Visit#user} refers to
+ * @param country the user's country
  */
 record User(String name, String country) {}

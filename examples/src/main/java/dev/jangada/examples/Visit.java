@@ -1,10 +1,10 @@
 package dev.jangada.examples;
 
 /**
- * A line of a web server's log, abridged.
+ * A request to a web site.
  *
- * @param user who came
- * @param url what was asked for
- * @param time when, in seconds since 1970
+ * @param user the name of the user
+ * @param url the requested URL
+ * @param time the time of the request, in seconds since the Unix epoch
  */
 record Visit(String user, String url, long time) {}

@@ -5,11 +5,14 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.api.KeyedDataSet;
 
 /**
- * Counts the visits of each URL from each country: lines of country, URL and count. Reads lines of {@link Visit} from the input {@code
- * visits}, and lines of {@link User} from {@code users}. Visits of users that are not there are left out.
+ * Counts visits by country and URL. Shows a join of two named inputs.
+ *
+ * <p>The input {@code visits} has one {@link Visit} per line, and the input {@code users} has one {@link User} per
+ * line. Output: country, URL and count. The join is an inner join, so visits of unknown users are dropped.
  */
 public final class VisitsByCountry implements JobDefinition {
 
+    /** The composite key that visits are counted by. */
     record Place(String country, String url) {}
 
     @Override

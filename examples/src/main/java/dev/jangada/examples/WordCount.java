@@ -6,8 +6,11 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 
 /**
- * Counts words: lines of word, tab, count, sorted by the word's bytes within a part. Words are maximal runs of bytes that
- * are not space, tab, CR, LF, FF or VT.
+ * Counts the occurrences of each word. This is the classic MapReduce job: the map function emits each word with the
+ * count 1, and {@code sum} adds the counts per word, both before and after the shuffle.
+ *
+ * <p>Words are separated by ASCII whitespace (space, tab, CR, LF, FF and VT). Output: word and count, with each part
+ * sorted by word in byte order.
  */
 public final class WordCount implements JobDefinition {
 

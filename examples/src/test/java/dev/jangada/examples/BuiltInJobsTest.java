@@ -59,10 +59,11 @@ class BuiltInJobsTest {
     }
 
     @Test
-    void wrongArgumentsAreToldClearly() {
+    void invalidArgumentsGiveClearMessages() {
         assertRefused(new Grep(), Map.of(), "argument 'pattern' is missing");
-        assertRefused(new Grep(), Map.of("pattern", "a(b"), "'a(b', which is no regular expression: Unclosed group");
-        assertRefused(new Sort(), Map.of("key", "10"), "give --arg record=BYTES too");
+        assertRefused(
+                new Grep(), Map.of("pattern", "a(b"), "'a(b', which is not a valid regular expression: Unclosed group");
+        assertRefused(new Sort(), Map.of("key", "10"), "also give --arg record=BYTES");
         assertRefused(new Sort(), Map.of("record", "100", "key", "101"), "must be from 1 to the 100 bytes");
         assertRefused(new Sort(), Map.of("record", "0"), "must be from 1");
         assertRefused(new Pause(), Map.of("millis", "-1"), "must not be negative");

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples that work on records, on the sample data and beside a plain computation of the same. */
+/** Compares the record-based examples with direct computations, on sample and generated data. */
 class DataSetExamplesTest {
     private static final Path SAMPLES = Path.of("data").toAbsolutePath();
     private static final long SEED = 1800;

@@ -42,9 +42,9 @@ public final class EngineRun {
     /**
      * Prepares a run.
      *
-     * @param directory an empty directory for this run alone; the output will be {@code out} in it
-     * @param reducers how many reduce tasks
-     * @param splitBytes how large the splits are; small ones cut the input everywhere
+     * @param directory an empty directory; the output is its subdirectory {@code out}
+     * @param reducers the number of reduce tasks
+     * @param splitBytes the split size; small values exercise split boundaries
      */
     public EngineRun(Path directory, int reducers, long splitBytes) {
         this.directory = directory;
@@ -52,7 +52,7 @@ public final class EngineRun {
         this.splitBytes = splitBytes;
     }
 
-    /** Runs a job over inputs that are named to it as they are relative to the given base. */
+    /** Runs a job on inputs that are given relative to a base directory. */
     public EngineRun run(JobDefinition definition, Map<String, String> arguments, Path base, String... inputs)
             throws IOException, TaskException {
         JobGraph graph = JobGraph.of(definition, Arguments.of(arguments));
@@ -76,7 +76,7 @@ public final class EngineRun {
         return this;
     }
 
-    /** The bytes of all parts in turn. */
+    /** Returns the concatenated bytes of all parts. */
     byte[] bytes() throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         for (Path part : partFiles()) {
@@ -104,7 +104,7 @@ public final class EngineRun {
         }
     }
 
-    /** What all tasks counted. */
+    /** Returns the counters of all tasks. */
     Counters counters() {
         return counters;
     }

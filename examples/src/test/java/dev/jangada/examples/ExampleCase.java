@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /** A built-in job with its arguments and inputs, as on the command line. */
 record ExampleCase(String job, Map<String, String> arguments, List<String> inputs) {
-    /** Where inputs lie. */
+    /** The directory of the sample inputs. */
     static final Path DATA = Path.of("data").toAbsolutePath();
 
     static final Path REFERENCE = Path.of("reference").toAbsolutePath();
@@ -22,7 +22,7 @@ record ExampleCase(String job, Map<String, String> arguments, List<String> input
         this(job, arguments, List.of(inputs));
     }
 
-    /** Those for which there is a reference. */
+    /** Returns the cases that have a reference implementation. */
     static List<ExampleCase> withReference() {
         try {
             return Files.readAllLines(REFERENCE.resolve("cases.txt")).stream()
@@ -52,14 +52,14 @@ record ExampleCase(String job, Map<String, String> arguments, List<String> input
                 .newInstance();
     }
 
-    /** What the reference says, with fractions as this JVM writes them. */
+    /** Returns the reference output, with floating-point values in this JVM's format. */
     List<String> expected() throws IOException {
         return Files.readAllLines(REFERENCE.resolve("expected").resolve(job)).stream()
                 .map(ExampleCase::sameNumbers)
                 .toList();
     }
 
-    /** The same line with each fraction as this JVM writes it. */
+    /** Reformats the floating-point values of a line as this JVM prints them. */
     static String sameNumbers(String line) {
         String[] columns = line.split("\t", -1);
         for (int i = 0; i < columns.length; i++) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every built-in job gives the same bytes in a local run and through the engine with one reduce task. */
+/** Tests that every built-in job gives the same bytes in {@code LocalRun} and in the engine with one reduce task. */
 class ExamplesInLocalRunTest {
     @TempDir
     private Path directory;
@@ -40,7 +40,7 @@ class ExamplesInLocalRunTest {
     @Test
     void noJobIsMissing() {
         Set<String> all = new TreeSet<>(BuiltInJobs.all().keySet());
-        all.remove("crawl"); // CrawlIT has a server for it.
+        all.remove("crawl"); // The crawler needs a server and is covered by CrawlIT.
         assertThat(cases().stream().map(ExampleCase::job).collect(Collectors.toSet()))
                 .isEqualTo(all);
     }

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every form in which people have their input, through the jobs that they try first, against a plain computation. */
+/** Runs the basic jobs on common encodings and compression formats, and compares them with direct computations. */
 class InputMatrixTest {
 
     private static final String TEXT = text();

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 
 class InvertedIndexTest {
 
-    /** The engine happens to deliver places in order; the job must not depend on it. */
+    /** The engine currently delivers postings in order, but the job must not depend on that. */
     @Test
-    void placesAreSortedWhateverOrderTheyComeIn() {
+    void postingsAreSortedRegardlessOfArrivalOrder() {
         List<Posting> postings = List.of(
                 new Posting(Utf8.of("b"), 1),
                 new Posting(Utf8.of("a"), 10),
@@ -28,7 +28,7 @@ class InvertedIndexTest {
         assertThat(out.pairs).containsExactly("word\tB:3,a:9,a:10,b:1");
     }
 
-    /** Keeps what is emitted as lines. */
+    /** Records emitted pairs as lines. */
     private static final class RecordedPairs implements Emitter<Utf8, Utf8> {
 
         private final List<String> pairs = new ArrayList<>();

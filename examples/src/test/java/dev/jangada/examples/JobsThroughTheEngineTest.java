@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every built-in job against a plain computation of the same result, with splits that cut lines anywhere. */
+/** Compares the built-in jobs with direct computations, using small splits that cut lines at arbitrary positions. */
 class JobsThroughTheEngineTest {
 
     private static final Path SAMPLES = Path.of("data").toAbsolutePath();
@@ -293,7 +293,7 @@ class JobsThroughTheEngineTest {
         }
     }
 
-    /** Words over few letters, some of them bytes that are no UTF-8, with every separator; ends in a newline. */
+    /** Generates newline-terminated text with a small alphabet, invalid UTF-8 and every kind of separator. */
     private static String randomText(int words) {
         Random random = new Random(SEED);
         String[] separators = {" ", " ", "\t", "\n", "\r\n", "\f", "\u000B", "  "};
@@ -320,7 +320,7 @@ class JobsThroughTheEngineTest {
         return text.getBytes(ISO_8859_1);
     }
 
-    /** Lines between LFs only, with one character per byte, so that they sort as bytes do. */
+    /** Splits at LF and decodes one character per byte, so that the lines sort in byte order. */
     private static List<String> latinLines(byte[] bytes) {
         String text = new String(bytes, ISO_8859_1);
         return text.isEmpty()

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The references still say what was written down of them. */
+/** Tests that the Python reference implementations still produce the committed expected outputs. */
 class ReferencesIT {
 
     static List<ExampleCase> cases() {
@@ -20,7 +20,7 @@ class ReferencesIT {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void referencesSayWhatIsExpected(ExampleCase each) throws Exception {
+    void referencesProduceTheExpectedOutputs(ExampleCase each) throws Exception {
         Path script = ExampleCase.REFERENCE.resolve(each.job() + ".py");
         List<String> command = new ArrayList<>(List.of("python3", "-B", script.toString()));
         command.addAll(each.inputs());

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Built-in jobs give what a few lines of Python say of the sample data; {@code examples/reference} has both. */
+/** Compares the built-in jobs with the expected outputs in {@code examples/reference}. */
 class ReferencesTest {
 
     @TempDir
@@ -22,7 +22,7 @@ class ReferencesTest {
 
     @ParameterizedTest
     @MethodSource("cases")
-    void jobsSayWhatTheirReferencesSay(ExampleCase each) throws Exception {
+    void jobsMatchTheirReferences(ExampleCase each) throws Exception {
         LocalRun local = LocalRun.of(each.definition());
         each.arguments().forEach(local::arg);
         for (String input : each.inputs().stream().distinct().toList()) {

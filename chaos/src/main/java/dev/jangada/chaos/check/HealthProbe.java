@@ -43,7 +43,7 @@ public final class HealthProbe {
 
     /** Opens a client with a short timeout. */
     private Jangada connect() {
-        return Jangada.over(MasterAddresses.parse(addresses), CALL_TIMEOUT, CALL_TIMEOUT);
+        return Jangada.connect(MasterAddresses.parse(addresses), CALL_TIMEOUT, CALL_TIMEOUT);
     }
 
     /**
@@ -75,7 +75,7 @@ public final class HealthProbe {
     }
 
     private static Optional<MastersStatus> masters(MasterAddresses one) {
-        try (Jangada client = Jangada.over(one, CALL_TIMEOUT, CALL_TIMEOUT)) {
+        try (Jangada client = Jangada.connect(one, CALL_TIMEOUT, CALL_TIMEOUT)) {
             return Optional.of(client.masters());
         } catch (JangadaException e) {
             return Optional.empty(); // The master is down or unreachable.

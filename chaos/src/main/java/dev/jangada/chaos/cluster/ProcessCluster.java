@@ -84,7 +84,7 @@ public final class ProcessCluster implements AutoCloseable {
 
     private void openProxies() {
         Map<Integer, String> nodes = new TreeMap<>();
-        for (MasterNode master : cluster.plan().masters()) {
+        for (MasterNode master : cluster.layout().masters()) {
             for (String address : List.of(master.raft(), master.api(), master.http())) {
                 nodes.put(HostPort.parse(address).port(), master.id());
             }
@@ -145,17 +145,17 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Returns the ids of the masters. */
     public List<String> masters() {
-        return cluster.plan().masters().stream().map(MasterNode::id).toList();
+        return cluster.layout().masters().stream().map(MasterNode::id).toList();
     }
 
     /** Returns the ids of the workers. */
     public List<String> workers() {
-        return cluster.plan().workers();
+        return cluster.layout().workers();
     }
 
     /** Returns the ids of all nodes. */
     public List<String> nodes() {
-        return cluster.plan().names();
+        return cluster.layout().names();
     }
 
     /** Returns the addresses of the masters, for clients. */
@@ -170,7 +170,7 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Returns all addresses of a master. */
     public MasterNode master(String master) {
-        return cluster.plan().masters().stream()
+        return cluster.layout().masters().stream()
                 .filter(node -> node.id().equals(master))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("there is no master '" + master + "'"));
@@ -196,7 +196,7 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Returns a node's data directory. */
     public Path home(String node) {
-        return cluster.home(node);
+        return cluster.dataDirectory(node);
     }
 
     /** Returns a node's log file. */

@@ -43,7 +43,7 @@ final class RunningCluster implements AutoCloseable {
         this.processes = processes;
         this.disks = disks;
         this.client =
-                Jangada.over(MasterAddresses.parse(processes.masterAddresses()), CALL_TIMEOUT, Jangada.WAIT_TIMEOUT);
+                Jangada.connect(MasterAddresses.parse(processes.masterAddresses()), CALL_TIMEOUT, Jangada.WAIT_TIMEOUT);
     }
 
     static RunningCluster start(ProcessCluster.Config config, boolean haveDisks, boolean isSecured) throws IOException {

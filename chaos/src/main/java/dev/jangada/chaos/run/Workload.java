@@ -55,8 +55,8 @@ final class Workload implements AutoCloseable {
         this.ledger = ledger;
         this.findings = findings;
         this.jobTimeout = jobTimeout;
-        this.client = Jangada.over(MasterAddresses.parse(addresses), CALL_TIMEOUT, WAIT_TIMEOUT);
-        this.otherClient = Jangada.over(MasterAddresses.parse(addresses), CALL_TIMEOUT, WAIT_TIMEOUT);
+        this.client = Jangada.connect(MasterAddresses.parse(addresses), CALL_TIMEOUT, WAIT_TIMEOUT);
+        this.otherClient = Jangada.connect(MasterAddresses.parse(addresses), CALL_TIMEOUT, WAIT_TIMEOUT);
     }
 
     /** Starts a client. The seed determines its jobs. */

@@ -41,7 +41,7 @@ class FirstClusterIT {
                     last = follow(bed, host, block.group(2));
                 }
             }
-            assertThat(last).contains("be\t2", "WELL: ");
+            assertThat(last).contains("be\t2", "HEALTHY: ");
             cutOffMasterIsNotCalledDown(bed);
             doctorNamesMistakes(bed);
         }
@@ -134,7 +134,7 @@ class FirstClusterIT {
         awaitDoctor(
                 bed,
                 1,
-                "No connection from m2 to m3:7101 (Raft): there is no answer.",
+                "No connection from m2 to m3:7101 (Raft): the connection times out.",
                 "w1 cannot reach w2 at " + bed.host("w2").address() + ":7200",
                 "/data is not the same directory on all workers");
 

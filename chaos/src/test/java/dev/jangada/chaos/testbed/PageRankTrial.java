@@ -103,7 +103,7 @@ final class PageRankTrial implements AutoCloseable {
     private static boolean isPastFirstRound(JobStatus job) {
         assertThat(job.isTerminal()).as("ended before the fault: %s", job).isFalse();
         return job.steps()
-                .flatMap(JobStatus.Steps::round)
+                .flatMap(JobStatus.Steps::iteration)
                 .filter(round -> round.number() > 1)
                 .isPresent();
     }

@@ -29,12 +29,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code jangada cluster}. */
+/** Implements {@code jangada cluster}, which manages a {@link LocalCluster}. */
 @Command(
         name = "cluster",
         addMethodSubcommands = false,
         description =
-                "Keep a cluster of processes on this machine, to try things on: masters m1, m2 ..., workers w1 ...",
+                "Manage a test cluster on this machine. Masters are named m1, m2, ... and workers w1, w2, ...",
         footerHeading = "%nExamples:%n",
         footer = {
             "  jangada cluster start --dir /tmp/jangada --masters 3 --workers 2",
@@ -53,23 +53,23 @@ public final class ClusterCommand {
         this.terminal = terminal;
     }
 
-    /** Holds the options that name a cluster's directory. */
+    /** The options that all subcommands share: the cluster directory and verbosity. */
     static final class DirectoryOption {
         @Option(
                 names = "--dir",
                 paramLabel = "DIR",
-                description = "where the cluster is kept (default: ${DEFAULT-VALUE})",
+                description = "directory of the cluster (default: ~/.jangada/cluster)",
                 defaultValue = "${sys:user.home}/.jangada/cluster")
         private Path directory = Path.of("");
 
-        @SuppressWarnings("UnusedVariable") // read by whoever reports an error
-        @Option(names = "--verbose", description = "say more, with stack traces")
+        @SuppressWarnings("UnusedVariable") // ErrorHandler reads the option from the parse result
+        @Option(names = "--verbose", description = "print more detail, including stack traces")
         private boolean verbose;
     }
 
-    /** Holds the options for the size of a new cluster. */
+    /** The options that set the size of a new cluster. */
     static final class SizeOptions {
-        @Option(names = "--masters", paramLabel = "N", description = "number of masters, an odd one (default: 3)")
+        @Option(names = "--masters", paramLabel = "N", description = "number of masters; must be odd (default: 3)")
         private @Nullable Integer masters;
 
         @Option(names = "--workers", paramLabel = "N", description = "number of workers (default: 2)")
@@ -78,13 +78,13 @@ public final class ClusterCommand {
         @Option(
                 names = "--slots",
                 paramLabel = "N",
-                description = "attempts at a time for each worker (default: its cores)")
+                description = "concurrent tasks per worker (default: the number of cores)")
         private @Nullable Integer slots;
 
         @Option(
                 names = "--executor",
                 paramLabel = "process|in-process",
-                description = "where the code of jobs runs: in a JVM for each job (default), or in the worker's own")
+                description = "run job code in a separate JVM per job (process, the default) or in the worker's JVM")
         private @Nullable String executor;
 
         boolean isGiven() {
@@ -94,49 +94,52 @@ public final class ClusterCommand {
         LocalCluster.Size size() {
             int masterCount = masters == null ? DEFAULT_MASTERS : masters;
             int workerCount = workers == null ? DEFAULT_WORKERS : workers;
-            String where = executor == null ? DEFAULT_EXECUTOR : executor;
+            String executorKind = executor == null ? DEFAULT_EXECUTOR : executor;
             if (masterCount < 1 || masterCount > 9 || masterCount % 2 == 0) {
-                throw CommandException.usage("--masters is 1, 3, 5, 7 or 9, not " + masterCount
-                        + ": an even number survives no more failures than one less");
+                throw CommandException.usage("--masters must be 1, 3, 5, 7 or 9, not " + masterCount
+                        + ": an even number of masters tolerates no more failures than the odd number below it");
             }
             if (workerCount < 0 || workerCount > 99) {
-                throw CommandException.usage("--workers is 0 to 99, not " + workerCount);
+                throw CommandException.usage("--workers must be between 0 and 99, not " + workerCount);
             }
             if (slots != null && slots < 1) {
-                throw CommandException.usage("--slots is at least 1, not " + slots);
+                throw CommandException.usage("--slots must be at least 1, not " + slots);
             }
-            if (!where.equals("process") && !where.equals("in-process")) {
-                throw CommandException.usage("--executor is process or in-process, not " + where);
+            if (!executorKind.equals("process") && !executorKind.equals("in-process")) {
+                throw CommandException.usage("--executor must be process or in-process, not " + executorKind);
             }
-            return new LocalCluster.Size(masterCount, workerCount, slots == null ? 0 : slots, where);
+            return new LocalCluster.Size(masterCount, workerCount, slots == null ? 0 : slots, executorKind);
         }
     }
 
-    @Command(name = "start", description = "Start a cluster, or what does not run of one; prints what --masters needs.")
+    @Command(
+            name = "start",
+            description = "Start a local cluster, or its stopped processes. Print the value for --masters.")
     void start(
             @Mixin DirectoryOption place,
-            @Mixin SizeOptions extent,
-            @Mixin WarehouseOption home,
+            @Mixin SizeOptions sizeOptions,
+            @Mixin WarehouseOption warehouse,
             @Option(
                             names = "--security",
                             paramLabel = "certificates|none",
-                            description =
-                                    "none lets everybody on this machine in (default: certificates, which it makes)")
+                            description = "generate certificates (the default), or allow every local"
+                                    + " user to connect (none)")
                     @Nullable
                     SecurityOptions security) {
-        LocalCluster cluster =
-                LocalCluster.openOrCreate(place.directory, extent.size(), extent.isGiven(), terminal::printMessage);
-        if (home.isGiven() || cluster.plan().home().isEmpty()) {
-            cluster.keepDataIn(home.find(terminal, Optional.empty()).location());
+        LocalCluster cluster = LocalCluster.openOrCreate(
+                place.directory, sizeOptions.size(), sizeOptions.isGiven(), terminal::printMessage);
+        if (warehouse.isGiven() || cluster.layout().warehouse().isEmpty()) {
+            cluster.useWarehouse(warehouse.find(terminal, Optional.empty()).location());
         }
         if (!cluster.secure(
                         security == null ? LocalSecurity.isSecureByDefault() : security == SecurityOptions.CERTIFICATES)
                 && security != null) {
-            throw new CommandException(ExitCode.FAILED, "the cluster runs with other security: stop it first");
+            throw new CommandException(
+                    ExitCode.FAILED, "the cluster is running with a different --security setting: stop it first");
         }
         List<String> started = cluster.start();
         if (started.isEmpty()) {
-            terminal.printMessage("the cluster in " + cluster.directory() + " runs already");
+            terminal.printMessage("the cluster in " + cluster.directory() + " is already running");
         }
         printAddresses(cluster);
     }
@@ -147,27 +150,28 @@ public final class ClusterCommand {
     }
 
     private void printAddresses(LocalCluster cluster) {
-        ClusterLayout plan = cluster.plan();
-        terminal.printMessage("kept in " + cluster.directory() + "; console: "
-                + cluster.security().console(plan.masters().get(0).http()));
+        ClusterLayout layout = cluster.layout();
+        terminal.printMessage("cluster directory: " + cluster.directory() + "; console: "
+                + cluster.security().console(layout.masters().get(0).http()));
         cluster.warnings().forEach(warning -> terminal.printMessage("WARNING: " + warning));
         terminal.out().println(cluster.masters());
         terminal.out().flush();
     }
 
-    @Command(name = "stop", description = "End all processes, with no wait for jobs; their data stays.")
+    @Command(name = "stop", description = "Stop all processes without waiting for jobs. Their data is kept.")
     void stop(@Mixin DirectoryOption place) {
         LocalCluster cluster = LocalCluster.open(place.directory, terminal::printMessage);
         List<String> stopped = cluster.stop();
         terminal.printMessage(
                 stopped.isEmpty()
-                        ? "nothing of the cluster in " + cluster.directory() + " was running"
+                        ? "the cluster in " + cluster.directory() + " was not running"
                         : "stopped " + String.join(", ", stopped));
     }
 
-    @Command(name = "kill", description = "End processes by SIGKILL.")
+    @Command(name = "kill", description = "Kill processes with SIGKILL.")
     void kill(
-            @Parameters(paramLabel = "NAME", arity = "1..*", description = "such as m2 or w1") List<String> names,
+            @Parameters(paramLabel = "NAME", arity = "1..*", description = "a process, such as m2 or w1")
+                    List<String> names,
             @Mixin DirectoryOption place) {
         LocalCluster cluster = LocalCluster.open(place.directory, terminal::printMessage);
         cluster.requireNames(names);
@@ -176,11 +180,10 @@ public final class ClusterCommand {
         }
     }
 
-    @Command(
-            name = "restart",
-            description = "End processes gently, one after the other, and start each again with its data.")
+    @Command(name = "restart", description = "Restart processes gracefully, one at a time. Their data is kept.")
     void restart(
-            @Parameters(paramLabel = "NAME", arity = "0..*", description = "such as m2; all if left out") @Nullable
+            @Parameters(paramLabel = "NAME", arity = "0..*", description = "a process, such as m2 (default: all)")
+                    @Nullable
                     List<String> names,
             @Mixin DirectoryOption place) {
         LocalCluster cluster = LocalCluster.open(place.directory, terminal::printMessage);
@@ -212,14 +215,14 @@ public final class ClusterCommand {
         table.print(terminal.out());
     }
 
-    /** One process as it is now. */
+    /** The current state of one process. */
     private record Row(String name, OptionalLong pid, String state, String address) {}
 
     private static List<Row> rows(LocalCluster cluster) {
         Optional<ListMastersResponse> masters = cluster.askMasters();
         List<WorkerInfo> workers = masters.isPresent() ? cluster.askWorkers() : List.of();
         List<Row> rows = new ArrayList<>();
-        for (MasterNode master : cluster.plan().masters()) {
+        for (MasterNode master : cluster.layout().masters()) {
             String role = masters.stream()
                     .flatMap(response -> response.getMastersList().stream())
                     .filter(info -> info.getId().equals(master.id()))
@@ -228,7 +231,7 @@ public final class ClusterCommand {
                     .orElse("RUNNING");
             rows.add(row(cluster, master.id(), role, master.api()));
         }
-        for (String worker : cluster.plan().workers()) {
+        for (String worker : cluster.layout().workers()) {
             String state = workers.stream()
                     .filter(info -> info.getId().equals(worker))
                     .map(info -> info.getAttached() ? info.getState() : "DETACHED")

@@ -16,18 +16,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code jangada doctor}. */
+/** Implements {@code jangada doctor}, which runs {@link Doctor} and prints its findings. */
 @Command(
         name = "doctor",
-        description = "Check names, ports, certificates, clocks, disks and shared paths, and print a remedy for each"
-                + " failure. Changes nothing. Exit code 0: no check failed, 1: a check failed.",
+        description = "Check host names, ports, certificates, clocks, disks and shared paths, and suggest a fix"
+                + " for each failure. Changes nothing. Exits with 1 if a check fails.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  jangada doctor --masters PROFILE --path /data",
             "  jangada doctor --masters /etc/jangada/worker@m1:7102,m2:7102,m3:7102   # on a worker that does not join"
         })
 public final class DoctorCommand implements Callable<Integer> {
-    /** Longer than an election takes. */
+    /** How long to look for a leader. This is longer than an election takes. */
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(6);
 
     @Mixin
@@ -36,7 +36,7 @@ public final class DoctorCommand implements Callable<Integer> {
     @Option(
             names = "--path",
             paramLabel = "DIR",
-            description = "a directory that all workers should share, besides the cluster's home; may be repeated")
+            description = "a directory that all workers should share, in addition to the warehouse; may be repeated")
     private List<String> paths = new ArrayList<>();
 
     private final Terminal terminal;

@@ -27,27 +27,39 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** {@code jangada events}. */
-@Command(name = "events", description = "List what has happened, the oldest first; as JSON, one on each line.")
+/** Implements {@code jangada events}, which lists or follows the cluster's event log. */
+@Command(name = "events", description = "List cluster events, oldest first. With -o json, print one object per line.")
 public final class EventsCommand implements Callable<Integer> {
-    @Option(names = "--since", paramLabel = "TIME", description = "such as 90m, 2d or 2026-12-24T18:00; default 24h")
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description = "start of the period, such as 90m, 2d or 2026-12-24T18:00 (default: 24h)")
     private String since = "24h";
 
-    @Option(names = "--until", paramLabel = "TIME", description = "in the same forms; default now")
+    @Option(
+            names = "--until",
+            paramLabel = "TIME",
+            description = "end of the period, in the same format (default: now)")
     private @Nullable String until;
 
-    @Option(names = "--kind", paramLabel = "KIND", description = "only these, such as worker_lost")
+    @Option(names = "--kind", paramLabel = "KIND", description = "show only events of this kind, such as worker_lost")
     private String kind = "";
 
-    @Option(names = "--about", paramLabel = "ID", description = "only those of this job, worker or master")
+    @Option(names = "--subject", paramLabel = "ID", description = "show only events about this job, worker or master")
     private String subject = "";
 
-    @Option(names = "--troubles", description = "leave out what goes well")
+    @Option(names = "--problems", description = "show only problems")
     private boolean problemsOnly;
+
+    @Option(names = "--about", hidden = true)
+    private String formerSubject = "";
+
+    @Option(names = "--troubles", hidden = true)
+    private boolean formerProblemsOnly;
 
     @Option(
             names = {"-f", "--follow"},
-            description = "go on with new ones, over failovers, until Ctrl-C")
+            description = "keep printing new events until interrupted, even across failovers")
     private boolean follows;
 
     private final Set<String> reportedGaps = new HashSet<>();
@@ -71,8 +83,8 @@ public final class EventsCommand implements Callable<Integer> {
                     .setFromMillis(millis("--since", since))
                     .setToMillis(until == null ? 0 : millis("--until", until))
                     .setKind(kind)
-                    .setSubject(subject)
-                    .setTroubles(problemsOnly)
+                    .setSubject(subject.isEmpty() ? formerSubject : subject)
+                    .setTroubles(problemsOnly || formerProblemsOnly)
                     .setAfter(0);
             cluster.follow(() -> {
                 ListEventsResponse page;
@@ -87,7 +99,7 @@ public final class EventsCommand implements Callable<Integer> {
                 return !follows;
             });
             if (request.getAfter() == 0) {
-                terminal.printMessage("there is no such event in this time");
+                terminal.printMessage("no matching events in this period");
             }
             return ExitCode.SUCCEEDED;
         }
@@ -97,11 +109,14 @@ public final class EventsCommand implements Callable<Integer> {
         return String.format(
                 "%s  %-20s  %s",
                 Format.dateTime(Instant.ofEpochMilli(event.getAtMillis())),
-                event.getKind() + (event.getOver() ? " over" : ""),
+                event.getKind() + (event.getOver() ? " resolved" : ""),
                 PrintableText.ofLine(event.getText()));
     }
 
-    /** So long ago; or a date, with a time and an offset or without, also as this command prints them. */
+    /**
+     * Parses a point in time and returns it in epoch milliseconds. Accepts a duration before now, or a date with an
+     * optional time and offset, including the format that this command prints.
+     */
     private static long millis(String option, String text) {
         String iso = text.replaceFirst(" ", "T").replace(" ", "");
         try {
@@ -115,7 +130,9 @@ public final class EventsCommand implements Callable<Integer> {
             return Math.max(1, time.toEpochMilli());
         } catch (DateTimeException | ArithmeticException | TypeConversionException e) {
             throw new CommandException(
-                    ExitCode.USAGE, option + ": '" + text + "' is no time: write 90m, 2d or 2026-12-24T18:00", e);
+                    ExitCode.USAGE,
+                    option + ": '" + text + "' is not a valid time: use a value such as 90m, 2d or 2026-12-24T18:00",
+                    e);
         }
     }
 }

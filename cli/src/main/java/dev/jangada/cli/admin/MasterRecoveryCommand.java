@@ -8,7 +8,7 @@ import dev.jangada.master.replication.MasterStartException;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Recovers a cluster from the loss of its majority, on the directory of a master that is left. */
+/** Implements {@code jangada masters recover}, which turns a surviving master into a one-member Raft group. */
 final class MasterRecoveryCommand {
     private final Terminal terminal;
 
@@ -22,13 +22,14 @@ final class MasterRecoveryCommand {
             if (!accepted) {
                 throw new CommandException(
                         ExitCode.FAILED,
-                        "nothing was changed: compare the last log entry with that of the other masters that are left, use"
-                                + " the one with the highest, and repeat this there with --accept-data-loss");
+                        "nothing was changed: compare the last log entry on all surviving"
+                                + " masters, then run this command with --accept-data-loss on the one with"
+                                + " the highest entry");
             }
             recovery.run();
             terminal.out()
-                    .println(recovery.master() + " is the only master of cluster " + recovery.cluster()
-                            + " now, in generation "
+                    .println(recovery.master() + " is now the only master of cluster " + recovery.cluster()
+                            + ", in generation "
                             + recovery.generation() + ": start it as before, and add new masters with"
                             + " jangada masters add");
             terminal.out().flush();
@@ -37,20 +38,19 @@ final class MasterRecoveryCommand {
         } catch (IOException e) {
             throw new CommandException(
                     ExitCode.FAILED,
-                    "the recovery in " + directory + " stopped half way (" + e.getMessage()
-                            + "): the master does not start until it is repeated with success",
+                    "the recovery in " + directory + " did not complete (" + e.getMessage()
+                            + "): the master will not start until you repeat the recovery successfully",
                     e);
         }
     }
 
     private void explain(QuorumRecovery recovery) {
-        String others = recovery.others().isEmpty() ? "no others" : String.join(", ", recovery.others());
+        String others = recovery.others().isEmpty() ? "none" : String.join(", ", recovery.others());
         terminal.printMessage("the log of master " + recovery.master() + " of cluster " + recovery.cluster()
                 + " ends with entry " + recovery.lastIndex() + " of term " + recovery.lastTerm());
+        terminal.printMessage("all changes acknowledged after that entry will be LOST: later jobs are"
+                + " forgotten, and later work is repeated");
         terminal.printMessage(
-                "what the masters acknowledged after that entry is LOST: jobs that were submitted since are unknown,"
-                        + " and work that was done since is done again");
-        terminal.printMessage("the masters " + others
-                + " are given up, and never come back: stop them, and delete their directories");
+                "the other masters (" + others + ") are removed permanently: stop them, and delete their directories");
     }
 }

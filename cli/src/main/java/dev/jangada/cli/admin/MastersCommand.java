@@ -19,11 +19,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code jangada masters}. */
+/** Implements {@code jangada masters}, which inspects and changes the Raft group. */
 @Command(
         name = "masters",
         addMethodSubcommands = false,
-        description = "Look at the masters, choose who leads, and change who they are. Without a verb: list.",
+        description =
+                "List the masters, transfer leadership and change the membership. The default subcommand is list.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  jangada masters list",
@@ -38,7 +39,9 @@ public final class MastersCommand {
         this.terminal = terminal;
     }
 
-    @Command(name = "list", description = "List the masters as the first one sees them that answers; needs no leader.")
+    @Command(
+            name = "list",
+            description = "List the masters, as reported by the first one that responds. Works without a leader.")
     void list(@Mixin ClusterOptions options, @Mixin OutputOption form) {
         try (MasterClient client = options.client(terminal)) {
             ListMastersResponse response = client.masterList();
@@ -49,7 +52,7 @@ public final class MastersCommand {
         }
     }
 
-    /** What an upgrade waits for, in a line; empty if it waits for nothing. */
+    /** Returns a line that names the masters that block a log format upgrade, or empty if there are none. */
     private static Optional<String> formats(List<MasterInfo> masters) {
         int agreed =
                 masters.stream().mapToInt(MasterInfo::getAgreedFormat).max().orElse(0);
@@ -61,14 +64,13 @@ public final class MastersCommand {
         if (agreed == latest || older.isEmpty()) {
             return Optional.empty();
         }
-        boolean areSilent = masters.stream()
+        boolean areUnreachable = masters.stream()
                 .filter(master -> older.contains(master.getId()))
                 .allMatch(master -> master.getRole().equals("UNREACHABLE"));
-        return Optional.of((areSilent
+        return Optional.of((areUnreachable
                         ? "the version of " + String.join(", ", older) + " is not known yet"
-                        : "the upgrade is not finished: " + String.join(", ", older)
-                                + " of an older version or not heard")
-                + "; until then the rules of the older version hold");
+                        : "the upgrade is not finished: " + String.join(", ", older) + " outdated or unreachable")
+                + "; the cluster keeps the behavior of the older version until all masters confirm the new one");
     }
 
     private void show(MastersStatus status) {
@@ -97,13 +99,13 @@ public final class MastersCommand {
                                         .orElse("")));
     }
 
-    @Command(name = "transfer", description = "Hand leadership to another master, with no interruption of jobs.")
+    @Command(name = "transfer", description = "Transfer leadership to another master without interrupting jobs.")
     void transfer(
             @Parameters(
                             paramLabel = "MASTER",
                             arity = "0..1",
                             defaultValue = "",
-                            description = "its id; any if left out")
+                            description = "id of the new leader (default: any other master)")
                     String to,
             @Mixin ClusterOptions options,
             @Mixin OutputOption form) {
@@ -112,13 +114,15 @@ public final class MastersCommand {
             form.print(
                     terminal,
                     TransferLeadershipResponse.newBuilder().setLeaderId(leader).build(),
-                    () -> terminal.out().println(leader + " leads now"));
+                    () -> terminal.out().println(leader + " is now the leader"));
         }
     }
 
-    @Command(name = "add", description = "Add a master that was started with --join; jobs go on meanwhile.")
+    @Command(name = "add", description = "Add a master that was started with --join. Jobs keep running.")
     void add(
-            @Parameters(paramLabel = "ID=RAFT/API[/HTTP]", description = "its id and addresses, each HOST:PORT")
+            @Parameters(
+                            paramLabel = "ID=RAFT/API[/HTTP]",
+                            description = "id and addresses of the new master, each address HOST:PORT")
                     String master,
             @Mixin ClusterOptions options) {
         try (MasterClient client = options.client(terminal)) {
@@ -128,10 +132,11 @@ public final class MastersCommand {
 
     @Command(
             name = "remove",
-            description = "Remove a master, whether it runs or not; if it runs, it ends. Refused when the others that"
-                    + " answer would be no majority.")
+            description = "Remove a master. If it is running, it exits. The request is refused if the remaining"
+                    + " reachable masters would not form a majority.")
     void remove(
-            @Parameters(paramLabel = "MASTER", description = "its id") String master, @Mixin ClusterOptions options) {
+            @Parameters(paramLabel = "MASTER", description = "id of the master") String master,
+            @Mixin ClusterOptions options) {
         try (MasterClient client = options.client(terminal)) {
             new MembershipChange(client, terminal).remove(master);
         }
@@ -139,29 +144,32 @@ public final class MastersCommand {
 
     @Command(
             name = "recover",
-            description =
-                    "On a machine with a master that is left when the majority is lost for good, and while no master"
-                            + " runs: make it the only one of its cluster. What it does not hold is lost. Others can be added"
-                            + " afterwards.")
+            description = "Recover from the permanent loss of a majority of masters. Stop all masters,"
+                    + " then run this on a surviving one. It becomes the only master, and log"
+                    + " entries that it lacks are lost. You can then add new masters.")
     void recover(
             @Option(
                             names = "--directory",
                             paramLabel = "DIR",
                             required = true,
-                            description = "of the master that is left")
+                            description = "directory of the surviving master")
                     Path directory,
-            @Option(names = "--accept-data-loss", description = "do it; without this, only say what would be done")
+            @Option(
+                            names = "--accept-data-loss",
+                            description = "perform the recovery; without this option, only describe it")
                     boolean accepted) {
         new MasterRecoveryCommand(terminal).run(directory, accepted);
     }
 
     @Command(
             name = "replace",
-            description = "Add a master that was started with --join, and then remove the one in whose place it is."
-                    + " Interrupted, it can be repeated.")
+            description = "Add a master that was started with --join, then remove the old one. Safe to repeat"
+                    + " if interrupted.")
     void replace(
-            @Parameters(paramLabel = "OLD", description = "id of the master that leaves") String old,
-            @Parameters(paramLabel = "ID=RAFT/API[/HTTP]", description = "the new one, each address HOST:PORT")
+            @Parameters(paramLabel = "OLD", description = "id of the master to remove") String old,
+            @Parameters(
+                            paramLabel = "ID=RAFT/API[/HTTP]",
+                            description = "id and addresses of the new master, each address HOST:PORT")
                     String master,
             @Mixin ClusterOptions options) {
         try (MasterClient client = options.client(terminal)) {

@@ -15,10 +15,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Changes the group of masters step by step, and says how far each step is. Every step may be repeated. */
+/**
+ * Changes the membership of the Raft group one master at a time and reports progress. Every step is idempotent, so an
+ * interrupted command can be repeated.
+ */
 final class MembershipChange {
     private static final long POLL_MILLIS = 200;
-    private static final Duration MAX_STANDSTILL = Duration.ofSeconds(30);
+    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(30);
 
     private final MasterClient client;
     private final Terminal terminal;
@@ -28,7 +31,7 @@ final class MembershipChange {
         this.terminal = terminal;
     }
 
-    /** Reads {@code ID=RAFT/API[/HTTP]}; anything else is a usage error. */
+    /** Parses {@code ID=RAFT/API[/HTTP]}, or throws a usage error. */
     static NewMaster newMaster(String text) {
         List<MasterNode> named;
         try {
@@ -37,7 +40,7 @@ final class MembershipChange {
             throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         }
         if (named.size() != 1) {
-            throw CommandException.usage("name one master: each is added by a command of its own");
+            throw CommandException.usage("specify exactly one master: masters are added one at a time");
         }
         MasterNode node = named.get(0);
         return NewMaster.newBuilder()
@@ -60,14 +63,14 @@ final class MembershipChange {
 
     void replace(String old, NewMaster master) {
         if (old.equals(master.getId())) {
-            throw CommandException.usage("the new master needs an id of its own: a master that lost its disk must not"
-                    + " come back under its old id");
+            throw CommandException.usage(
+                    "the new master needs a different id: a master that lost its disk must not rejoin under its old id");
         }
-        List<String> present = present();
-        if (!present.contains(old) && !present.contains(master.getId())) {
+        List<String> members = members();
+        if (!members.contains(old) && !members.contains(master.getId())) {
             throw new CommandException(
                     ExitCode.FAILED,
-                    "there is no master " + old + " to replace: the masters are " + String.join(", ", present));
+                    "there is no master " + old + " to replace: the masters are " + String.join(", ", members));
         }
         follow(() -> client.addMaster(master));
         follow(() -> client.removeMaster(old));
@@ -75,41 +78,41 @@ final class MembershipChange {
     }
 
     private void follow(Supplier<ChangeMastersResponse> step) {
-        String said = "";
-        long saidAt = System.nanoTime();
+        String lastState = "";
+        long lastChangeNanos = System.nanoTime();
         while (true) {
             ChangeMastersResponse now = step.get();
-            if (!now.getState().equals(said)) {
-                said = now.getState();
-                saidAt = System.nanoTime();
-                terminal.printMessage(said);
+            if (!now.getState().equals(lastState)) {
+                lastState = now.getState();
+                lastChangeNanos = System.nanoTime();
+                terminal.printMessage(lastState);
             }
             if (now.getDone()) {
                 return;
             }
-            if (System.nanoTime() - saidAt > MAX_STANDSTILL.toNanos()) {
+            if (System.nanoTime() - lastChangeNanos > STALL_TIMEOUT.toNanos()) {
                 throw new CommandException(
                         ExitCode.TIMED_OUT,
-                        "nothing has changed for " + MAX_STANDSTILL.toSeconds() + " s (" + said
-                                + "); this command can be repeated");
+                        "no progress for " + STALL_TIMEOUT.toSeconds() + " s (" + lastState
+                                + "); it is safe to repeat this command");
             }
             try {
                 TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new InterruptedCallException("a change of the masters, which goes on by itself");
+                throw new InterruptedCallException("a membership change, which continues in the background");
             }
         }
     }
 
-    private List<String> present() {
+    private List<String> members() {
         return client.masterList().getMastersList().stream()
                 .map(MasterInfo::getId)
                 .toList();
     }
 
     private void showMasters() {
-        terminal.out().println("the masters are " + String.join(", ", present()));
+        terminal.out().println("the masters are " + String.join(", ", members()));
         terminal.out().flush();
     }
 }

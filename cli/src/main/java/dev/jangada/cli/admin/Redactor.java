@@ -11,25 +11,27 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Removes from answers and logs what may be secret. What users' code and data can have written is left out whole, for nobody can
- * tell a secret there; in the rest, values of arguments and what looks like a password are replaced.
+ * Removes possible secrets from the responses and logs in a support archive.
+ *
+ * <p>Text that may come from user code or data is removed entirely, because secrets cannot be recognized in it. In
+ * other text, the values of job arguments and anything that resembles a password are replaced.
  */
 final class Redactor {
-    private static final String REDACTED = "(left out)";
+    private static final String REDACTED = "(redacted)";
     private static final Set<String> FIELDS = Set.of("value", "failure_log_tail");
 
-    /** Shorter values would match everywhere. */
+    /** Shorter argument values would match too much unrelated text. */
     private static final int MIN_SECRET_LENGTH = 6;
 
-    /** The first group of each stays. */
-    private static final List<Pattern> FORMS = List.of(
+    /** Patterns for sensitive text. The first group of each match is kept, and the rest is replaced. */
+    private static final List<Pattern> SENSITIVE_PATTERNS = List.of(
             Pattern.compile(
                     "(?s)((?:Exception|Error)\\b|can't help:|last as \\S+ on \\S+:|last on \\S+:|is FAILED \\(\\w+\\):).+"),
             Pattern.compile("(?s)(key )[\"'].+"),
             Pattern.compile("(://)[^/@\\s]+(?=@)"),
             Pattern.compile("(?i)((?:password|passwd|secret|token|signature|credential|key)\\w*=)[^\\s&;,]+"));
 
-    /** A line that a server has begun itself, or a frame of a stack; others go on with a message that may be a user's. */
+    /** Matches the first line of a log entry, or a stack frame. Other lines may continue a message from user code. */
     private static final Pattern OWN_LINE =
             Pattern.compile("\\d{4}-\\d\\d-\\d\\dT.* level=.*|\\{\"time\".*|\tat [\\w.$/@<>]+\\(.*\\)");
 
@@ -73,7 +75,7 @@ final class Redactor {
 
     private String ofText(String text) {
         String clean = text;
-        for (Pattern form : FORMS) {
+        for (Pattern form : SENSITIVE_PATTERNS) {
             clean = form.matcher(clean).replaceAll("$1 " + REDACTED);
         }
         for (String secret : secrets) {

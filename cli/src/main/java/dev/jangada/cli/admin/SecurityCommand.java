@@ -30,11 +30,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code jangada security}. */
+/** Implements {@code jangada security}, which manages the cluster's certificate authority (CA). */
 @Command(
         name = "security",
         addMethodSubcommands = false,
-        description = "Make, renew and revoke the certificates of masters, workers and people.",
+        description = "Issue, renew and revoke the certificates of masters, workers and users.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  jangada security init blue",
@@ -49,13 +49,13 @@ public final class SecurityCommand {
         this.terminal = terminal;
     }
 
-    /** Names the CA. */
+    /** The option that names the CA directory. */
     static final class AuthorityOption {
         @Option(
                 names = "--ca",
                 paramLabel = "DIR",
                 defaultValue = ".",
-                description = "what 'security init' has made (default: .)")
+                description = "the CA directory created by 'security init' (default: .)")
         private Path directory = Path.of(".");
 
         CertificateAuthority open() {
@@ -63,34 +63,37 @@ public final class SecurityCommand {
         }
     }
 
-    /** Holds what a certificate is issued with. */
+    /** The options for issuing a certificate. */
     static final class CertificateOptions {
         @Option(
                 names = "--to",
                 paramLabel = "DIR",
-                description = "where its files go (default: KIND/NAME in the CA, where 'renew' finds them)")
+                description = "output directory (default: KIND/NAME in the CA directory, where 'renew' finds it)")
         private @Nullable Path to;
 
         @Option(
                 names = "--days",
                 paramLabel = "N",
                 defaultValue = "365",
-                description = "how long it is valid (default: 365)")
+                description = "validity period in days (default: 365)")
         private int days;
 
         @Option(
                 names = "--host",
                 paramLabel = "NAME",
-                description = "of a master, for browsers and Prometheus; may be repeated")
+                description = "a host name of the master, for browsers and Prometheus; may be repeated")
         private List<String> hosts = new ArrayList<>();
 
-        @Option(names = "--role", paramLabel = "view|submit|operate", description = "of a user (default: submit)")
+        @Option(
+                names = "--role",
+                paramLabel = "view|submit|operate",
+                description = "role of the user (default: submit)")
         private @Nullable String role;
 
         @Option(
                 names = "--masters",
                 paramLabel = "HOST:PORT,...",
-                description = "the API addresses, for a user's profile")
+                description = "API addresses of the masters, to store in the user's profile")
         private @Nullable String masters;
     }
 
@@ -100,7 +103,7 @@ public final class SecurityCommand {
         DROP
     }
 
-    private <T> T done(Supplier<T> work) {
+    private <T> T orFail(Supplier<T> work) {
         try {
             return work.get();
         } catch (IllegalArgumentException e) {
@@ -108,162 +111,177 @@ public final class SecurityCommand {
         }
     }
 
-    @Command(name = "init", description = "Make the CA of a cluster. Keep it off the cluster's machines.")
+    @Command(
+            name = "init",
+            description =
+                    "Create the certificate authority (CA) of a cluster. Store it outside the cluster's machines.")
     void init(
-            @Parameters(paramLabel = "DIR") Path directory,
-            @Option(names = "--name", paramLabel = "NAME", description = "of the cluster (default: that of DIR)")
+            @Parameters(paramLabel = "DIR", description = "directory for the new CA") Path directory,
+            @Option(
+                            names = "--name",
+                            paramLabel = "NAME",
+                            description = "name of the cluster (default: the name of DIR)")
                     @Nullable
                     String name) {
-        done(() -> new CertificateAuthority(directory)
+        orFail(() -> new CertificateAuthority(directory)
                 .create(
                         name != null
                                 ? name
                                 : String.valueOf(
                                         directory.toAbsolutePath().normalize().getFileName())));
-        terminal.printMessage(
-                "whoever has " + directory.resolve("ca.key") + " can be anybody in this cluster: keep it safe");
+        terminal.printMessage("anyone who has " + directory.resolve("ca.key")
+                + " can impersonate every user and server of this cluster: keep it safe");
     }
 
     @Command(
             name = "issue",
-            description =
-                    "Make a certificate, and print its directory. A pool P is any worker whose id begins with P-.")
+            description = "Issue a certificate and print its directory. The certificate of a pool P is"
+                    + " valid for every worker whose id starts with P-.")
     void issue(
-            @Parameters(paramLabel = "master|worker|pool|user") String kind,
-            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(paramLabel = "master|worker|pool|user", description = "kind of certificate") String kind,
+            @Parameters(paramLabel = "NAME", description = "id or name of the holder") String name,
             @Mixin AuthorityOption authority,
-            @Mixin CertificateOptions terms) {
-        if (terms.days < 1 || terms.days > CertificateAuthority.VALIDITY.toDays()) {
+            @Mixin CertificateOptions options) {
+        if (options.days < 1 || options.days > CertificateAuthority.VALIDITY.toDays()) {
             throw CommandException.usage(
-                    "--days is 1 to " + CertificateAuthority.VALIDITY.toDays() + ", not " + terms.days);
+                    "--days must be between 1 and " + CertificateAuthority.VALIDITY.toDays() + ", not " + options.days);
         }
-        if (terms.role != null && !(kind.equals("user") && terms.role.matches("view|submit|operate"))) {
-            throw CommandException.usage("only a user has a --role: view, submit or operate");
+        if (options.role != null && !(kind.equals("user") && options.role.matches("view|submit|operate"))) {
+            throw CommandException.usage("--role applies only to users, and must be view, submit or operate");
         }
-        if (!terms.hosts.isEmpty() && !kind.equals("master")) {
-            throw CommandException.usage("only a master has a --host: others are known by their names");
+        if (!options.hosts.isEmpty() && !kind.equals("master")) {
+            throw CommandException.usage("--host applies only to masters");
         }
-        String holder = kind + "/" + name + (kind.equals("user") ? "/" + Objects.toString(terms.role, "submit") : "");
-        Optional<Identity> before = done(() -> authority.open().issued(kind, name))
+        String holder = kind + "/" + name + (kind.equals("user") ? "/" + Objects.toString(options.role, "submit") : "");
+        Optional<Identity> before = orFail(() -> authority.open().issued(kind, name))
                 .filter(old ->
                         authority.open().holders().contains(authority.open().place(kind, name)));
-        Path made = done(() -> {
-            Optional<String> masters = Optional.ofNullable(terms.masters)
+        Path issued = orFail(() -> {
+            Optional<String> masters = Optional.ofNullable(options.masters)
                     .map(text -> new MasterAddresses(MasterAddresses.parse(text).addresses(), Security.NONE) + "\n");
-            Path to = Objects.requireNonNullElse(terms.to, authority.open().place(kind, name));
-            authority.open().issue(holder, terms.hosts, Duration.ofDays(terms.days), to);
+            Path to = Objects.requireNonNullElse(options.to, authority.open().place(kind, name));
+            authority.open().issue(holder, options.hosts, Duration.ofDays(options.days), to);
             masters.ifPresent(text -> PemFiles.write(to.resolve(MasterAddresses.FILE), text));
             return to;
         });
-        terminal.out().println(made);
-        before.filter(old -> old.role() != Credentials.in(made).identity().role())
-                .ifPresent(old -> terminal.printMessage("copies of the certificate before keep the role "
-                        + old.role().word() + ": to end that, 'jangada security revoke user " + name
-                        + "', and then issue this one again"));
-        if (kind.equals("user") && !Files.exists(made.resolve(MasterAddresses.FILE))) {
-            terminal.printMessage(
-                    "it names no masters: use it as " + made + "@HOST:PORT,..., or issue it with --masters");
+        terminal.out().println(issued);
+        before.filter(old -> old.role() != Credentials.in(issued).identity().role())
+                .ifPresent(old -> terminal.printMessage("copies of the previous certificate keep the role "
+                        + old.role().word() + ": to invalidate them, run 'jangada security revoke user " + name
+                        + "', then issue this certificate again"));
+        if (kind.equals("user") && !Files.exists(issued.resolve(MasterAddresses.FILE))) {
+            terminal.printMessage("this profile lists no masters: use it as " + issued
+                    + "@HOST:PORT,..., or issue it with --masters");
         }
     }
 
-    @Command(name = "renew", description = "Issue all certificates below the CA anew, and print their directories.")
+    @Command(name = "renew", description = "Renew all certificates in the CA directory and print their directories.")
     void renew(@Mixin AuthorityOption authority) {
-        changed(done(authority.open()::renew), "nothing needs a restart");
+        changed(orFail(authority.open()::renew), "no restart is needed");
     }
 
     @Command(
             name = "rotate",
-            description =
-                    "Go over to a new CA: all trust it (add), all get certificates of it (switch), the old one ends (drop).")
-    void rotate(@Parameters(paramLabel = "add|switch|drop") Rotation step, @Mixin AuthorityOption authority) {
+            description = "Replace the CA in three steps: trust the new CA (add), reissue all"
+                    + " certificates with it (switch), and stop trusting the old CA (drop).")
+    void rotate(
+            @Parameters(paramLabel = "add|switch|drop", description = "the step to perform") Rotation step,
+            @Mixin AuthorityOption authority) {
         CertificateAuthority ca = authority.open();
         switch (step) {
-            case ADD -> changed(done(ca::addNext), "ten seconds after all have them: rotate switch");
-            case SWITCH -> changed(done(ca::switchToNext), "ten seconds after all have them: rotate drop");
-            case DROP -> changed(done(ca::dropFormer), "then the old CA opens nothing");
+            case ADD -> changed(orFail(ca::addNext), "ten seconds after the last copy, run 'rotate switch'");
+            case SWITCH -> changed(orFail(ca::switchToNext), "ten seconds after the last copy, run 'rotate drop'");
+            case DROP -> changed(orFail(ca::dropFormer), "certificates of the old CA are then rejected");
         }
     }
 
     private void changed(List<Path> holders, String next) {
         holders.forEach(terminal.out()::println);
-        terminal.printMessage("bring these files to their holders; " + next);
+        terminal.printMessage("copy these files to their holders; " + next);
     }
 
     @Command(
             name = "show",
-            description =
-                    "Say whose the certificates in or below DIR are, and what is wrong with them; exit code 1 if anything is.")
-    int show(@Parameters(paramLabel = "DIR", arity = "0..1", defaultValue = ".") Path directory) {
+            description = "List the certificates in or under DIR and report their problems. Exits with"
+                    + " 1 if there are any.")
+    int show(
+            @Parameters(
+                            paramLabel = "DIR",
+                            arity = "0..1",
+                            defaultValue = ".",
+                            description = "a CA or certificate directory (default: .)")
+                    Path directory) {
         Table table = new Table("WHO", "ROLE", "CLUSTER", "UNTIL", "CA");
-        List<String> wrong = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
         for (Path holder : Files.exists(directory.resolve("ca.key"))
-                ? done(new CertificateAuthority(directory)::holders)
+                ? orFail(new CertificateAuthority(directory)::holders)
                 : List.of(directory)) {
             try {
-                Credentials its = Credentials.in(holder);
+                Credentials credentials = Credentials.in(holder);
                 table.row(
-                        its.identity(),
-                        its.identity().role().word(),
-                        its.identity().domain(),
-                        Format.dateTime(its.expiry()),
-                        its.issuer());
-                its.checked().warning().ifPresent(wrong::add);
+                        credentials.identity(),
+                        credentials.identity().role().word(),
+                        credentials.identity().domain(),
+                        Format.dateTime(credentials.expiry()),
+                        credentials.issuer());
+                credentials.checked().warning().ifPresent(problems::add);
             } catch (CredentialsException e) {
-                wrong.add(e.getMessage());
+                problems.add(e.getMessage());
             }
         }
         table.print(terminal.out());
-        wrong.forEach(terminal::printMessage);
-        return wrong.isEmpty() ? ExitCode.SUCCEEDED : ExitCode.FAILED;
+        problems.forEach(terminal::printMessage);
+        return problems.isEmpty() ? ExitCode.SUCCEEDED : ExitCode.FAILED;
     }
 
     @Command(
             name = "revoke",
             description =
-                    "Let the masters refuse all certificates that were issued to somebody until now. Their jobs go on.")
+                    "Revoke all certificates issued so far to a user, worker or pool. Running jobs continue.")
     void revoke(
-            @Parameters(paramLabel = "user|worker|pool") String kind,
-            @Parameters(paramLabel = "NAME") String name,
+            @Parameters(paramLabel = "user|worker|pool", description = "kind of certificate") String kind,
+            @Parameters(paramLabel = "NAME", description = "id or name of the holder") String name,
             @Option(
                             names = "--ca",
                             paramLabel = "DIR",
-                            description =
-                                    "the CA, which is not to renew it (default: the one that the profile lies in)")
+                            description = "the CA directory, so that the certificate is not renewed"
+                                    + " (default: the CA that contains your profile)")
                     @Nullable
                     Path ca,
             @Mixin ClusterOptions options) {
         if (ca != null
-                && done(() -> new CertificateAuthority(ca).issued(kind, name)).isEmpty()) {
+                && orFail(() -> new CertificateAuthority(ca).issued(kind, name)).isEmpty()) {
             throw new CommandException(
                     ExitCode.FAILED,
-                    "nothing was revoked: " + ca + " keeps no certificate of " + kind + "/" + name + "; check the name"
+                    "nothing was revoked: " + ca + " has no certificate for " + kind + "/" + name + "; check the name"
                             + " and the CA ('jangada security show " + ca
-                            + "'), or leave out --ca for one kept elsewhere");
+                            + "'), or omit --ca if the certificate is stored elsewhere");
         }
         try (MasterClient client = options.client(terminal)) {
             client.ask(
                     ClientGrpc.getRevokeMethod(),
                     RevokeRequest.newBuilder().setSubject(kind + "/" + name).build());
-            boolean isNoted = Optional.ofNullable(ca)
+            boolean isRetired = Optional.ofNullable(ca)
                     .or(() -> client.masters()
                             .security()
                             .credentials()
                             .flatMap(Credentials::directory)
                             .map(profile -> profile.resolve("../..")))
-                    .map(at -> done(() -> new CertificateAuthority(at).retire(kind, name)))
+                    .map(at -> orFail(() -> new CertificateAuthority(at).retire(kind, name)))
                     .orElse(false);
-            terminal.printMessage(
-                    kind + "/" + name + " is revoked"
-                            + (isNoted
-                                    ? ", and will not be renewed"
-                                    : ", but no CA here keeps it: check the name, and repeat this with --ca DIR, or 'security renew' and 'rotate' issue it again"));
+            terminal.printMessage(kind + "/" + name + " is revoked"
+                    + (isRetired
+                            ? ", and will not be renewed"
+                            : ", but it was not found in a local CA: check the name, and"
+                                    + " repeat this command with --ca DIR; otherwise 'security"
+                                    + " renew' and 'rotate' will issue it again"));
             if (client.masters()
                     .security()
                     .credentials()
                     .filter(own -> own.identity().toString().equals(kind + "/" + name))
                     .isPresent()) {
-                terminal.printMessage(
-                        "that is you: to get in again, 'jangada security issue user " + name + " --role operate'");
+                terminal.printMessage("you revoked your own certificate: to regain access, run 'jangada"
+                        + " security issue user " + name + " --role operate'");
             }
         }
     }

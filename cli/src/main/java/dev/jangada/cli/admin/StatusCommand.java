@@ -10,10 +10,11 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code jangada status}. */
+/** Implements {@code jangada status}, which reports the health of the cluster. */
 @Command(
         name = "status",
-        description = "Say how the cluster is, and what mends it. Exit code 0: well, 1: degraded, 2: down.")
+        description = "Show the health of the cluster and how to fix any problems. Exits with 0 if it is"
+                + " healthy, 1 if degraded and 2 if down.")
 public final class StatusCommand implements Callable<Integer> {
 
     @Mixin

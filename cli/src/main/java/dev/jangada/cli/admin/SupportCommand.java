@@ -1,7 +1,6 @@
 package dev.jangada.cli.admin;
 
 import com.google.protobuf.Message;
-import dev.jangada.cli.JangadaCommand;
 import dev.jangada.cli.options.ClusterOptions;
 import dev.jangada.cli.options.ClusterReader;
 import dev.jangada.cli.render.Format;
@@ -37,26 +36,29 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code jangada support}. */
+/** Implements {@code jangada support}, which writes a redacted archive for a bug report. */
 @Command(
         name = "support",
-        description =
-                "Write one archive for a bug report: status, events, workers, jobs. Left out are the values of"
-                        + " arguments, what jobs printed, the messages of exceptions, keys and passwords; names and paths are in it.")
+        description = "Write an archive of the cluster's status, events, workers and jobs for a bug"
+                + " report. It omits argument values, job logs, exception messages, keys and"
+                + " passwords, but includes names and paths.")
 public final class SupportCommand implements Callable<Integer> {
     private static final int JOBS = 200;
     private static final int JOBS_EXPLAINED = 20;
     private static final int EVENT_PAGES = 10;
     private static final int LOG_BYTES = 1 << 20;
 
-    @Option(names = "--output", paramLabel = "FILE", description = "must not exist; default jangada-support-TIME.zip")
+    @Option(
+            names = "--output",
+            paramLabel = "FILE",
+            description = "the archive to create; must not exist (default: jangada-support-TIME.zip)")
     private Path file = Path.of("jangada-support-" + Instant.now().getEpochSecond() + ".zip");
 
     @Option(
             names = "--log",
             paramLabel = "FILE",
             arity = "1..*",
-            description = "logs of masters or workers to add: the last megabyte of each")
+            description = "master or worker logs to include; the last MiB of each is added")
     private List<Path> logs = new ArrayList<>();
 
     @Mixin
@@ -74,25 +76,26 @@ public final class SupportCommand implements Callable<Integer> {
             Map<String, Message> answers = new LinkedHashMap<>();
             StatusResponse status = cluster.status();
             answers.put("status", status);
-            Redactor redaction = new Redactor(status.getMastersCount() == 0 ? List.of() : collect(cluster, answers));
+            Redactor redactor = new Redactor(status.getMastersCount() == 0 ? List.of() : collect(cluster, answers));
             Map<String, String> texts = new LinkedHashMap<>();
             texts.put(
                     "version.txt",
-                    new JangadaCommand.Version().getVersion()[0] + ", " + System.getProperty("os.name") + " "
-                            + System.getProperty("os.version") + ", " + Format.dateTime(Instant.now()) + "\n");
-            answers.forEach((name, answer) -> texts.put(name + ".json", ProtoJson.print(redaction.of(answer), true)));
+                    Format.version() + ", " + System.getProperty("os.name") + " " + System.getProperty("os.version")
+                            + ", " + Format.dateTime(Instant.now()) + "\n");
+            answers.forEach((name, answer) -> texts.put(name + ".json", ProtoJson.print(redactor.of(answer), true)));
             for (int i = 0; i < logs.size(); i++) {
-                texts.put("logs/" + (i + 1) + "-" + logs.get(i).getFileName(), redaction.ofLog(end(logs.get(i))));
+                texts.put("logs/" + (i + 1) + "-" + logs.get(i).getFileName(), redactor.ofLog(tail(logs.get(i))));
             }
             write(texts);
             terminal.out().println(file);
             terminal.printMessage(Format.count(texts.size(), "file")
-                    + ", with names of people, hosts and paths: look before you send it");
+                    + " written; the archive contains user names, host names and paths, so review"
+                    + " it before sharing");
             return ExitCode.SUCCEEDED;
         }
     }
 
-    /** Returns all jobs that the masters know. */
+    /** Adds the cluster's responses to {@code answers}, and returns all jobs that the masters know. */
     private static List<JobInfo> collect(ClusterReader cluster, Map<String, Message> answers) {
         answers.put("workers", cluster.workers());
         answers.put(
@@ -123,12 +126,12 @@ public final class SupportCommand implements Callable<Integer> {
         return jobs;
     }
 
-    private static String end(Path log) {
+    private static String tail(Path log) {
         try (InputStream in = Files.newInputStream(log)) {
             in.skipNBytes(Math.max(0, Files.size(log) - LOG_BYTES));
             return new String(in.readNBytes(LOG_BYTES), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new CommandException(ExitCode.USAGE, "--log: " + log + " is no file that can be read", e);
+            throw new CommandException(ExitCode.USAGE, "--log: " + log + " is not a readable file", e);
         }
     }
 

@@ -18,13 +18,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code jangada top}. */
-@Command(name = "top", description = "Show the busiest workers and the live jobs each second, until Ctrl-C.")
+/** Implements {@code jangada top}, a live view of workers and jobs. */
+@Command(name = "top", description = "Show the busiest workers and the active jobs, refreshed every second.")
 public final class TopCommand implements Callable<Integer> {
     private static final String CLEAR = "\u001b[H\u001b[J";
     private static final int ROWS = 10;
 
-    @Option(names = "--once", description = "show one screen and end, as without a terminal")
+    @Option(names = "--once", description = "print one snapshot and exit (the default without a terminal)")
     private boolean once;
 
     @Mixin
@@ -54,8 +54,9 @@ public final class TopCommand implements Callable<Integer> {
                     terminal.err().flush();
                 }
                 terminal.out()
-                        .println(Format.dateTime(Instant.now()) + "  " + Format.count(status.getLiveJobs(), "live job")
-                                + ", " + Format.count(status.getReadyTasks(), "task") + " waiting");
+                        .println(
+                                Format.dateTime(Instant.now()) + "  " + Format.count(status.getLiveJobs(), "active job")
+                                        + ", " + Format.count(status.getReadyTasks(), "task") + " waiting");
                 StatusReport.print("", status.getVerdict(), terminal.out());
                 terminal.out().println();
                 StatusReport.load(workers).print(terminal.out());

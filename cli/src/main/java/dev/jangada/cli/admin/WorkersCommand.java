@@ -17,11 +17,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code jangada workers}. */
+/** Implements {@code jangada workers}, which lists, drains and resumes workers. */
 @Command(
         name = "workers",
         addMethodSubcommands = false,
-        description = "Look at workers, and let them go. Without a verb: list.",
+        description = "List, drain and resume workers. The default subcommand is list.",
         footerHeading = "%nExamples:%n",
         footer = {"  jangada workers list -o json", "  jangada workers drain w2"})
 public final class WorkersCommand {
@@ -31,16 +31,18 @@ public final class WorkersCommand {
         this.terminal = terminal;
     }
 
-    @Command(name = "list", description = "List the workers that the leader knows.")
+    @Command(name = "list", description = "List the workers known to the leader.")
     void list(@Mixin ClusterOptions options, @Mixin OutputOption form) {
         try (ClusterReader cluster = new ClusterReader(terminal, options)) {
             show(cluster.workers().getWorkersList(), form);
         }
     }
 
-    @Command(name = "drain", description = "Give a worker no more work; it is gone once nobody needs what it holds.")
+    @Command(
+            name = "drain",
+            description = "Stop assigning tasks to a worker. It leaves the cluster when no job needs its map outputs.")
     void drain(
-            @Parameters(paramLabel = "WORKER", description = "its id") String worker,
+            @Parameters(paramLabel = "WORKER", description = "id of the worker") String worker,
             @Mixin ClusterOptions options,
             @Mixin OutputOption form) {
         try (MasterClient client = options.client(terminal)) {
@@ -48,9 +50,11 @@ public final class WorkersCommand {
         }
     }
 
-    @Command(name = "resume", description = "Give work again to a worker that drains, or was drained and still runs.")
+    @Command(
+            name = "resume",
+            description = "Resume assigning tasks to a draining or drained worker that is still running.")
     void resume(
-            @Parameters(paramLabel = "WORKER", description = "its id") String worker,
+            @Parameters(paramLabel = "WORKER", description = "id of the worker") String worker,
             @Mixin ClusterOptions options,
             @Mixin OutputOption form) {
         try (MasterClient client = options.client(terminal)) {
@@ -78,7 +82,7 @@ public final class WorkersCommand {
                             "ATTEMPTS#",
                             "SLOTS#",
                             "OUTPUTS#",
-                            "HEARD",
+                            "LAST SEEN",
                             "ADDRESS",
                             "");
                     workers.stream()

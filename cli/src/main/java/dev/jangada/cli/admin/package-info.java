@@ -1,4 +1,4 @@
-/** TODO describe this package. */
+/** Commands for operating a cluster: health, events, workers, masters, certificates and the local test cluster. */
 @NullMarked
 package dev.jangada.cli.admin;
 

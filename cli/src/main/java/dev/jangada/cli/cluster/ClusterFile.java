@@ -14,14 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The file {@code cluster.json} of a cluster's directory. */
+/** Reads and writes {@code cluster.json}, which stores the layout of a local cluster. */
 final class ClusterFile {
     private static final String NAME = "cluster.json";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private ClusterFile() {}
 
-    /** The plan in a directory; empty if there is none. */
+    /** Returns the layout stored in {@code directory}, or empty if there is none. */
     static Optional<ClusterLayout> read(Path directory) {
         Path file = directory.resolve(NAME);
         try {
@@ -45,7 +45,7 @@ final class ClusterFile {
             return Optional.empty();
         } catch (IOException | IllegalArgumentException e) {
             throw new LocalClusterException(
-                    file + " cannot be read (" + e.getMessage() + "): mend it, or choose another --dir", e);
+                    file + " cannot be read (" + e.getMessage() + "): fix the file, or choose another --dir", e);
         }
     }
 
@@ -53,12 +53,12 @@ final class ClusterFile {
         return node.required(name).asText();
     }
 
-    /** Writes the plan, all or nothing. */
-    static void write(Path directory, ClusterLayout plan) {
+    /** Replaces the stored layout atomically. */
+    static void write(Path directory, ClusterLayout layout) {
         ObjectNode root = JSON.createObjectNode();
-        root.put("clusterId", plan.clusterId());
+        root.put("clusterId", layout.clusterId());
         ArrayNode masters = root.putArray("masters");
-        for (MasterNode master : plan.masters()) {
+        for (MasterNode master : layout.masters()) {
             masters.addObject()
                     .put("id", master.id())
                     .put("raft", master.raft())
@@ -66,11 +66,11 @@ final class ClusterFile {
                     .put("http", master.http());
         }
         ArrayNode workers = root.putArray("workers");
-        plan.workers().forEach(workers::add);
-        root.put("slots", plan.slots());
-        root.put("executor", plan.executor());
-        root.put("founded", plan.founded());
-        root.put("home", plan.home());
+        layout.workers().forEach(workers::add);
+        root.put("slots", layout.slots());
+        root.put("executor", layout.executor());
+        root.put("founded", layout.bootstrapped());
+        root.put("home", layout.warehouse());
         Path temporary = directory.resolve(NAME + ".new");
         try {
             Files.write(temporary, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(root));

@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Describes the processes of a local cluster, chosen once and kept in {@code cluster.json}.
+ * The processes and ports of a local cluster. They are chosen once and stored in {@code cluster.json}.
  *
- * @param clusterId its id, which every process checks
- * @param masters its masters
- * @param workers the ids of its workers
- * @param slots attempts at a time for each worker; 0 leaves it to the worker
- * @param executor {@code process} or {@code in-process}: where user code runs
- * @param founded whether its masters have once agreed on a leader; from then on none may start from nothing
- * @param home where its named data sets lie; empty if it has none
+ * @param clusterId the cluster id, which every process verifies
+ * @param masters the masters
+ * @param workers the worker ids
+ * @param slots the number of slots per worker, or 0 for the worker's default
+ * @param executor where user code runs: {@code process} or {@code in-process}
+ * @param bootstrapped whether the masters have ever elected a leader; after that, no master may bootstrap again
+ * @param warehouse the warehouse location, or empty if there is none
  */
 public record ClusterLayout(
         String clusterId,
@@ -20,8 +20,8 @@ public record ClusterLayout(
         List<String> workers,
         int slots,
         String executor,
-        boolean founded,
-        String home) {
+        boolean bootstrapped,
+        String warehouse) {
 
     /** Copies the lists. */
     public ClusterLayout {
@@ -32,30 +32,30 @@ public record ClusterLayout(
     /**
      * A master and its addresses.
      *
-     * @param id such as {@code m1}
-     * @param raft where masters call it
-     * @param api where clients and workers call it
-     * @param http where its console is
+     * @param id the master's id, such as {@code m1}
+     * @param raft the address for other masters
+     * @param api the address for clients and workers
+     * @param http the address of the web console
      */
     public record MasterNode(String id, String raft, String api, String http) {}
 
-    /** What clients give as {@code --masters}. */
+    /** Returns the API addresses of all masters, separated by commas. */
     public String apiAddresses() {
         return masters.stream().map(MasterNode::api).collect(Collectors.joining(","));
     }
 
-    /** The names of all processes, masters first. */
+    /** Returns the names of all processes, masters first. */
     public List<String> names() {
         return java.util.stream.Stream.concat(masters.stream().map(MasterNode::id), workers.stream())
                 .toList();
     }
 
-    /** The same, with leaders seen. */
-    ClusterLayout asFounded() {
-        return new ClusterLayout(clusterId, masters, workers, slots, executor, true, home);
+    /** Returns a copy that records that the cluster has been bootstrapped. */
+    ClusterLayout asBootstrapped() {
+        return new ClusterLayout(clusterId, masters, workers, slots, executor, true, warehouse);
     }
 
-    ClusterLayout withWarehouse(String place) {
-        return new ClusterLayout(clusterId, masters, workers, slots, executor, founded, place);
+    ClusterLayout withWarehouse(String location) {
+        return new ClusterLayout(clusterId, masters, workers, slots, executor, bootstrapped, location);
     }
 }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Builds the command line that starts another process of this program: by the launcher that started this one, or else
- * as this JVM was.
+ * Builds the command line for starting another {@code jangada} process. It uses the launcher script if that started
+ * this process, and otherwise this JVM's executable and class path.
  */
 public final class LaunchCommand {
     private static final String MAIN = "dev.jangada.cli.JangadaCommand";
@@ -16,19 +16,19 @@ public final class LaunchCommand {
 
     private LaunchCommand() {}
 
-    /** The command line for these arguments of {@code jangada}, as usual. */
+    /** Returns the command line that runs {@code jangada} with {@code arguments}. */
     public static List<String> with(List<String> arguments) {
         return with(arguments, NodeOptions.NONE);
     }
 
-    /** The command line for these arguments of {@code jangada}. */
+    /** Returns the command line that runs {@code jangada} with {@code arguments} and additional options. */
     public static List<String> with(List<String> arguments, NodeOptions options) {
         List<String> command = new ArrayList<>(options.wrapper());
         String launcher = launcher();
         if (launcher.isEmpty()) {
             command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
             command.add("-XX:+UseSerialGC");
-            command.add("-XX:MetaspaceSize=96m"); // the usual 21m costs a full collection during the start
+            command.add("-XX:MetaspaceSize=96m"); // The default of 21m causes a full collection during startup.
             command.addAll(jvmOptions());
             command.addAll(options.jvm());
             command.add("-cp");
@@ -42,7 +42,7 @@ public final class LaunchCommand {
         return command;
     }
 
-    /** Variables to add to the environment: the launcher takes options of the JVM from there. */
+    /** Returns the variables to add to the environment. The launcher script reads JVM options from there. */
     static Map<String, String> environment(NodeOptions options) {
         Map<String, String> variables = new HashMap<>(options.environment());
         if (!launcher().isEmpty() && !options.jvm().isEmpty()) {
@@ -52,7 +52,7 @@ public final class LaunchCommand {
         return variables;
     }
 
-    /** For this process and those that it starts, whether by the launcher or not. */
+    /** Returns the JVM options from the environment, which child processes inherit with or without the launcher. */
     private static List<String> jvmOptions() {
         String words = System.getenv().getOrDefault(LAUNCHER_JVM_OPTIONS, "").strip();
         return words.isEmpty() ? List.of() : List.of(words.split("\\s+"));

@@ -28,9 +28,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A cluster of processes on this machine, kept in a directory: {@code cluster.json}, and below it {@code pids},
- * {@code logs} and each process's own data under {@code nodes}. Every operation may be repeated. Two commands on one
- * directory at the same time are not guarded against each other.
+ * A cluster of processes on this machine. Its directory contains {@code cluster.json} and the subdirectories
+ * {@code pids}, {@code logs} and {@code nodes}, which holds the data of each process.
+ *
+ * <p>Every operation can safely be repeated. Concurrent commands on the same directory are not coordinated.
  */
 public final class LocalCluster {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
@@ -42,29 +43,29 @@ public final class LocalCluster {
 
     private final Path directory;
     private final Consumer<String> progress;
-    private ClusterLayout plan;
+    private ClusterLayout layout;
     private Function<String, NodeOptions> options = name -> NodeOptions.NONE;
 
-    private LocalCluster(Path directory, ClusterLayout plan, Consumer<String> progress) {
+    private LocalCluster(Path directory, ClusterLayout layout, Consumer<String> progress) {
         this.directory = directory;
-        this.plan = plan;
+        this.layout = layout;
         this.progress = progress;
     }
 
     /**
-     * Holds the number of masters and workers of a new cluster.
+     * The size of a new cluster.
      *
-     * @param masters how many masters
-     * @param workers how many workers
-     * @param slots attempts at a time for each worker; 0 leaves it to the worker
+     * @param masters the number of masters
+     * @param workers the number of workers
+     * @param slots the number of slots per worker, or 0 for the worker's default
      * @param executor {@code process} or {@code in-process}
      */
     public record Size(int masters, int workers, int slots, String executor) {}
 
     /**
-     * The cluster that is kept in a directory.
+     * Opens the existing cluster in {@code directory}.
      *
-     * @param progress told what is being done
+     * @param progress receives progress messages
      */
     public static LocalCluster open(Path directory, Consumer<String> progress) {
         Path absolute = directory.toAbsolutePath().normalize();
@@ -76,25 +77,29 @@ public final class LocalCluster {
                 progress);
     }
 
-    /** The cluster in a directory, or a new one of a given size if there is none. A cluster does not change its size. */
+    /**
+     * Opens the cluster in {@code directory}, or creates one. If {@code sizeIsGiven}, an existing cluster must have
+     * that size, because a local cluster cannot be resized.
+     */
     public static LocalCluster openOrCreate(Path directory, Size size, boolean sizeIsGiven, Consumer<String> progress) {
         Path absolute = directory.toAbsolutePath().normalize();
         Optional<ClusterLayout> existing = ClusterFile.read(absolute);
         if (existing.isEmpty()) {
             return create(absolute, size, progress);
         }
-        ClusterLayout plan = existing.get();
-        Size actual = new Size(plan.masters().size(), plan.workers().size(), plan.slots(), plan.executor());
+        ClusterLayout layout = existing.get();
+        Size actual = new Size(layout.masters().size(), layout.workers().size(), layout.slots(), layout.executor());
         if (sizeIsGiven && !actual.equals(size)) {
             throw new LocalClusterException("the cluster in " + absolute + " has " + describe(actual) + ", not "
                     + describe(size) + ": start it without these options, or choose another --dir");
         }
-        return new LocalCluster(absolute, plan, progress);
+        return new LocalCluster(absolute, layout, progress);
     }
 
     private static String describe(Size size) {
         return size.masters() + " masters and " + size.workers() + " workers with "
-                + (size.slots() == 0 ? "the usual" : String.valueOf(size.slots())) + " slots, " + size.executor();
+                + (size.slots() == 0 ? "the default number of" : String.valueOf(size.slots())) + " slots, "
+                + size.executor();
     }
 
     private static LocalCluster create(Path directory, Size size, Consumer<String> progress) {
@@ -103,7 +108,7 @@ public final class LocalCluster {
             try (Stream<Path> files = Files.list(directory)) {
                 if (files.findAny().isPresent()) {
                     throw new LocalClusterException(directory
-                            + " holds other files but no cluster: choose another --dir, or remove what is in it");
+                            + " holds other files but no cluster: choose another --dir, or empty the directory");
                 }
             }
         } catch (IOException e) {
@@ -128,80 +133,83 @@ public final class LocalCluster {
             workers.add("w" + number);
         }
         String id = "local-" + UUID.randomUUID().toString().substring(0, 8);
-        ClusterLayout plan = new ClusterLayout(id, masters, workers, size.slots(), size.executor(), false, "");
-        ClusterFile.write(directory, plan);
-        new LocalSecurity(directory).choose(LocalSecurity.isSecureByDefault(), plan);
-        return new LocalCluster(directory, plan, progress);
+        ClusterLayout layout = new ClusterLayout(id, masters, workers, size.slots(), size.executor(), false, "");
+        ClusterFile.write(directory, layout);
+        new LocalSecurity(directory).choose(LocalSecurity.isSecureByDefault(), layout);
+        return new LocalCluster(directory, layout, progress);
     }
 
-    /** Starts processes differently from now on; the function is given the name of a process. */
+    /** Sets a function that maps a process name to the options for its future launches. */
     public void launchWith(Function<String, NodeOptions> optionsOfNode) {
         options = optionsOfNode;
     }
 
-    /** Gives it a home for named data sets; its masters must not be running with another one. */
-    public void keepDataIn(String place) {
-        if (!plan.home().isEmpty()
-                && !plan.home().equals(place)
-                && plan.masters().stream()
+    /** Sets the warehouse location. Fails if a master is running with a different one. */
+    public void useWarehouse(String place) {
+        if (!layout.warehouse().isEmpty()
+                && !layout.warehouse().equals(place)
+                && layout.masters().stream()
                         .anyMatch(master -> process(master.id()).running().isPresent())) {
-            throw new LocalClusterException("the cluster in " + directory + " runs with the home " + plan.home()
-                    + ": stop it before you start it with another one");
+            throw new LocalClusterException("the cluster in " + directory + " is running with the warehouse "
+                    + layout.warehouse() + ": stop it before you start it with another one");
         }
-        plan = plan.withWarehouse(place);
-        ClusterFile.write(directory, plan);
+        layout = layout.withWarehouse(place);
+        ClusterFile.write(directory, layout);
     }
 
-    /** What it consists of. */
-    public ClusterLayout plan() {
-        return plan;
+    /** Returns the processes and addresses of the cluster. */
+    public ClusterLayout layout() {
+        return layout;
     }
 
-    /** Its certificates. */
+    /** Returns the cluster's CA and certificates. */
     public LocalSecurity security() {
         return new LocalSecurity(directory);
     }
 
-    /** What {@code --masters} takes: the path of a profile, or without security the addresses. */
+    /** Returns the value for {@code --masters}: a profile directory, or the addresses if security is off. */
     public String masters() {
-        return security().masters(plan.apiAddresses());
+        return security().masters(layout.apiAddresses());
     }
 
-    /** Turns security on or off, unless a process runs: all must agree. Returns whether it is as asked. */
+    /**
+     * Turns security on or off, but only if no process is running, because all processes must agree. Returns whether
+     * the cluster now has the requested setting.
+     */
     public boolean secure(boolean isOn) {
-        if (plan.names().stream().allMatch(name -> pid(name).isEmpty())) {
-            security().choose(isOn, plan);
+        if (layout.names().stream().allMatch(name -> pid(name).isEmpty())) {
+            security().choose(isOn, layout);
         }
         return security().profile().isPresent() == isOn;
     }
 
-    /** How it is open to strangers or to its jobs, in sentences. */
+    /** Returns the cluster's security warnings, or none if no leader responds. */
     public List<String> warnings() {
         try (MasterClient client = new MasterClient(MasterAddresses.parse(masters()), ASK_TIMEOUT)) {
             return client.ask(ClientGrpc.getGetStatusMethod(), GetStatusRequest.getDefaultInstance())
                     .getWarningsList();
         } catch (JangadaException e) {
-            return List.of(); // 'jangada status' says them, too
+            return List.of(); // 'jangada status' also shows the warnings.
         }
     }
 
-    /** Where it is kept. */
+    /** Returns the cluster directory. */
     public Path directory() {
         return directory;
     }
 
     /**
-     * Starts every process that does not run, and waits until a leader is ready and has all workers.
+     * Starts all stopped processes and waits until a leader is ready and all workers have attached.
      *
-     * @return the names of those that were started
+     * @return the names of the processes that were started
      */
     public List<String> start() {
         return start(START_TIMEOUT);
     }
 
-    /** {@link #start()} with patience of one's own choice, such as on a busy machine. */
+    /** Like {@link #start()}, with a custom timeout. */
     public List<String> start(Duration timeout) {
-        return startAndWait(plan.names(), timeout);
+        return startAndWait(layout.names(), timeout);
     }
 
     private List<String> startAndWait(List<String> names, Duration timeout) {
@@ -215,110 +223,113 @@ public final class LocalCluster {
             progress.accept("started " + String.join(", ", started) + "; waiting for a leader with all workers");
         }
         awaitReady(names, timeout);
-        if (!plan.founded()) {
-            plan = plan.asFounded();
-            ClusterFile.write(directory, plan);
+        if (!layout.bootstrapped()) {
+            layout = layout.asBootstrapped();
+            ClusterFile.write(directory, layout);
         }
         return started;
     }
 
-    /** Starts one process unless it runs, and waits for nothing. Returns whether it was started. */
+    /** Starts one process unless it is running, without waiting for it. Returns whether it was started. */
     public boolean launch(String name) {
         ServerProcess process = process(checked(name));
         if (process.running().isPresent()) {
             return false;
         }
-        NodeOptions how = security().confine(name, plan, options.apply(name));
+        NodeOptions nodeOptions = security().confine(name, layout, options.apply(name));
         process.start(
                 LaunchCommand.with(
-                        Stream.concat(arguments(name).stream(), security().arguments(name, plan).stream())
+                        Stream.concat(arguments(name).stream(), security().arguments(name, layout).stream())
                                 .toList(),
-                        how),
-                LaunchCommand.environment(how));
+                        nodeOptions),
+                LaunchCommand.environment(nodeOptions));
         return true;
     }
 
-    /** The log of a process. */
+    /** Returns the log file of a process. */
     public Path log(String name) {
         return process(checked(name)).log();
     }
 
-    /** The directory that a process keeps its data in. */
-    public Path home(String name) {
+    /** Returns the data directory of a process. */
+    public Path dataDirectory(String name) {
         return directory.resolve("nodes").resolve(checked(name));
     }
 
     private List<String> arguments(String name) {
-        String home = home(name).toString();
+        String dataDirectory = dataDirectory(name).toString();
         List<String> arguments = new ArrayList<>();
-        if (plan.workers().contains(name)) {
-            arguments.addAll(List.of("worker", "--id", name, "--directory", home, "--masters", plan.apiAddresses()));
-            arguments.addAll(List.of("--executor", plan.executor()));
-            if (plan.slots() > 0) {
-                arguments.addAll(List.of("--slots", String.valueOf(plan.slots())));
+        if (layout.workers().contains(name)) {
+            arguments.addAll(
+                    List.of("worker", "--id", name, "--directory", dataDirectory, "--masters", layout.apiAddresses()));
+            arguments.addAll(List.of("--executor", layout.executor()));
+            if (layout.slots() > 0) {
+                arguments.addAll(List.of("--slots", String.valueOf(layout.slots())));
             }
             return arguments;
         }
-        String group = plan.masters().stream()
+        String group = layout.masters().stream()
                 .map(master -> master.id() + "=" + master.raft() + "/" + master.api() + "/" + master.http())
                 .collect(Collectors.joining(","));
-        arguments.addAll(List.of("master", "--id", name, "--directory", home, "--group", group));
-        arguments.addAll(List.of("--cluster-id", plan.clusterId()));
+        arguments.addAll(List.of("master", "--id", name, "--directory", dataDirectory, "--group", group));
+        arguments.addAll(List.of("--cluster-id", layout.clusterId()));
         arguments.addAll(List.of("--restart-command", "jangada cluster restart {} --dir '" + directory + "'"));
-        if (!plan.home().isEmpty()) {
-            arguments.addAll(List.of("--home", plan.home()));
+        if (!layout.warehouse().isEmpty()) {
+            arguments.addAll(List.of("--warehouse", layout.warehouse()));
         }
-        if (!plan.founded()) {
+        if (!layout.bootstrapped()) {
             arguments.add("--bootstrap");
         }
         return arguments;
     }
 
     /**
-     * Waits until a leader answers, all running workers are with it, and all running masters see these; fails at once if one of these
-     * processes ends.
+     * Waits until there is a leader, all running workers have attached to it, and every running master sees the
+     * {@code expected} masters. Fails immediately if an expected process exits.
      */
     private void awaitReady(List<String> expected, Duration timeout) {
-        expected.forEach(name -> checkRuns(process(name))); // which knows why a process has ended
+        expected.forEach(
+                name -> requireRunning(process(name))); // First, because this error includes the process's log.
         requireMajority();
-        Set<String> workers = plan.workers().stream()
+        Set<String> workers = layout.workers().stream()
                 .filter(name -> process(name).running().isPresent())
                 .collect(Collectors.toSet());
         long deadline = System.nanoTime() + timeout.toNanos();
         try (MasterClient client = new MasterClient(MasterAddresses.parse(masters()), ASK_TIMEOUT)) {
-            for (Optional<String> lack = lack(client, workers, expected);
-                    lack.isPresent();
-                    lack = lack(client, workers, expected)) {
+            for (Optional<String> unmetCondition = unmetCondition(client, workers, expected);
+                    unmetCondition.isPresent();
+                    unmetCondition = unmetCondition(client, workers, expected)) {
                 for (String name : expected) {
-                    checkRuns(process(name));
+                    requireRunning(process(name));
                 }
                 if (System.nanoTime() > deadline) {
                     throw new LocalClusterException("the cluster is not ready after " + timeout.toSeconds() + " s: "
-                            + lack.get() + "; see the logs in " + directory.resolve("logs"));
+                            + unmetCondition.get() + "; see the logs in " + directory.resolve("logs"));
                 }
                 TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new LocalClusterException("interrupted; the processes go on: see jangada cluster status", e);
+            throw new LocalClusterException("interrupted; the processes keep running: see jangada cluster status", e);
         }
         expected.forEach(name -> process(name).settle());
     }
 
-    /** Without it nobody can lead, however long one waits. */
+    /** Fails if fewer than a majority of masters are running, because no leader could be elected. */
     private void requireMajority() {
-        List<String> dead = plan.masters().stream()
+        List<String> dead = layout.masters().stream()
                 .map(MasterNode::id)
                 .filter(name -> process(name).running().isEmpty())
                 .toList();
-        if (2 * dead.size() >= plan.masters().size()) {
-            throw new LocalClusterException("no master can lead while " + String.join(", ", dead)
-                    + (dead.size() == 1 ? " does" : " do") + " not run: start what is down with jangada cluster start");
+        if (2 * dead.size() >= layout.masters().size()) {
+            throw new LocalClusterException(
+                    "no master can lead while " + String.join(", ", dead) + (dead.size() == 1 ? " does" : " do")
+                            + " not run: start the stopped processes with jangada cluster start");
         }
     }
 
-    /** What is not as it should be yet, for people. */
-    private Optional<String> lack(MasterClient client, Set<String> workers, List<String> expected) {
+    /** Describes the first readiness condition that is not met, or returns empty if the cluster is ready. */
+    private Optional<String> unmetCondition(MasterClient client, Set<String> workers, List<String> expected) {
         Set<String> absent = new TreeSet<>(workers);
         try {
             client.workers().stream()
@@ -327,33 +338,40 @@ public final class LocalCluster {
                     .forEach(worker -> absent.remove(worker.getId()));
         } catch (JangadaException e) {
             if (e.retryable()) {
-                return Optional.of("no master leads");
+                return Optional.of("there is no leader");
             }
             throw e;
         }
-        return absent.isEmpty() ? unseen(expected) : Optional.of("the leader lacks " + String.join(", ", absent));
+        return absent.isEmpty()
+                ? unseenMaster(expected)
+                : Optional.of("the leader is still waiting for " + String.join(", ", absent));
     }
 
-    /** The first running master that does not see each of these as a leader or follower that has applied something. */
-    private Optional<String> unseen(List<String> expected) {
-        List<String> masters = plan.masters().stream()
+    /**
+     * Describes the first running master that does not see every expected master as a leader or follower with applied
+     * entries.
+     */
+    private Optional<String> unseenMaster(List<String> expected) {
+        List<String> masters = layout.masters().stream()
                 .map(MasterNode::id)
                 .filter(expected::contains)
                 .toList();
-        return plan.masters().stream()
+        return layout.masters().stream()
                 .filter(master ->
                         !masters.isEmpty() && process(master.id()).running().isPresent())
                 .flatMap(master -> {
-                    Set<String> seen = working(security().masters(master.api()));
+                    Set<String> seen = workingMasters(security().masters(master.api()));
                     return masters.stream()
                             .filter(id -> !seen.contains(id))
                             .map(id -> master.id()
-                                    + (seen.isEmpty() ? " does not answer" : " does not see " + id + " at work"));
+                                    + (seen.isEmpty()
+                                            ? " does not answer"
+                                            : " does not see " + id + " as a leader or follower"));
                 })
                 .findFirst();
     }
 
-    private static Set<String> working(String address) {
+    private static Set<String> workingMasters(String address) {
         try (MasterClient client = new MasterClient(MasterAddresses.parse(address), ASK_TIMEOUT)) {
             return client.masterList().getMastersList().stream()
                     .filter(master -> ROLES.contains(master.getRole()) && master.getAppliedIndex() >= 0)
@@ -367,7 +385,7 @@ public final class LocalCluster {
         }
     }
 
-    private static void checkRuns(ServerProcess process) {
+    private static void requireRunning(ServerProcess process) {
         if (process.running().isEmpty()) {
             throw new LocalClusterException(process.name() + " has ended: "
                     + String.join("\n  ", process.logTail(SHOWN_LOG_LINES)) + "\nIts log is " + process.log());
@@ -375,27 +393,27 @@ public final class LocalCluster {
     }
 
     /**
-     * Ends all processes, workers first, which do not wait for what they run or keep, since nobody is left to need it; those
-     * that do not end by themselves in time are killed.
+     * Stops all processes, workers first, and returns their names. Workers do not drain, because the whole cluster is
+     * stopping. A process that does not exit in time is killed.
      */
     public List<String> stop() {
-        List<String> stopped = new ArrayList<>(stop(plan.workers(), ServerProcess::stopAtOnce));
-        stopped.addAll(stop(plan.masters().stream().map(MasterNode::id).toList(), ServerProcess::stop));
+        List<String> stopped = new ArrayList<>(stop(layout.workers(), ServerProcess::stopAtOnce));
+        stopped.addAll(stop(layout.masters().stream().map(MasterNode::id).toList(), ServerProcess::stop));
         return stopped;
     }
 
-    /** A way to end a process. */
+    /** A way to stop a process. */
     private interface Termination {
-        /** Returns whether it had to be killed. */
+        /** Stops the process and returns whether it had to be killed. */
         boolean end(ProcessHandle process, Duration timeout);
     }
 
-    private List<String> stop(List<String> names, Termination ending) {
+    private List<String> stop(List<String> names, Termination termination) {
         return names.parallelStream()
                 .filter(name -> process(name)
                         .running()
                         .map(process -> {
-                            if (ending.end(process, STOP_TIMEOUT)) {
+                            if (termination.end(process, STOP_TIMEOUT)) {
                                 progress.accept(
                                         name + " did not end within " + STOP_TIMEOUT.toSeconds() + " s and was killed");
                             }
@@ -405,22 +423,22 @@ public final class LocalCluster {
                 .toList();
     }
 
-    /** Ends one process by SIGKILL. Returns whether it was running. */
+    /** Kills one process with SIGKILL. Returns whether it was running. */
     public boolean kill(String name) {
         Optional<ProcessHandle> running = process(checked(name)).running();
         running.ifPresent(ServerProcess::kill);
         return running.isPresent();
     }
 
-    /** Ends one process and starts it again with the data it has. */
+    /** Stops one process and starts it again with its existing data. */
     public void restart(String name) {
         stop(List.of(checked(name)), ServerProcess::stop);
         startAndWait(List.of(name), START_TIMEOUT);
     }
 
     /**
-     * Starts what does not run, and ends and starts each other process in turn, so that the cluster works on meanwhile; the
-     * leader is the last of the masters.
+     * Starts all stopped processes, then restarts the others one at a time so that the cluster stays available. The
+     * leader restarts after the other masters.
      */
     public void restartAll() {
         List<String> started = start();
@@ -429,26 +447,26 @@ public final class LocalCluster {
                 .filter(master -> master.getRole().equals("LEADER"))
                 .map(MasterInfo::getId)
                 .findFirst();
-        List<String> inTurn =
-                new ArrayList<>(plan.masters().stream().map(MasterNode::id).toList());
+        List<String> order =
+                new ArrayList<>(layout.masters().stream().map(MasterNode::id).toList());
         leader.ifPresent(last -> {
-            inTurn.remove(last);
-            inTurn.add(last);
+            order.remove(last);
+            order.add(last);
         });
-        inTurn.addAll(plan.workers());
-        inTurn.removeAll(started);
-        inTurn.forEach(this::restart);
+        order.addAll(layout.workers());
+        order.removeAll(started);
+        order.forEach(this::restart);
     }
 
-    /** Throws if one of these is not a process of this cluster. */
+    /** Throws if a name does not belong to a process of this cluster. */
     public void requireNames(List<String> names) {
         names.forEach(this::checked);
     }
 
     private String checked(String name) {
-        if (!plan.names().contains(name)) {
+        if (!layout.names().contains(name)) {
             throw new LocalClusterException("the cluster in " + directory + " has no process '" + name + "': it has "
-                    + String.join(", ", plan.names()));
+                    + String.join(", ", layout.names()));
         }
         return name;
     }
@@ -457,12 +475,12 @@ public final class LocalCluster {
         return new ServerProcess(directory, name);
     }
 
-    /** The process id of a running process. */
+    /** Returns the process id, or empty if the process is not running. */
     public Optional<Long> pid(String name) {
         return process(checked(name)).running().map(ProcessHandle::pid);
     }
 
-    /** The masters as one of them sees them; empty if none answers. */
+    /** Returns one master's view of all masters, or empty if none responds. */
     public Optional<ListMastersResponse> askMasters() {
         try (MasterClient client = new MasterClient(MasterAddresses.parse(masters()), ASK_TIMEOUT)) {
             return Optional.of(client.masterList());
@@ -471,7 +489,7 @@ public final class LocalCluster {
         }
     }
 
-    /** The workers as the leader sees them; empty if there is none. */
+    /** Returns the leader's list of workers, or an empty list if there is no leader. */
     public List<WorkerInfo> askWorkers() {
         try (MasterClient client = new MasterClient(MasterAddresses.parse(masters()), ASK_TIMEOUT)) {
             return client.workers();

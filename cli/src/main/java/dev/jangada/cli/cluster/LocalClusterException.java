@@ -2,17 +2,17 @@ package dev.jangada.cli.cluster;
 
 import org.jspecify.annotations.Nullable;
 
-/** Something is wrong with a local cluster; the message says what, and the remedy. */
+/** An operation on a local cluster failed. The message tells the user the cause and the fix. */
 public final class LocalClusterException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** With a sentence. */
+    /** Creates an exception with a message for the user. */
     public LocalClusterException(String message) {
         this(message, null);
     }
 
-    /** With a sentence and what led to it. */
+    /** Creates an exception with a message for the user and a cause. */
     public LocalClusterException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }

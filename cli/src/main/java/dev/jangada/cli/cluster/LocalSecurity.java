@@ -20,24 +20,27 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Keeps the CA and the certificates of a local cluster in its directory {@code security}; the cluster is secure while that has a profile. */
+/**
+ * Manages the CA and certificates of a local cluster in its {@code security} subdirectory. Security is on while that
+ * directory names an owner.
+ */
 public record LocalSecurity(Path cluster) {
     private CertificateAuthority authority() {
         return new CertificateAuthority(cluster.resolve("security"));
     }
 
-    /** The name of the operating system's user, as far as a certificate can have it. */
-    private static String person() {
+    /** Returns the operating system user name, adapted to the characters that a certificate allows. */
+    private static String userName() {
         String name = System.getProperty("user.name", "").replaceAll("[^A-Za-z0-9._-]", "-");
         return name.matches(Identity.NAME) ? name : "operator";
     }
 
-    /** Names the person whose profile is in use; not there while the cluster runs without security. */
+    /** Returns the file that names the cluster's owner. It does not exist while security is off. */
     private Path owner() {
         return authority().directory().resolve("owner");
     }
 
-    /** The directory with which its owner operates it; empty without security. */
+    /** Returns the owner's profile directory, or empty if security is off. */
     public Optional<Path> profile() {
         try {
             return Optional.of(
@@ -45,35 +48,35 @@ public record LocalSecurity(Path cluster) {
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {
-            throw new LocalClusterException(owner() + " can't be read: is this cluster somebody else's?", e);
+            throw new LocalClusterException(owner() + " cannot be read: the cluster may belong to another user", e);
         }
     }
 
-    /** Whether a new cluster gets certificates, unless the command line says otherwise. */
+    /** Returns whether a new cluster gets certificates when the command line does not say. */
     public static boolean isSecureByDefault() {
         return !"none".equals(System.getenv("JANGADA_SECURITY"));
     }
 
-    /** Issues what is missing or ends soon; or turns security off. */
-    void choose(boolean isSecure, ClusterLayout plan) {
+    /** Turns security on or off. Turning it on issues any certificates that are missing or expire soon. */
+    void choose(boolean isSecure, ClusterLayout layout) {
         try {
             if (!isSecure) {
                 Files.deleteIfExists(owner());
                 return;
             }
             CertificateAuthority ca =
-                    authority().exists() ? authority() : authority().create(plan.clusterId());
-            plan.names().forEach(name -> issue(kind(name, plan), name, ""));
-            issue("user", person(), "/operate");
-            PemFiles.write(ca.place("user", person()).resolve(MasterAddresses.FILE), plan.apiAddresses() + "\n");
-            PemFiles.write(owner(), person() + "\n");
+                    authority().exists() ? authority() : authority().create(layout.clusterId());
+            layout.names().forEach(name -> issue(kind(name, layout), name, ""));
+            issue("user", userName(), "/operate");
+            PemFiles.write(ca.place("user", userName()).resolve(MasterAddresses.FILE), layout.apiAddresses() + "\n");
+            PemFiles.write(owner(), userName() + "\n");
         } catch (IOException | CredentialsException e) {
-            throw new LocalClusterException("the certificates of the cluster can't be made: " + e.getMessage(), e);
+            throw new LocalClusterException("cannot create the cluster's certificates: " + e.getMessage(), e);
         }
     }
 
-    private static String kind(String name, ClusterLayout plan) {
-        return plan.workers().contains(name) ? "worker" : "master";
+    private static String kind(String name, ClusterLayout layout) {
+        return layout.workers().contains(name) ? "worker" : "master";
     }
 
     private void issue(String kind, String name, String role) {
@@ -84,32 +87,35 @@ public record LocalSecurity(Path cluster) {
         }
     }
 
-    /** What {@code --masters} takes to reach these addresses. */
+    /** Returns the {@code --masters} value for these addresses, including the profile if security is on. */
     public String masters(String addresses) {
         return profile()
                 .map(own -> MasterAddresses.parse(own + "@" + addresses).toString())
                 .orElse(addresses);
     }
 
-    /** The options of a process. */
-    List<String> arguments(String name, ClusterLayout plan) {
+    /** Returns the security options for the process {@code name}. */
+    List<String> arguments(String name, ClusterLayout layout) {
         if (profile().isEmpty()) {
             return List.of("--security", "none");
         }
-        List<String> arguments = new ArrayList<>(
-                List.of("--security", authority().place(kind(name, plan), name).toString()));
-        if (plan.workers().contains(name)) {
+        List<String> arguments = new ArrayList<>(List.of(
+                "--security", authority().place(kind(name, layout), name).toString()));
+        if (layout.workers().contains(name)) {
             List<Path> hidden = Stream.of("security", "logs", "pids", "nodes")
                     .map(cluster::resolve)
                     .toList();
-            hidden.forEach(LocalSecurity::made);
+            hidden.forEach(LocalSecurity::ensureDirectory);
             arguments.addAll(
                     List.of("--hide", hidden.stream().map(Path::toString).collect(Collectors.joining(","))));
         }
         return arguments;
     }
 
-    /** Where a browser goes for the console at {@code http}: with security a file that logs its owner in, so that no secret is printed. */
+    /**
+     * Returns the URL for opening the web console at {@code http}. With security, this is a local file that redirects
+     * to a login link, so that the token is never printed.
+     */
     public String console(String http) {
         return profile()
                 .map(own -> {
@@ -123,24 +129,28 @@ public record LocalSecurity(Path cluster) {
                 .orElse("http://" + http + "/");
     }
 
-    /** {@code how} a process is started, and for a worker with a sandbox so that it can't change the files of the others. */
-    NodeOptions confine(String name, ClusterLayout plan, NodeOptions how) {
-        String sandboxMode = how.environment().getOrDefault("JANGADA_SANDBOX", System.getenv("JANGADA_SANDBOX"));
+    /**
+     * Extends {@code options} with a sandbox that prevents a worker from changing the files of other processes. Returns
+     * them unchanged for masters and if sandboxing is off.
+     */
+    NodeOptions confine(String name, ClusterLayout layout, NodeOptions options) {
+        String sandboxMode = options.environment().getOrDefault("JANGADA_SANDBOX", System.getenv("JANGADA_SANDBOX"));
         if (profile().isEmpty()
-                || !plan.workers().contains(name)
-                || !plan.executor().equals("process")
+                || !layout.workers().contains(name)
+                || !layout.executor().equals("process")
                 || "none".equals(sandboxMode)) {
-            return how;
+            return options;
         }
-        Sandbox around = Sandbox.aroundWorker(
+        Sandbox sandbox = Sandbox.aroundWorker(
                 cluster,
-                made(cluster.resolve("nodes").resolve(name)),
+                ensureDirectory(cluster.resolve("nodes").resolve(name)),
                 authority().directory(),
                 authority().place("worker", name));
-        return how.withWrapper(around.wrapper()).withJvm("-D" + MountNamespace.PROPERTY + "=" + MountNamespace.name());
+        return options.withWrapper(sandbox.wrapper())
+                .withJvm("-D" + MountNamespace.PROPERTY + "=" + MountNamespace.name());
     }
 
-    private static Path made(Path directory) {
+    private static Path ensureDirectory(Path directory) {
         try {
             PrivateDirectories.create(directory);
             return directory;

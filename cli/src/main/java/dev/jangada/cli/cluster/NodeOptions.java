@@ -6,16 +6,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Holds the options of one process of a local cluster that differ from the usual ones.
+ * Additional launch options for one process of a local cluster.
  *
- * @param wrapper a command that becomes the process, such as {@code unshare --mount}; it has to keep the process id
- * @param jvm further options of its JVM, none with a space
- * @param arguments further arguments of its {@code jangada} command
- * @param environment further variables of its environment
+ * @param wrapper a command prefix, such as {@code unshare --mount}; it must preserve the process id
+ * @param jvm additional JVM options, which must not contain whitespace
+ * @param arguments additional arguments for the {@code jangada} command
+ * @param environment additional environment variables
  */
 public record NodeOptions(
         List<String> wrapper, List<String> jvm, List<String> arguments, Map<String, String> environment) {
-    /** As usual. */
+    /** No additional options. */
     public static final NodeOptions NONE = new NodeOptions(List.of(), List.of(), List.of(), Map.of());
 
     /** Copies the collections. */
@@ -27,28 +27,28 @@ public record NodeOptions(
         for (String option : jvm) {
             if (option.isEmpty() || option.chars().anyMatch(Character::isWhitespace)) {
                 throw new IllegalArgumentException(
-                        "the JVM option '" + option
-                                + "' is empty or has a space, and the launcher divides options at spaces: choose paths without");
+                        "the JVM option '" + option + "' is empty or contains whitespace; the launcher splits options"
+                                + " at spaces, so use a path without them");
             }
         }
     }
 
-    /** With another JVM option. */
+    /** Returns a copy with an additional JVM option. */
     public NodeOptions withJvm(String option) {
         return new NodeOptions(wrapper, append(jvm, List.of(option)), arguments, environment);
     }
 
-    /** With further arguments. */
+    /** Returns a copy with additional arguments. */
     public NodeOptions withArguments(String... more) {
         return new NodeOptions(wrapper, jvm, append(arguments, List.of(more)), environment);
     }
 
-    /** With further words of the wrapper. */
+    /** Returns a copy with {@code more} appended to the wrapper command. */
     public NodeOptions withWrapper(List<String> more) {
         return new NodeOptions(append(wrapper, more), jvm, arguments, environment);
     }
 
-    /** With another variable. */
+    /** Returns a copy with an additional environment variable. */
     public NodeOptions withVariable(String name, String value) {
         Map<String, String> variables = new TreeMap<>(environment);
         variables.put(name, value);

@@ -14,28 +14,28 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One named process of a local cluster, known by a file with its process id and a mark of when it started: a number alone
- * may belong to somebody else by now.
+ * One named process of a local cluster. Its PID file also records the start time, because the operating system reuses
+ * process ids.
  */
 final class ServerProcess {
     private static final Path PROC = Path.of("/proc");
     private static final Path BOOT_ID = PROC.resolve("sys/kernel/random/boot_id");
-    /** Of those that follow the name in {@code /proc/PID/stat}; see proc(5). */
+    /** Index of the start time among the fields that follow the name in {@code /proc/PID/stat}; see proc(5). */
     private static final int START_TICKS_FIELD = 19;
 
     private static final Path SETSID = Path.of("/usr/bin/setsid");
-    private static final Duration ASK_AGAIN = Duration.ofMillis(200);
+    private static final Duration SIGNAL_INTERVAL = Duration.ofMillis(200);
     private static final long POLL_MILLIS = 20;
     private static final int TAIL_BYTES = 4_000;
 
     private final String name;
     private final Path pidFile;
     private final Path log;
-    private final Path home;
+    private final Path dataDirectory;
 
     ServerProcess(Path clusterDirectory, String name) {
         this.name = name;
-        this.home = clusterDirectory.resolve("nodes").resolve(name);
+        this.dataDirectory = clusterDirectory.resolve("nodes").resolve(name);
         this.pidFile = clusterDirectory.resolve("pids").resolve(name + ".pid");
         this.log = clusterDirectory.resolve("logs").resolve(name + ".log");
     }
@@ -49,8 +49,8 @@ final class ServerProcess {
     }
 
     /**
-     * The running process: the one that was started here, or one that somebody started again on the same directory after
-     * that had ended. Empty if it was not started, has ended, or its number now belongs to another.
+     * Returns the running process, or empty if there is none. This is the process in the PID file or, if that has
+     * exited, a process that was started externally on the same data directory.
      */
     Optional<ProcessHandle> running() {
         try {
@@ -66,48 +66,48 @@ final class ServerProcess {
             return Optional.empty();
         } catch (IOException | RuntimeException e) {
             throw new LocalClusterException(
-                    pidFile + " cannot be read: see whether " + name + " runs, end it, and remove the file", e);
+                    pidFile + " cannot be read: stop " + name + " if it is running, and delete the file", e);
         }
     }
 
     private Optional<ProcessHandle> findExternallyRestarted() {
         return ProcessHandle.allProcesses()
-                .filter(process -> isOnDirectory(process, home))
+                .filter(process -> isOnDirectory(process, dataDirectory))
                 .findFirst();
     }
 
-    private static boolean isOnDirectory(ProcessHandle process, Path home) {
+    private static boolean isOnDirectory(ProcessHandle process, Path dataDirectory) {
         try {
             List<String> words = List.of(
                     Files.readString(PROC.resolve(process.pid() + "/cmdline")).split("\0"));
             int option = words.indexOf("--directory");
             return option >= 0
                     && option + 1 < words.size()
-                    && words.get(option + 1).equals(home.toString());
+                    && words.get(option + 1).equals(dataDirectory.toString());
         } catch (IOException | RuntimeException e) {
-            return false; // not Linux, it has just gone, or it belongs to another user
+            return false; // Not Linux, or the process just exited, or it belongs to another user.
         }
     }
 
     /**
-     * When it started, the same whenever it is asked: on Linux in ticks since the boot of this kernel, because the time of
-     * day at which it started moves when the clock is set.
+     * Returns a stable marker of the start time. On Linux it uses ticks since boot, because the wall-clock start time
+     * changes when the system clock is set.
      */
     private static String startOf(ProcessHandle process) {
         try {
             String stat = Files.readString(PROC.resolve(process.pid() + "/stat"));
             String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
             return fields[START_TICKS_FIELD] + "@" + Files.readString(BOOT_ID).strip();
-        } catch (IOException | RuntimeException e) { // not Linux, or it has just gone
+        } catch (IOException | RuntimeException e) { // Not Linux, or the process just exited.
             return process.info().startInstant().map(Instant::toString).orElse("unknown");
         }
     }
 
-    /** Starts the process, away from this terminal, with its output appended to its log. */
+    /** Starts the process, detached from this terminal, and appends its output to its log. */
     void start(List<String> command, Map<String, String> environment) {
         List<String> line = new ArrayList<>();
         if (Files.isExecutable(SETSID)) {
-            line.add(SETSID.toString()); // a session of its own: Ctrl-C and a closed terminal are not for it
+            line.add(SETSID.toString()); // A new session shields it from Ctrl-C and a closed terminal.
         }
         line.addAll(command);
         try {
@@ -119,33 +119,33 @@ final class ServerProcess {
                     .redirectInput(ProcessBuilder.Redirect.from(new java.io.File("/dev/null")))
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                     .start();
-            note(process.toHandle());
+            writePidFile(process.toHandle());
         } catch (IOException e) {
             throw new LocalClusterException("cannot start " + name + ": " + e.getMessage(), e);
         }
     }
 
-    /** Has the file name the server itself, once that runs, and not its sandbox: people kill what the file names. */
+    /** Rewrites the PID file to name the server instead of its sandbox wrapper, because users kill that PID. */
     void settle() {
         try {
             Optional<ProcessHandle> server = running();
             if (server.isPresent()) {
-                note(server.get());
+                writePidFile(server.get());
             }
         } catch (IOException e) {
             throw new LocalClusterException("cannot write " + pidFile + ": " + e.getMessage(), e);
         }
     }
 
-    /** At once or not at all, as others look while this is written. */
-    private void note(ProcessHandle process) throws IOException {
+    /** Writes the PID file atomically, because other processes may be reading it. */
+    private void writePidFile(ProcessHandle process) throws IOException {
         Path draft = pidFile.resolveSibling(
                 pidFile.getFileName() + "." + ProcessHandle.current().pid());
         Files.writeString(draft, process.pid() + " " + startOf(process) + "\n");
         Files.move(draft, pidFile, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** Asks the process to end, and makes it end when it has not done so in time. Returns whether it had to. */
+    /** Sends SIGTERM, and SIGKILL after the timeout. Returns whether SIGKILL was needed. */
     static boolean stop(ProcessHandle process, Duration timeout) {
         ProcessHandle last = wrapperOf(process);
         process.destroy();
@@ -157,15 +157,15 @@ final class ServerProcess {
     }
 
     /**
-     * Asks the process to end, and again until it does so at once; makes it end when it has not done so in time. Returns
-     * whether it had to.
+     * Sends SIGTERM repeatedly, which makes a worker skip draining, and SIGKILL after the timeout. Returns whether
+     * SIGKILL was needed.
      */
     static boolean stopAtOnce(ProcessHandle process, Duration timeout) {
         ProcessHandle last = wrapperOf(process);
         long deadline = System.nanoTime() + timeout.toNanos();
         do {
             process.destroy();
-            if (hasEnded(last, ASK_AGAIN)) {
+            if (hasEnded(last, SIGNAL_INTERVAL)) {
                 return false;
             }
         } while (System.nanoTime() < deadline);
@@ -173,7 +173,7 @@ final class ServerProcess {
         return true;
     }
 
-    /** Ends the process with no chance to do anything about it (SIGKILL), and waits until it is gone. */
+    /** Sends SIGKILL and waits up to ten seconds for the process to exit. */
     static void kill(ProcessHandle process) {
         ProcessHandle last = wrapperOf(process);
         process.destroyForcibly();
@@ -196,7 +196,7 @@ final class ServerProcess {
         }
     }
 
-    /** A process that has ended keeps its number until its parent asks for its exit code, which init may do late. */
+    /** Treats a zombie as dead. An exited process keeps its id until its parent reaps it, which init may do late. */
     private static boolean isAlive(ProcessHandle process) {
         if (!process.isAlive()) {
             return false;
@@ -205,11 +205,11 @@ final class ServerProcess {
             String stat = Files.readString(PROC.resolve(process.pid() + "/stat"));
             return stat.charAt(stat.lastIndexOf(')') + 2) != 'Z';
         } catch (IOException | RuntimeException e) {
-            return process.isAlive(); // not Linux, or it has just gone
+            return process.isAlive(); // Not Linux, or the process just exited.
         }
     }
 
-    /** The last lines of its log, without stack traces. */
+    /** Returns the last lines of the log, without stack frames. */
     List<String> logTail(int lines) {
         try {
             byte[] all = Files.readAllBytes(log);
@@ -224,12 +224,14 @@ final class ServerProcess {
         }
     }
 
-    /** Bubblewrap waits for its child and passes no signal on. */
+    /** Returns the server inside a bubblewrap wrapper. Bubblewrap does not forward signals to its child. */
     private static ProcessHandle unwrapped(ProcessHandle process) {
         return isWrapper(process) ? process.children().findFirst().orElse(process) : process;
     }
 
-    /** It ends a moment after its child, and until then it would be taken for a server that runs. */
+    /**
+     * Returns the server's wrapper, if any. It exits just after its child, and until then looks like a running server.
+     */
     private static ProcessHandle wrapperOf(ProcessHandle process) {
         return process.parent().filter(ServerProcess::isWrapper).orElse(process);
     }

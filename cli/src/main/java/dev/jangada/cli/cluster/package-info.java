@@ -1,4 +1,7 @@
-/** A cluster of processes on this machine, as {@code jangada cluster} keeps it: what was started, where, and whether it still runs. The directory is the only state. */
+/**
+ * Manages a cluster of processes on this machine for {@code jangada cluster}. All state is stored in the cluster's
+ * directory.
+ */
 @NullMarked
 package dev.jangada.cli.cluster;
 

@@ -1,39 +1,51 @@
 package dev.jangada.cli.config;
 
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
- * One setting of a server process: {@code --http-address} as a flag, {@code JANGADA_HTTP_ADDRESS} in the environment and
- * {@code http-address} in a file.
+ * One setting of a server. For example, the key {@code http-address} can be given as the flag {@code --http-address},
+ * as the variable {@code JANGADA_HTTP_ADDRESS}, or as a key in a properties file.
  *
- * @param key words joined by hyphens
- * @param label what a value looks like, for help; empty for a switch, which is {@code true} or {@code false}
- * @param defaultValue the default; empty means that there is none
- * @param description what it is for
+ * @param key lowercase words joined by hyphens
+ * @param label the placeholder for the value in help text; empty for a boolean switch
+ * @param defaultValue the default, or empty if there is none
+ * @param description the help text
+ * @param formerKey an earlier key that is still accepted but not documented, or empty
  */
-public record Setting(String key, String label, String defaultValue, String description) {
+public record Setting(String key, String label, String defaultValue, String description, String formerKey) {
 
-    /** A setting with a value. */
-    public static Setting of(String key, String label, String otherwise, String about) {
-        return new Setting(key, label, otherwise, about);
+    /** Returns a setting that takes a value. */
+    public static Setting of(String key, String label, String defaultValue, String description) {
+        return new Setting(key, label, defaultValue, description, "");
     }
 
-    /** A setting that is on or off, and off by default. */
-    public static Setting flag(String key, String about) {
-        return new Setting(key, "", "false", about);
+    /** Returns a boolean setting that is off by default. */
+    public static Setting flag(String key, String description) {
+        return new Setting(key, "", "false", description, "");
     }
 
-    /** Whether it is on or off. */
+    /** Returns a copy that also accepts an earlier key as a flag, as a variable and in a file. */
+    public Setting formerly(String earlierKey) {
+        return new Setting(key, label, defaultValue, description, earlierKey);
+    }
+
+    /** Returns this setting followed by its alias under the former key, if any. This is the order of precedence. */
+    public Stream<Setting> withAlias() {
+        return formerKey.isEmpty() ? Stream.of(this) : Stream.of(this, of(formerKey, label, defaultValue, description));
+    }
+
+    /** Returns whether this is a boolean setting. */
     public boolean isSwitch() {
         return label.isEmpty();
     }
 
-    /** Its name on the command line. */
+    /** Returns the name of the command-line option. */
     public String option() {
         return "--" + key;
     }
 
-    /** Its name in the environment. */
+    /** Returns the name of the environment variable. */
     public String variable() {
         return "JANGADA_" + key.toUpperCase(Locale.ROOT).replace('-', '_');
     }

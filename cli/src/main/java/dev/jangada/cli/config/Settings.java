@@ -15,8 +15,9 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * The settings of one process as they apply, and where each came from. Getters do not throw on a wrong value but note the
- * problem and go on, so that {@link #check} reports all problems at once. Used by one thread.
+ * The effective settings of a server and the origin of each value. Not thread-safe.
+ *
+ * <p>Getters record an invalid value instead of throwing, so that {@link #check} can report all problems at once.
  */
 public final class Settings {
     private final Map<String, Value> values = new LinkedHashMap<>();
@@ -25,7 +26,7 @@ public final class Settings {
     private Settings() {}
 
     /**
-     * A value and where it came from.
+     * A value and its origin.
      *
      * @param text the value
      * @param origin such as {@code --id}, {@code JANGADA_ID}, {@code master.properties} or {@code default}
@@ -33,10 +34,11 @@ public final class Settings {
     private record Value(String text, String origin) {}
 
     /**
-     * Takes each setting from the flags, else from the environment, else from the file, else its default.
+     * Resolves each setting from the flags, the environment, the file and its default, in that order of precedence.
+     * Within each source, the current key wins over a former one.
      *
-     * @param flags the values given on the command line, by key
-     * @param file a properties file, or none; keys that are no settings are problems
+     * @param flags the values from the command line, by key
+     * @param file a properties file, if any; unknown keys in it are recorded as problems
      */
     public static Settings read(
             List<Setting> known, Map<String, String> flags, Map<String, String> environment, Optional<Path> file) {
@@ -46,7 +48,9 @@ public final class Settings {
             settings.values.put(setting.key(), find(setting, flags, environment, inFile, file));
         }
         for (String key : new TreeSet<>(inFile.stringPropertyNames())) {
-            if (!settings.values.containsKey(key)) {
+            if (known.stream()
+                    .flatMap(Setting::withAlias)
+                    .noneMatch(setting -> setting.key().equals(key))) {
                 settings.problems.add(file.orElseThrow() + ": there is no setting '" + key + "'; there are "
                         + String.join(", ", settings.values.keySet()));
             }
@@ -60,17 +64,24 @@ public final class Settings {
             Map<String, String> environment,
             Properties inFile,
             Optional<Path> file) {
-        String flag = flags.get(setting.key());
-        if (flag != null) {
-            return new Value(flag.strip(), setting.option());
+        List<Setting> names = setting.withAlias().toList();
+        for (Setting name : names) {
+            String flag = flags.get(name.key());
+            if (flag != null) {
+                return new Value(flag.strip(), name.option());
+            }
         }
-        String variable = environment.get(setting.variable());
-        if (variable != null && !variable.isBlank()) {
-            return new Value(variable.strip(), setting.variable());
+        for (Setting name : names) {
+            String variable = environment.get(name.variable());
+            if (variable != null && !variable.isBlank()) {
+                return new Value(variable.strip(), name.variable());
+            }
         }
-        String property = inFile.getProperty(setting.key());
-        if (property != null) {
-            return new Value(property.strip(), file.map(Path::toString).orElse(""));
+        for (Setting name : names) {
+            String property = inFile.getProperty(name.key());
+            if (property != null) {
+                return new Value(property.strip(), file.map(Path::toString).orElse(""));
+            }
         }
         return new Value(setting.defaultValue(), "default");
     }
@@ -85,13 +96,13 @@ public final class Settings {
         return properties;
     }
 
-    /** The value; empty if there is none. */
+    /** Returns the value, or empty if it is not set. */
     public Optional<String> find(String key) {
         String text = value(key).text();
         return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 
-    /** The value, which must be there. */
+    /** Returns the value of a required setting. Records a problem and returns an empty string if it is not set. */
     public String text(String key) {
         return find(key).orElseGet(() -> {
             Setting named = Setting.of(key, "", "", "");
@@ -101,7 +112,7 @@ public final class Settings {
         });
     }
 
-    /** Whether a switch is on. */
+    /** Returns the value of a boolean setting. */
     public boolean isOn(String key) {
         Value value = value(key);
         if (!value.text().equals("true") && !value.text().equals("false")) {
@@ -110,24 +121,24 @@ public final class Settings {
         return value.text().equals("true");
     }
 
-    /** A whole number of at least {@code least}. */
-    public int number(String key, int least) {
+    /** Returns a required integer of at least {@code min}. Records a problem and returns {@code min} otherwise. */
+    public int number(String key, int min) {
         return parsed(key, text -> {
                     int number = Integer.parseInt(text);
-                    if (number < least) {
-                        throw new IllegalArgumentException("must be at least " + least);
+                    if (number < min) {
+                        throw new IllegalArgumentException("must be at least " + min);
                     }
                     return number;
                 })
-                .orElse(least);
+                .orElse(min);
     }
 
-    /** An address, as {@code host:port}; empty with a note when it is missing or wrong. */
+    /** Returns a required {@code host:port} address. Records a problem and returns an empty string if it is invalid. */
     public String address(String key) {
         return parsed(key, HostPort::parse).map(HostPort::toString).orElse("");
     }
 
-    /** What a parser makes of the value; empty with a note when it is missing or wrong. */
+    /** Parses a required value. Records a problem and returns empty if the value is missing or invalid. */
     public <T> Optional<T> parsed(String key, Function<String, T> parser) {
         String text = text(key);
         if (text.isEmpty()) {
@@ -143,16 +154,16 @@ public final class Settings {
         return Optional.empty();
     }
 
-    /** Notes that a value is wrong. */
+    /** Records that the value of {@code key} is invalid. */
     public void problem(String key, String why) {
         Value value = value(key);
         problems.add(key + " = '" + value.text() + "' (from " + value.origin() + "): " + why);
     }
 
     /**
-     * Ends the reading.
+     * Reports the recorded problems.
      *
-     * @throws SettingsException with all problems, if there are any
+     * @throws SettingsException if there are any
      */
     public void check() {
         if (!problems.isEmpty()) {
@@ -160,7 +171,7 @@ public final class Settings {
         }
     }
 
-    /** Each setting with its value and origin, one a line, in the form of a file. */
+    /** Returns all settings in properties format, one per line, with the origin as a comment. */
     public String print() {
         StringBuilder text = new StringBuilder();
         values.forEach(

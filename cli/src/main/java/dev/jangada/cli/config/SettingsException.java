@@ -2,12 +2,12 @@ package dev.jangada.cli.config;
 
 import java.util.List;
 
-/** The settings of a process are wrong; the message has a line for each problem. */
+/** Reports invalid settings. The message has one line per problem. */
 public final class SettingsException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    /** With the problems, at least one. */
+    /** Creates an exception from a non-empty list of problems. */
     public SettingsException(List<String> problems) {
         super(
                 problems.size() == 1

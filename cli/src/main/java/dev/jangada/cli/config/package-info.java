@@ -1,4 +1,7 @@
-/** Settings of a server process: flag over environment over file over default, every problem reported at once, and where each value came from. */
+/**
+ * Resolves the settings of a server from flags, environment variables, a file and defaults, in that order of
+ * precedence. All problems are reported at once, with the origin of each value.
+ */
 @NullMarked
 package dev.jangada.cli.config;
 

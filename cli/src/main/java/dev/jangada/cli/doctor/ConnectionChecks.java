@@ -86,20 +86,20 @@ final class ConnectionChecks {
             case CONNECTION_REFUSED ->
                 Finding.failure(
                         Check.PORTS,
-                        text + "it is refused.",
+                        text + "the connection is refused.",
                         "Start the master on " + cause.host
                                 + ", and read its log if it stops. If it is running, a firewall"
                                 + " rejects the connection, or the master listens on another address: set --bind-host 0.0.0.0.");
             case NO_ANSWER ->
                 Finding.failure(
                         Check.PORTS,
-                        text + "there is no answer.",
+                        text + "the connection times out.",
                         "Check that " + cause.host + " is up, and open these TCP ports for " + callers
                                 + " in every firewall on the way.");
             case CONNECTION_FAILED, REACHED, REACHABILITY_UNSPECIFIED, UNRECOGNIZED ->
                 Finding.failure(
                         Check.PORTS,
-                        text + "it breaks, or something other than this master answers.",
+                        text + "the connection fails, or something other than this master answers.",
                         "Check the address, the route and any proxy on the way, and read the log of the master.");
         };
         // Jobs do not need the console, and its port may be closed on purpose.

@@ -36,8 +36,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Examines a cluster from this host. It asks every master directly, so it also works while no master leads. Use an
- * instance once, from one thread.
+ * Runs the checks of {@code jangada doctor} from this host. It calls every master directly, so it also works without a
+ * leader. Use an instance once, from one thread.
  */
 public final class Doctor {
     /** Covers a first TLS handshake on a slow machine, and the master's own checks. */
@@ -55,18 +55,18 @@ public final class Doctor {
     private final Set<HostPort> asked = new HashSet<>();
     private final Set<String> answered = new TreeSet<>();
     private final Map<String, MasterInfo> members = new LinkedHashMap<>();
-    private final Set<String> homes = new TreeSet<>();
+    private final Set<String> warehouses = new TreeSet<>();
     private boolean isForbidden;
 
-    /** The caller closes {@code client}. */
+    /** Creates a doctor. The caller remains responsible for closing {@code client}. */
     public Doctor(MasterClient client) {
         this.client = client;
     }
 
     /**
-     * Makes all checks. Every {@link Check} has at least one finding in the result.
+     * Runs all checks. The result has at least one finding for every {@link Check}.
      *
-     * @param paths directories that all workers should share, in addition to the cluster's home
+     * @param paths directories that all workers should share, in addition to the warehouse
      */
     public List<Finding> examine(List<String> paths) {
         checkOwnCertificate();
@@ -155,7 +155,7 @@ public final class Doctor {
             return;
         }
         group.forEach(members::putIfAbsent);
-        homes.add(self.getHome());
+        warehouses.add(self.getHome());
         nodes.add(new NodeReport(
                 "master " + id,
                 self.getResources(),
@@ -188,7 +188,7 @@ public final class Doctor {
             if (!status.getHeader().getStale()) {
                 PathChecks storage = new PathChecks(
                         request -> client.ask(ClientGrpc.getQueryStorageMethod(), request), readWorkers());
-                findings.addAll(storage.all(homes, paths));
+                findings.addAll(storage.all(warehouses, paths));
             }
         } catch (JangadaException e) {
             findings.add(Finding.failure(
@@ -198,7 +198,7 @@ public final class Doctor {
         }
     }
 
-    /** Reports what the leader has found and no other check covers, such as links between workers that are down. */
+    /** Reports the leader's problems that no other check covers, such as broken links between workers. */
     private void checkStatus(StatusResponse status) {
         List<Problem> problems = status.getProblemsList().stream()
                 .filter(problem -> problem.getSeverityValue() >= Severity.DEGRADED_VALUE)
@@ -216,7 +216,7 @@ public final class Doctor {
         }
         if (findings.stream().noneMatch(finding -> finding.check() == Check.CLUSTER)) {
             findings.add(
-                    Finding.ok(Check.CLUSTER, "Master " + status.getHeader().getLeaderId() + " leads."));
+                    Finding.ok(Check.CLUSTER, "Master " + status.getHeader().getLeaderId() + " is the leader."));
         }
         status.getWarningsList().stream()
                 .filter(warning -> !warning.equals(Security.NONE_WARNING))
@@ -230,7 +230,7 @@ public final class Doctor {
                 : problem.getRemedy() + " " + problem.getCommand();
     }
 
-    /** Records what the connected workers have reported, and returns the ids of the active ones. */
+    /** Records the reports of the connected workers, and returns the ids of the active ones. */
     private List<String> readWorkers() {
         long before = System.currentTimeMillis();
         List<WorkerInfo> workers = client

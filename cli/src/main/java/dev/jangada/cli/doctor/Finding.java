@@ -3,11 +3,11 @@ package dev.jangada.cli.doctor;
 /**
  * One result of a check.
  *
- * @param text one or more sentences
- * @param remedy one or more sentences; empty unless the result is a warning or a failure
+ * @param text the observation, in complete sentences
+ * @param remedy the suggested fix; empty unless the result is a warning or a failure
  */
 public record Finding(Check check, Result result, String text, String remedy) {
-    /** What is checked, in the order of the report. */
+    /** The kinds of checks, in the order of the report. */
     public enum Check {
         NAMES,
         PORTS,
@@ -18,11 +18,11 @@ public record Finding(Check check, Result result, String text, String remedy) {
         CLUSTER
     }
 
-    /** How a check ended. */
+    /** The outcome of a check. */
     public enum Result {
-        /** There is evidence that all is well. */
+        /** The check passed. */
         OK,
-        /** The check could not be made. */
+        /** The check could not be run. */
         SKIP,
         /** Jobs can run, but something deserves attention. */
         WARN,

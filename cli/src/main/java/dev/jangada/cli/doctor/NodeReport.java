@@ -5,16 +5,16 @@ import dev.jangada.protocol.v1.Resources;
 import java.util.Optional;
 
 /**
- * What a master or worker has reported about itself.
+ * The resources, certificate and clock that a master or worker reported about itself.
  *
  * @param name such as {@code master m1}
- * @param clock empty if its version does not report the time
+ * @param clock empty if the node's version does not report the time
  */
 record NodeReport(String name, Resources resources, CertificateInfo certificate, Optional<ClockOffset> clock) {
 
-    /** The bounds on how far a clock is ahead of this host's. They differ because a reading takes time to arrive. */
+    /** Bounds on how far a clock is ahead of this host's clock. The range reflects the delay of the reading. */
     record ClockOffset(long minMillis, long maxMillis) {
-        /** Compares a reading of another clock, taken between two times of this host's. A reading of 0 is none. */
+        /** Computes the offset of a remote reading taken between two local times. Returns empty for a reading of 0. */
         static Optional<ClockOffset> of(long readingMillis, long earliestMillis, long latestMillis) {
             return readingMillis == 0
                     ? Optional.empty()

@@ -22,21 +22,21 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Asks the workers whether they share a directory and may write there, or whether they can list a place in S3 or HDFS. */
+/** Checks that all workers share a directory and can write to it, or that they can list an S3 or HDFS location. */
 final class PathChecks {
-    /** Hosts look at different moments, so a difference counts only if two looks in a row find the same views. */
-    private static final int MAX_LOOKS = 4;
+    /** Hosts inspect a path at different moments, so a difference counts only if two consecutive samples agree. */
+    private static final int MAX_SAMPLES = 4;
 
     private static final int MAX_WORKERS_NAMED = 10;
 
-    /** A listing is asked of one worker at a time. */
+    /** The maximum number of workers to ask for a listing. They are asked one at a time. */
     private static final int MAX_LISTINGS = 20;
 
     private final Function<QueryStorageRequest, QueryStorageResponse> leader;
     private final List<String> workers;
 
-    /** What the workers that answered see at a path, and what this host sees. */
-    private record Look(
+    /** One sample of a path: the views of the responding workers and of this host. */
+    private record Sample(
             Map<DirectoryFingerprint, List<String>> views,
             List<StorageAnswer> answers,
             Optional<DirectoryFingerprint> here) {
@@ -51,22 +51,25 @@ final class PathChecks {
         this.workers = workers;
     }
 
-    /** Checks the homes of the masters, of which an empty one means none, and further paths. */
-    List<Finding> all(Set<String> homes, List<String> paths) {
+    /**
+     * Checks the masters' warehouses and the additional paths. An empty string stands for a master without a warehouse.
+     */
+    List<Finding> all(Set<String> warehouses, List<String> paths) {
         List<Finding> findings = new ArrayList<>();
-        if (homes.size() > 1) {
+        if (warehouses.size() > 1) {
             findings.add(Finding.failure(
                     Check.PATHS,
-                    "The masters have different homes: '" + String.join("', '", homes) + "'.",
-                    "Give all masters the same --home, and restart them one after the other."));
+                    "The masters have different warehouses: '" + String.join("', '", warehouses) + "'.",
+                    "Give all masters the same --warehouse, and restart them one at a time."));
         }
-        List<String> places = Stream.concat(homes.stream(), paths.stream())
+        List<String> places = Stream.concat(warehouses.stream(), paths.stream())
                 .filter(place -> !place.isEmpty())
                 .map(AbsolutePaths::of)
                 .distinct()
                 .toList();
         if (places.isEmpty()) {
-            findings.add(Finding.skipped(Check.PATHS, "The cluster has no home. Name a shared directory with --path."));
+            findings.add(
+                    Finding.skipped(Check.PATHS, "The cluster has no warehouse. Name a shared directory with --path."));
         }
         try {
             for (String place : workers.isEmpty() ? List.<String>of() : places) {
@@ -80,27 +83,27 @@ final class PathChecks {
     }
 
     private List<Finding> directory(String path) {
-        Look look = look(path);
-        for (int looks = 1; !look.allAgree(); looks++) {
-            if (looks == MAX_LOOKS) {
+        Sample sample = sample(path);
+        for (int samples = 1; !sample.allAgree(); samples++) {
+            if (samples == MAX_SAMPLES) {
                 return List.of(Finding.skipped(
                         Check.PATHS,
                         path + " keeps changing, so hosts cannot compare it. Try again when no job writes there."));
             }
-            Look before = look;
-            look = look(path);
-            if (look.views.equals(before.views) && look.here.equals(before.here)) {
+            Sample before = sample;
+            sample = sample(path);
+            if (sample.views.equals(before.views) && sample.here.equals(before.here)) {
                 break;
             }
         }
         List<Finding> findings = new ArrayList<>();
-        List<String> blind = new ArrayList<>(workers);
-        look.views.values().forEach(blind::removeAll);
-        if (!blind.isEmpty()) {
+        List<String> withoutResult = new ArrayList<>(workers);
+        sample.views.values().forEach(withoutResult::removeAll);
+        if (!withoutResult.isEmpty()) {
             findings.add(Finding.failure(
                     Check.PATHS,
-                    "There is no result for " + path + " from " + names(blind)
-                            + look.answers.stream()
+                    "There is no result for " + path + " from " + names(withoutResult)
+                            + sample.answers.stream()
                                     .map(StorageAnswer::getError)
                                     .filter(error -> !error.isEmpty())
                                     .findFirst()
@@ -109,18 +112,18 @@ final class PathChecks {
                     "Check that the file system is mounted there and does not hang, for example with 'ls " + path
                             + "'."));
         }
-        if (!look.views.isEmpty()) {
-            findings.addAll(compare(path, look));
+        if (!sample.views.isEmpty()) {
+            findings.addAll(compare(path, sample));
         }
         return findings;
     }
 
-    private static List<Finding> compare(String path, Look look) {
-        if (look.views.size() > 1) {
+    private static List<Finding> compare(String path, Sample sample) {
+        if (sample.views.size() > 1) {
             return List.of(Finding.failure(
                     Check.PATHS,
                     path + " is not the same directory on all workers. These see the same: "
-                            + look.views.values().stream()
+                            + sample.views.values().stream()
                                     .limit(MAX_WORKERS_NAMED)
                                     .map(group -> "[" + names(group) + "]")
                                     .collect(Collectors.joining(", "))
@@ -128,8 +131,9 @@ final class PathChecks {
                     "Mount one shared file system at this path on all workers. Compare 'findmnt -T " + path
                             + "' on their hosts."));
         }
-        DirectoryFingerprint shared = look.views.keySet().iterator().next();
-        List<String> readOnly = workers(look, answer -> answer.getWritableList().contains(false));
+        DirectoryFingerprint shared = sample.views.keySet().iterator().next();
+        List<String> readOnly =
+                workers(sample, answer -> answer.getWritableList().contains(false));
         List<Finding> findings = new ArrayList<>();
         if (!readOnly.isEmpty()) {
             findings.add(Finding.failure(
@@ -140,15 +144,15 @@ final class PathChecks {
                             + " export and mount the file system writable."));
         } else {
             List<String> writers =
-                    workers(look, answer -> answer.getWritableList().contains(true));
+                    workers(sample, answer -> answer.getWritableList().contains(true));
             findings.add(Finding.ok(
                     Check.PATHS,
                     path + (shared.exists() ? " is" : " does not exist yet, and the directory above it is")
                             + " the same directory on "
-                            + names(look.views.values().iterator().next())
+                            + names(sample.views.values().iterator().next())
                             + (writers.isEmpty() ? "." : ", and writable.")));
         }
-        if (!look.allAgree()) {
+        if (!sample.allAgree()) {
             findings.add(Finding.warning(
                     Check.PATHS,
                     "This host does not see the workers' " + path + ".",
@@ -157,14 +161,14 @@ final class PathChecks {
         return findings;
     }
 
-    private static List<String> workers(Look look, Predicate<StorageAnswer> condition) {
-        return look.answers.stream()
+    private static List<String> workers(Sample sample, Predicate<StorageAnswer> condition) {
+        return sample.answers.stream()
                 .filter(condition)
                 .map(StorageAnswer::getWorker)
                 .toList();
     }
 
-    private Look look(String path) {
+    private Sample sample(String path) {
         List<StorageAnswer> answers = leader.apply(QueryStorageRequest.newBuilder()
                         .setQuery(StorageQuery.newBuilder()
                                 .setDirectories(PathList.newBuilder().addPaths(path)))
@@ -180,9 +184,9 @@ final class PathChecks {
             }
         }
         try {
-            return new Look(views, answers, Optional.of(DirectoryFingerprint.of(path)));
+            return new Sample(views, answers, Optional.of(DirectoryFingerprint.of(path)));
         } catch (StorageException e) {
-            return new Look(views, answers, Optional.empty()); // This host need not have access to the storage.
+            return new Sample(views, answers, Optional.empty()); // This host need not have access to the storage.
         }
     }
 

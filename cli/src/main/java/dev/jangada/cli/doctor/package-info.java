@@ -1,6 +1,6 @@
 /**
- * The checks of {@code jangada doctor}. They change nothing in the cluster. A check passes only on evidence; one that
- * could not be made is reported as skipped, and every failure has a remedy.
+ * The checks of {@code jangada doctor}. They do not change the cluster. A check that cannot run is reported as skipped,
+ * never as passed, and every failure suggests a fix.
  */
 @NullMarked
 package dev.jangada.cli.doctor;

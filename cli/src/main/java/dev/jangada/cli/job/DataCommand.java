@@ -29,11 +29,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code jangada data}. */
+/** Implements {@code jangada data}, which manages named data sets. */
 @Command(
         name = "data",
         addMethodSubcommands = false,
-        description = "Keep named data sets: objects by their keys, which jobs read and write as data:NAME.",
+        description = "Manage named data sets. A data set maps keys to values; jobs read and write it as data:NAME.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  jangada data put ncdc readings.tsv --key 1",
@@ -47,13 +47,13 @@ public final class DataCommand {
         this.terminal = terminal;
     }
 
-    /** Holds the options that name a data set. */
+    /** The arguments that identify a data set: its name, warehouse and cluster. */
     static final class Target {
-        @Parameters(index = "0", paramLabel = "NAME", description = "the data set")
+        @Parameters(index = "0", paramLabel = "NAME", description = "name of the data set")
         private String name = "";
 
         @Mixin
-        private WarehouseOption home = new WarehouseOption();
+        private WarehouseOption warehouse = new WarehouseOption();
 
         @Mixin
         private ClusterOptions cluster = new ClusterOptions();
@@ -69,37 +69,38 @@ public final class DataCommand {
     }
 
     private VersionLog open(Target target) throws StorageException {
-        return target.home.find(terminal, target.cluster.masters(terminal)).versions(target.name());
+        return target.warehouse.find(terminal, target.cluster.masters(terminal)).versions(target.name());
     }
 
     private void read(Target target, WarehouseOption.Reader reader) throws StorageException {
-        target.home.read(terminal, target.cluster.masters(terminal), Optional.of(target.name()), reader);
+        target.warehouse.read(terminal, target.cluster.masters(terminal), Optional.of(target.name()), reader);
     }
 
     @Command(
             name = "put",
-            description =
-                    "Add objects to a data set, by a job: each file as one, with its path as the key, or with --key each line. Keys that the data set has get the new values.")
+            description = "Run a job that adds objects to a data set. Each file becomes one object,"
+                    + " keyed by its path. With --key, each line becomes one object. Existing keys"
+                    + " get the new values.")
     int put(
             @Mixin Target target,
             @Parameters(
                             index = "1..*",
                             arity = "1..*",
                             paramLabel = "INPUT",
-                            description = "files, directories, or globs in quotes")
+                            description = "files, directories or quoted glob patterns")
                     List<String> inputs,
             @Option(
                             names = "--key",
                             paramLabel = "COLUMN",
-                            description =
-                                    "which column of a line is its key, from 1; tabs separate columns, and the others are the value")
+                            description = "the tab-separated column to use as the key, counting from 1;"
+                                    + " the other columns form the value")
                     @Nullable
                     Integer key,
-            @Option(names = "--overwrite", description = "replace all objects that the data set has") boolean overwrite,
+            @Option(names = "--overwrite", description = "replace the entire data set") boolean overwrite,
             @Option(
                             names = "--reducers",
                             paramLabel = "N",
-                            description = "number of parts, and so of tasks that can read them at once")
+                            description = "number of parts, which limits how many tasks can read them in parallel")
                     @Nullable
                     Integer reducers,
             @Mixin PathOptions paths,
@@ -119,47 +120,52 @@ public final class DataCommand {
         if (reducers != null) {
             job = job.reducers(JobCommandLine.atLeastOne("--reducers", reducers));
         }
-        return new RunCommand(terminal, target.cluster, target.home, form)
+        return new RunCommand(terminal, target.cluster, target.warehouse, form)
                 .run(paths.apply(overwrite ? job.overwrite() : job.append()));
     }
 
     @Command(
             name = "get",
-            description =
-                    "Print the value of one key; for several keys, or without any for all, lines of key, tab and value. Exits with 1 and prints nothing if a key is not there.")
+            description = "Print the value of one key. With several keys or none, print one"
+                    + " tab-separated key and value per line. If a key is missing, print nothing and exit with 1.")
     void get(
             @Mixin Target target,
-            @Parameters(index = "1..*", arity = "0..*", paramLabel = "KEY", description = "as lines show it") @Nullable
+            @Parameters(
+                            index = "1..*",
+                            arity = "0..*",
+                            paramLabel = "KEY",
+                            description = "a key, written as this command prints it (default: all keys)")
+                    @Nullable
                     List<String> keys,
             @Option(names = "--keys", description = "print keys only") boolean keysOnly,
             @Mixin OutputOption form)
             throws StorageException {
         read(
                 target,
-                home -> new ObjectPrinter(
-                                home.versions(target.name()).snapshot(), terminal.out(), keysOnly, form.json())
+                warehouse -> new ObjectPrinter(
+                                warehouse.versions(target.name()).snapshot(), terminal.out(), keysOnly, form.json())
                         .print(keys == null ? List.of() : keys));
     }
 
-    @Command(name = "ls", description = "List the data sets of the home.")
+    @Command(name = "ls", description = "List the data sets in the warehouse.")
     void list(@Mixin WarehouseOption option, @Mixin ClusterOptions cluster, @Mixin OutputOption form)
             throws StorageException {
-        option.read(terminal, cluster.masters(terminal), Optional.empty(), home -> printList(home, form));
+        option.read(terminal, cluster.masters(terminal), Optional.empty(), warehouse -> printList(warehouse, form));
     }
 
-    private void printList(Warehouse home, OutputOption form) throws StorageException {
-        SortedMap<String, Version> all = home.list();
+    private void printList(Warehouse warehouse, OutputOption form) throws StorageException {
+        SortedMap<String, Version> all = warehouse.list();
         if (all.isEmpty() && !form.json()) {
-            terminal.printMessage("there are no data sets in " + home);
+            terminal.printMessage("there are no data sets in " + warehouse);
         } else {
             new DataReport(terminal.out(), form.json()).list(all);
         }
     }
 
-    @Command(name = "describe", description = "Show the types, the version and the runs of a data set.")
+    @Command(name = "describe", description = "Show the types, version and sorted runs of a data set.")
     void describe(@Mixin Target target, @Mixin OutputOption form) throws StorageException {
-        read(target, home -> {
-            VersionLog log = home.versions(target.name());
+        read(target, warehouse -> {
+            VersionLog log = warehouse.versions(target.name());
             new DataReport(terminal.out(), form.json())
                     .describe(log, log.snapshot().version());
         });
@@ -167,14 +173,14 @@ public final class DataCommand {
 
     @Command(
             name = "rm",
-            description =
-                    "Remove a data set and delete its objects; jobs that still read them fail. If a cluster is named, its workers do it, and only for the owner or an operator.")
+            description = "Delete a data set. Jobs that are still reading it fail. On a cluster, the"
+                    + " workers delete it, and you must be its owner or an operator.")
     int remove(@Mixin Target target) throws StorageException {
         String name = "the data set '" + target.name() + "'";
         Optional<MasterAddresses> masters = target.cluster.masters(terminal);
         if (masters.isPresent()) {
             DataSetAddress address =
-                    new DataSetAddress(target.home.find(terminal, masters).location(), target.name(), false);
+                    new DataSetAddress(target.warehouse.find(terminal, masters).location(), target.name(), false);
             return RemovalJob.run(terminal, masters.get(), target.cluster.verbose(), address.toString(), name);
         }
         new Maintenance(open(target)).remove();
@@ -184,8 +190,8 @@ public final class DataCommand {
 
     @Command(
             name = "verify",
-            description =
-                    "Read all of a data set and compare it with its checksums; exits with 1 and names the files if some are damaged or missing.")
+            description = "Verify the checksums of a data set. If files are damaged or missing, list"
+                    + " them and exit with 1.")
     void verify(@Mixin Target target) throws StorageException {
         Snapshot snapshot = open(target).snapshot();
         List<String> damages = snapshot.verify();
@@ -199,15 +205,15 @@ public final class DataCommand {
 
     @Command(
             name = "compact",
-            description =
-                    "Merge the runs of a data set into one, in this process, and delete what was replaced, or left by writers that died.")
+            description = "Merge the sorted runs of a data set into one, and delete obsolete and"
+                    + " abandoned files. Runs in this process.")
     void compact(
             @Mixin Target target,
             @Option(
                             names = "--keep",
                             paramLabel = "TIME",
-                            description =
-                                    "delete nothing younger: jobs that began before that and still read or write the data set fail (default: 24h)")
+                            description = "keep files younger than this; jobs that started earlier and"
+                                    + " still use the data set fail (default: 24h)")
                     @Nullable
                     Duration keep)
             throws StorageException {

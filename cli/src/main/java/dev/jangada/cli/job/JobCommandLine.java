@@ -13,41 +13,44 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Names a job on a command line: its class, its inputs, and what it is told. */
+/** The arguments that {@code run} and {@code plan} share: the job, its inputs and its parameters. */
 final class JobCommandLine {
     @Parameters(
             arity = "0..*",
             paramLabel = "[JOB] INPUT...",
             hideParamSyntax = true,
             description = {
-                "JOB: a built-in job, or with --jar the class of the job; with --class there is no JOB, only inputs",
-                "INPUT: files, directories, globs in quotes, or data:NAME; NAME=INPUT where the job has a name for it"
+                "JOB: a built-in job, or a class in the --jar file. Omit it if you use --class.",
+                "INPUT: a file, directory, quoted glob pattern or data:NAME. Write NAME=INPUT for a named input."
             })
-    private List<String> words = new ArrayList<>();
+    private List<String> positionals = new ArrayList<>();
 
-    @Option(names = "--reducers", paramLabel = "N", description = "number of reduce tasks, and so of parts")
+    @Option(names = "--reducers", paramLabel = "N", description = "number of reduce tasks, and thus of output parts")
     private @Nullable Integer reducers;
 
-    @Option(names = "--arg", paramLabel = "KEY=VALUE", description = "an argument of the job; may be repeated")
+    @Option(names = "--arg", paramLabel = "KEY=VALUE", description = "an argument for the job; may be repeated")
     private Map<String, String> arguments = new LinkedHashMap<>();
 
-    @Option(names = "--jar", paramLabel = "FILE", description = "the jar with the job's classes")
+    @Option(names = "--jar", paramLabel = "FILE", description = "the jar that contains the job's classes")
     private @Nullable Path jar;
 
-    @Option(names = "--library", paramLabel = "FILE", description = "another jar that those need; may be repeated")
+    @Option(
+            names = "--library",
+            paramLabel = "FILE",
+            description = "an additional jar that the job needs; may be repeated")
     private List<Path> libraries = new ArrayList<>();
 
-    @Option(names = "--class", paramLabel = "NAME", description = "the class of the job in the jar, instead of JOB")
+    @Option(names = "--class", paramLabel = "NAME", description = "the job's class in the --jar file, instead of JOB")
     private @Nullable String className;
 
     /**
-     * The job.
+     * Builds the job from the parsed arguments.
      *
-     * @param command what is to be done with it
+     * @param command the name of the calling command, for error messages
      */
     Job job(String command) {
         Job job = definition(command);
-        for (String input : className == null ? words.subList(1, words.size()) : words) {
+        for (String input : className == null ? positionals.subList(1, positionals.size()) : positionals) {
             job = job.input(input);
         }
         for (Map.Entry<String, String> argument : arguments.entrySet()) {
@@ -59,7 +62,7 @@ final class JobCommandLine {
         return reducers == null ? job : job.reducers(atLeastOne("--reducers", reducers));
     }
 
-    /** With {@code --class} every word is an input, so that none is ever taken for something else. */
+    /** With {@code --class}, every positional argument is an input. Otherwise the first one names the job. */
     private Job definition(String command) {
         if (className != null) {
             if (jar == null) {
@@ -67,19 +70,19 @@ final class JobCommandLine {
             }
             return Job.jar(jar, className);
         }
-        if (words.isEmpty()) {
+        if (positionals.isEmpty()) {
             throw CommandException.usage(
                     "name a JOB to " + command + ", " + (jar == null ? "such as wordcount" : "a class in " + jar)
                             + "; see jangada " + command + " --help");
         }
-        String job = words.get(0);
+        String job = positionals.get(0);
         return jar == null ? builtInJob(job) : Job.jar(jar, job);
     }
 
     private static Job builtInJob(String name) {
         if (!BuiltInJobs.all().containsKey(name)) {
             throw CommandException.usage("there is no built-in job '" + name
-                    + "' (for a job of your own, add --jar FILE). There are:\n" + builtIns());
+                    + "' (for your own job, add --jar FILE). The built-in jobs are:\n" + builtIns());
         }
         return Job.builtIn(name);
     }
@@ -95,7 +98,7 @@ final class JobCommandLine {
 
     static int atLeastOne(String option, int number) {
         if (number < 1) {
-            throw CommandException.usage(option + " is at least 1, not " + number);
+            throw CommandException.usage(option + " must be at least 1, not " + number);
         }
         return number;
     }

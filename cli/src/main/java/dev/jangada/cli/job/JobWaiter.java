@@ -20,10 +20,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Waits for one job in the foreground and reports its end. */
+/** Waits for a job in the foreground, shows its progress and reports the result. */
 final class JobWaiter {
-    /** Of a job that has had no attempt by then, it says what that waits for. */
-    private static final int BEGIN_SECONDS = 5;
+    /** If no attempt has started after this time, the reason for the delay is printed. */
+    private static final int START_NOTICE_SECONDS = 5;
 
     private final Terminal terminal;
     private final MasterClient client;
@@ -35,9 +35,10 @@ final class JobWaiter {
     private volatile boolean isWaiting;
 
     /**
-     * Waits for nothing yet.
+     * Creates a waiter for {@code job}.
      *
-     * @param commandSuffix what follows the job in commands about it, if the cluster outlives this process
+     * @param commandSuffix the options to append to suggested commands, such as {@code --masters}; empty if the cluster
+     *     ends with this process
      */
     JobWaiter(Terminal terminal, MasterClient client, String job, Optional<String> commandSuffix) {
         this.terminal = terminal;
@@ -47,29 +48,30 @@ final class JobWaiter {
         this.successReport = end -> JobReport.success(end, terminal.out());
     }
 
-    /** Replaces the usual summary of a job that has succeeded. */
+    /** Replaces the default summary of a successful job. */
     JobWaiter reportingSuccess(Consumer<JobStatus> report) {
         successReport = report;
         return this;
     }
 
-    /** Takes a loop that has not settled for a failure, which the exit code says. */
-    JobWaiter requireConvergence(boolean isWanted) {
-        mustConverge = isWanted;
+    /** Sets whether a loop that does not converge causes {@link ExitCode#NOT_CONVERGED}. */
+    JobWaiter requireConvergence(boolean isRequired) {
+        mustConverge = isRequired;
         return this;
     }
 
-    /** Runs a check before a success is reported. The check throws if the success must not be reported. */
+    /** Sets a check to run before success is reported. The check throws to make the command fail. */
     JobWaiter onSuccess(Runnable check) {
         successCheck = check;
         return this;
     }
 
-    /** Waits, reports, and returns the exit code. */
+    /** Waits for the job, reports the result and returns the exit code. */
     int await(Optional<Duration> limit, OutputOption form, boolean verbose) {
         ProgressView progress = ProgressView.of(terminal);
         if (commandSuffix.isPresent()) {
-            CompletableFuture.delayedExecutor(BEGIN_SECONDS, TimeUnit.SECONDS).execute(this::explainDelayedStart);
+            CompletableFuture.delayedExecutor(START_NOTICE_SECONDS, TimeUnit.SECONDS)
+                    .execute(this::explainDelayedStart);
         }
         try {
             JobInfo end = client.watch(
@@ -102,11 +104,11 @@ final class JobWaiter {
                 client.explain(job).getWaitingList().forEach(terminal::printMessage);
             }
         } catch (JangadaException | IllegalStateException e) {
-            // The wait meets the same, or is over.
+            // The wait reports the same error, or it has already ended.
         }
     }
 
-    /** What a person can do about a job that goes on without this process. */
+    /** Returns the commands for watching and cancelling a job that outlives this process. */
     String resumeHint(String suffix) {
         return ". Watch it: jangada jobs watch " + job + suffix + "  Cancel it: jangada jobs cancel " + job + suffix;
     }

@@ -38,11 +38,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code jangada jobs}. */
+/** Implements {@code jangada jobs}, which lists, inspects, watches and cancels jobs. */
 @Command(
         name = "jobs",
         addMethodSubcommands = false,
-        description = "Look at jobs, follow them, cancel them. Without a verb: list.",
+        description = "List, inspect, watch and cancel jobs. The default subcommand is list.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  jangada jobs list -o json",
@@ -51,7 +51,7 @@ import picocli.CommandLine.Parameters;
             "  jangada jobs explain job-17"
         })
 public final class JobsCommand {
-    private static final String JOB = "JOB";
+    private static final String JOB_HELP = "the job's id, such as job-17";
 
     private final Terminal terminal;
 
@@ -59,39 +59,49 @@ public final class JobsCommand {
         this.terminal = terminal;
     }
 
-    @Command(name = "list", description = "List the newest jobs first.")
+    @Command(name = "list", description = "List jobs, newest first.")
     void list(
-            @Option(names = "--limit", paramLabel = "N", defaultValue = "50", description = "at most so many; 0: all")
+            @Option(
+                            names = "--limit",
+                            paramLabel = "N",
+                            defaultValue = "50",
+                            description = "maximum number of jobs; 0 lists all (default: 50)")
                     int limit,
-            @Option(names = "--state", paramLabel = "STATE", defaultValue = "", description = "such as failed, or live")
+            @Option(
+                            names = "--state",
+                            paramLabel = "STATE",
+                            defaultValue = "",
+                            description = "show only jobs in this state, such as failed; live selects unfinished jobs")
                     String state,
             @Option(
                             names = "--search",
                             paramLabel = "WORDS",
                             defaultValue = "",
-                            description = "labels as KEY=VALUE, or parts of id, name or submitter")
+                            description = "filter by labels (KEY=VALUE) or by part of the id, name or submitter")
                     String search,
             @Mixin ClusterOptions options,
-            @Mixin OutputOption outputForm) {
+            @Mixin OutputOption output) {
         if (limit < 0) {
-            throw CommandException.usage("--limit is at least 0, not " + limit);
+            throw CommandException.usage("--limit must be at least 0, not " + limit);
         }
         try (ClusterReader cluster = new ClusterReader(terminal, options)) {
             List<JobInfo> jobs = cluster.jobs(
                     ListJobsRequest.newBuilder().setLimit(limit).setState(state).setSearch(search));
-            outputForm.print(
+            output.print(
                     terminal,
                     ListJobsResponse.newBuilder().addAllJobs(jobs).build(),
                     () -> StatusReport.jobs(jobs).print(terminal.out()));
         }
     }
 
-    @Command(name = "status", description = "Show one job.")
+    @Command(name = "status", description = "Show the state and progress of a job.")
     void status(
-            @Parameters(paramLabel = JOB) String job, @Mixin ClusterOptions options, @Mixin OutputOption outputForm) {
+            @Parameters(paramLabel = "JOB", description = JOB_HELP) String job,
+            @Mixin ClusterOptions options,
+            @Mixin OutputOption output) {
         try (ClusterReader cluster = new ClusterReader(terminal, options)) {
             JobInfo info = cluster.job(job);
-            outputForm.print(terminal, info, () -> printStatus(StatusDecoder.job(info)));
+            output.print(terminal, info, () -> printStatus(StatusDecoder.job(info)));
         }
     }
 
@@ -116,46 +126,47 @@ public final class JobsCommand {
         table.print(terminal.out());
     }
 
-    @Command(name = "watch", description = "Follow a job to its end; exits like 'jangada run'.")
+    @Command(name = "watch", description = "Follow a job until it ends. The exit codes are those of 'jangada run'.")
     int watch(
-            @Parameters(paramLabel = JOB) String job,
-            @Option(names = "--timeout", paramLabel = "TIME", description = "wait at most so long, such as 90s or 10m")
+            @Parameters(paramLabel = "JOB", description = JOB_HELP) String job,
+            @Option(names = "--timeout", paramLabel = "TIME", description = "maximum time to wait, such as 90s or 10m")
                     @Nullable
                     Duration timeout,
             @Mixin ClusterOptions options,
-            @Mixin OutputOption outputForm) {
+            @Mixin OutputOption output) {
         MasterAddresses masters = options.required(terminal);
         try (MasterClient client = options.client(terminal)) {
             String suffix = " --masters " + masters;
             JobWaiter wait = new JobWaiter(terminal, client, job, Optional.of(suffix));
             try (InterruptHook hook = new InterruptHook(() -> {
                 terminal.err().println();
-                terminal.printMessage(job + " goes on" + wait.resumeHint(suffix));
+                terminal.printMessage(job + " is still running" + wait.resumeHint(suffix));
             })) {
-                return wait.await(Optional.ofNullable(timeout), outputForm, options.verbose());
+                return wait.await(Optional.ofNullable(timeout), output, options.verbose());
             }
         }
     }
 
-    @Command(name = "cancel", description = "Stop a job; what it has published stays.")
+    @Command(name = "cancel", description = "Cancel a job. Output that it has already published is kept.")
     void cancel(
-            @Parameters(paramLabel = JOB) String job,
+            @Parameters(paramLabel = "JOB", description = JOB_HELP) String job,
             @Option(
                             names = "--reason",
                             paramLabel = "TEXT",
                             defaultValue = "by hand",
-                            description = "why, for those who look later")
+                            description = "the reason to record in the job's history")
                     String reason,
             @Option(
                             names = "--force",
-                            description = "end it at once, without removing its staging files; for operators")
+                            description =
+                                    "end the job immediately, without removing its staging files (operators only)")
                     boolean force,
             @Mixin ClusterOptions options,
-            @Mixin OutputOption outputForm) {
+            @Mixin OutputOption output) {
         try (MasterClient client = options.client(terminal)) {
             JobInfo info = client.cancel(job, reason, force);
             String why = info.getState() == JobPhase.FAILED ? ": " + PrintableText.ofLine(info.getReason()) : "";
-            outputForm.print(
+            output.print(
                     terminal,
                     info,
                     () -> terminal.out()
@@ -163,12 +174,14 @@ public final class JobsCommand {
         }
     }
 
-    @Command(name = "counters", description = "Show what a job has counted; each task counts once.")
+    @Command(name = "counters", description = "Show the counters of a job. Only one attempt of each task is counted.")
     void counters(
-            @Parameters(paramLabel = JOB) String job, @Mixin ClusterOptions options, @Mixin OutputOption outputForm) {
+            @Parameters(paramLabel = "JOB", description = JOB_HELP) String job,
+            @Mixin ClusterOptions options,
+            @Mixin OutputOption output) {
         try (ClusterReader cluster = new ClusterReader(terminal, options)) {
             JobInfo info = cluster.job(job);
-            if (outputForm.json()) {
+            if (output.json()) {
                 terminal.out().println(countersJson(info));
                 return;
             }
@@ -180,7 +193,7 @@ public final class JobsCommand {
         }
     }
 
-    /** The job's id and its counters alone, as they stand in a whole job. */
+    /** Returns the id and counters of the job, with the same JSON field names as a full job. */
     private static String countersJson(JobInfo job) {
         StringWriter text = new StringWriter();
         try (JsonGenerator json = new JsonFactory().createGenerator(text).useDefaultPrettyPrinter()) {
@@ -198,12 +211,14 @@ public final class JobsCommand {
         return text.toString();
     }
 
-    @Command(name = "explain", description = "Tell what happened to a job and why.")
+    @Command(name = "explain", description = "Show the history of a job and explain its retries, delays and result.")
     void explain(
-            @Parameters(paramLabel = JOB) String job, @Mixin ClusterOptions options, @Mixin OutputOption outputForm) {
+            @Parameters(paramLabel = "JOB", description = JOB_HELP) String job,
+            @Mixin ClusterOptions options,
+            @Mixin OutputOption output) {
         try (ClusterReader cluster = new ClusterReader(terminal, options)) {
             ExplainJobResponse response = cluster.explanation(job);
-            outputForm.print(terminal, response, () -> printExplanation(StatusDecoder.explanation(response)));
+            output.print(terminal, response, () -> printExplanation(StatusDecoder.explanation(response)));
         }
     }
 
@@ -213,7 +228,7 @@ public final class JobsCommand {
         explanation.findings().forEach(finding -> terminal.out().println("* " + finding));
         if (!explanation.history().isEmpty()) {
             terminal.out().println();
-            Table table = new Table("TIME", "TERM#", "INDEX#", "WHAT", "");
+            Table table = new Table("TIME", "TERM#", "INDEX#", "EVENT", "");
             explanation
                     .history()
                     .forEach(event -> table.row(
@@ -222,7 +237,8 @@ public final class JobsCommand {
         }
         if (!explanation.tasks().isEmpty()) {
             terminal.out().println();
-            Table table = new Table("TASK", "ATTEMPT#", "STATE", "WORKER", "TERM#", "ASSIGNED", "WHY", "ENDED BECAUSE");
+            Table table =
+                    new Table("TASK", "ATTEMPT#", "STATE", "WORKER", "TERM#", "ASSIGNED", "START REASON", "END REASON");
             explanation
                     .tasks()
                     .forEach(task -> task.attempts()

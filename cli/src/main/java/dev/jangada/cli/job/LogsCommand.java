@@ -23,29 +23,28 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code jangada logs}. */
+/** Implements {@code jangada logs}, which prints or follows the logs of a job's attempts. */
 @Command(
         name = "logs",
-        description =
-                "Show what the attempts of a job printed. Workers keep that for 7 days; of the last 20 that failed"
-                        + " or were lost, the masters keep the end.")
+        description = "Show the logs of a job's attempts. Workers keep logs for 7 days. The masters"
+                + " keep the last lines of the 20 most recent failed or lost attempts.")
 public final class LogsCommand implements Callable<Integer> {
-    @Parameters(index = "0", paramLabel = "JOB")
+    @Parameters(index = "0", paramLabel = "JOB", description = "the job's id, such as job-17")
     private String job = "";
 
     @Parameters(
             index = "1",
             paramLabel = "ATTEMPT",
             arity = "0..1",
-            description = "such as map/3/0, or map/3 for all attempts of that task")
+            description = "an attempt, such as map/3/0, or all attempts of a task, such as map/3")
     private String attempt = "";
 
     @Option(
             names = {"-f", "--follow"},
-            description = "go on with what is printed until the job ends")
+            description = "keep printing new output until the job ends")
     private boolean follows;
 
-    /** How much of each file is shown, in bytes. */
+    /** The number of bytes of each log that have been printed. */
     private final Map<AttemptRef, Long> shown = new HashMap<>();
 
     private final Set<String> reportedGaps = new HashSet<>();
@@ -67,7 +66,7 @@ public final class LogsCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         try (ClusterReader cluster = new ClusterReader(terminal, options)) {
             if (follows && form.json()) {
-                throw CommandException.usage("--follow prints text: leave it out, or -o json");
+                throw CommandException.usage("--follow cannot be combined with -o json");
             }
             cluster.follow(() -> {
                 boolean isLast = !follows || cluster.job(job).getFinishedAtMillis() > 0;
@@ -111,11 +110,11 @@ public final class LogsCommand implements Callable<Integer> {
             printHead(log, before == null);
         }
         ByteString text = log.getTextBytes();
-        long news = before == null ? text.size() : log.getLength() - before;
-        if (news < 0 || news > text.size()) {
-            terminal.out().println("--- it printed faster than it was read: some of it may be missing here");
+        long newBytes = before == null ? text.size() : log.getLength() - before;
+        if (newBytes < 0 || newBytes > text.size()) {
+            terminal.out().println("--- the log grew faster than it could be read; some lines may be missing");
         } else {
-            text = text.substring(text.size() - (int) news);
+            text = text.substring(text.size() - (int) newBytes);
         }
         text.toStringUtf8().lines().forEach(terminal.out()::println);
     }
@@ -129,8 +128,8 @@ public final class LogsCommand implements Callable<Integer> {
                         + (log.getMessage().isEmpty() ? "" : ": " + log.getMessage()));
         if (isFirst) {
             terminal.out()
-                    .println("--- " + log.getSource()
-                            + (log.getFile().isEmpty() ? "" : "; the whole log: " + log.getFile()));
+                    .println(
+                            "--- " + log.getSource() + (log.getFile().isEmpty() ? "" : "; full log: " + log.getFile()));
         }
     }
 }

@@ -20,11 +20,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code jangada output}. */
+/** Implements {@code jangada output}, which verifies and deletes job outputs. */
 @Command(
         name = "output",
         addMethodSubcommands = false,
-        description = "Verify or remove what jobs have written.",
+        description = "Verify or delete the output of a job.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  jangada output verify counts",
@@ -40,12 +40,10 @@ public final class OutputCommand {
 
     @Command(
             name = "verify",
-            description =
-                    "Read all of a published output and compare it with the checksums in its manifest; exits with 1"
-                            + " and names the files if some are damaged or missing. Needs no cluster.")
+            description = "Verify an output against the checksums in its manifest. If files are damaged"
+                    + " or missing, list them and exit with 1. Does not need a cluster.")
     int verify(
-            @Parameters(paramLabel = "DIR", description = "the directory given to the job as its output")
-                    String directory,
+            @Parameters(paramLabel = "DIR", description = "the job's output directory") String directory,
             @Mixin OutputOption form) {
         OutputVerification found;
         try {
@@ -75,14 +73,13 @@ public final class OutputCommand {
 
     @Command(
             name = "rm",
-            description =
-                    "Delete the output of a job through a cluster, without access to its storage. Only its owner or an operator may.")
+            description = "Delete an output through the cluster, without direct access to the storage."
+                    + " You must be its owner or an operator.")
     int remove(
-            @Parameters(paramLabel = "DIR", description = "the directory given to the job as its output")
-                    String directory,
+            @Parameters(paramLabel = "DIR", description = "the job's output directory") String directory,
             @Mixin ClusterOptions cluster) {
         if (directory.isBlank() || directory.startsWith(DataSetNames.PREFIX)) {
-            throw CommandException.usage("name the directory of an output; jangada data rm removes a data set");
+            throw CommandException.usage("specify an output directory; to delete a data set, use jangada data rm");
         }
         return RemovalJob.run(
                 terminal,

@@ -3,17 +3,17 @@ package dev.jangada.cli.job;
 import dev.jangada.client.Job;
 import picocli.CommandLine.Option;
 
-/** Holds the options that say whose files the paths of a job name. */
+/** The options that say whether a job's paths refer to the client's files or the workers' files. */
 final class PathOptions {
     @Option(
             names = "--upload",
-            description =
-                    "send this host's input files with the job (up to 256 MiB), even if workers have files of the same names")
+            description = "upload the input files from this host (up to 256 MiB), even if the workers"
+                    + " have files at the same paths")
     private boolean upload;
 
     @Option(
             names = "--remote-paths",
-            description = "the paths name the workers' storage: do not compare them with this host's files")
+            description = "treat paths as locations on the workers and do not compare them with this host's files")
     private boolean remote;
 
     Job apply(Job job) {

@@ -19,12 +19,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code jangada plan}. */
+/** Implements {@code jangada plan}, which previews the execution plan of a job. */
 @Command(
         name = "plan",
-        description =
-                "Show which steps a job would take, and what would move between workers. The job is not run; some of"
-                        + " its functions are tried on a sample of the input.",
+        description = "Show the steps and shuffles of a job without running it. Some of the job's"
+                + " functions run on a sample of the input.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  jangada plan visits-by-country visits=visits.tsv users=users.tsv",
@@ -39,7 +38,7 @@ public final class PlanCommand implements Callable<Integer> {
     @Option(
             names = "--slots",
             paramLabel = "N",
-            description = "how many tasks the cluster runs at a time; default: the processors of this machine")
+            description = "total number of task slots to plan for (default: the cores of this machine)")
     private @Nullable Integer slots;
 
     @Mixin
@@ -57,7 +56,7 @@ public final class PlanCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        int atOnce = slots == null
+        int totalSlots = slots == null
                 ? Runtime.getRuntime().availableProcessors()
                 : JobCommandLine.atLeastOne("--slots", slots);
         Job job;
@@ -69,7 +68,8 @@ public final class PlanCommand implements Callable<Integer> {
         try {
             JobSubmission.Preview preview =
                     JobSubmission.preview(job, () -> warehouse.find(terminal, cluster.masters(terminal)));
-            PlanReport report = new PlanReport(job.name(), PlanPreview.of(preview.graph(), preview.request(), atOnce));
+            PlanReport report =
+                    new PlanReport(job.name(), PlanPreview.of(preview.graph(), preview.request(), totalSlots));
             if (form.json()) {
                 terminal.out().println(report.json());
             } else {

@@ -10,16 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Removes an output or a data set through a cluster, for {@code output rm} and {@code data rm}. */
+/** Deletes an output or data set by running a job on the cluster. Used by {@code output rm} and {@code data rm}. */
 final class RemovalJob {
 
     private RemovalJob() {}
 
     /**
-     * Submits the removal and waits for it.
+     * Submits the removal job and waits for it.
      *
-     * @param place an absolute path, a URI, or the address of a data set
-     * @param name what to call it in the message about success
+     * @param place an absolute path, a URI or a data set address
+     * @param name the description to use in the success message
      * @return the exit code
      */
     static int run(Terminal terminal, MasterAddresses masters, boolean verbose, String place, String name) {

@@ -32,10 +32,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code jangada run}. */
+/** Implements {@code jangada run}, which runs a job on a cluster or in an embedded cluster. */
 @Command(
         name = "run",
-        description = "Run a job and wait for its end, on a cluster or, with no masters named, in this process.",
+        description = "Run a job and wait for it to finish. Without --masters or JANGADA_MASTERS, the job runs"
+                + " in this process.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  jangada run wordcount README.md docs --output counts",
@@ -43,8 +44,10 @@ import picocli.CommandLine.Option;
             "  jangada run com.example.TopUsers visits --jar jobs.jar --output top --masters PROFILE",
             "  jangada run --jar jobs.jar --class com.example.TopUsers visits --name top-users --output top",
             "  jangada run visits-by-country visits=visits.tsv users=users.tsv --output places",
-            "%nExit codes: 0 succeeded, 1 failed, 2 wrong command line, 3 no leader reachable, 4 cancelled,"
-                    + " 5 wait timed out (the job goes on), 6 a loop did not settle (with --settled), 130 Ctrl-C (on a cluster, the job goes on)."
+            "%nExit codes: 0 succeeded, 1 failed, 2 invalid command line, 3 no leader reachable,"
+                    + " 4 cancelled, 5 wait timed out, 6 a loop did not converge (with"
+                    + " --require-convergence), 130 interrupted. On a cluster, the job keeps running after"
+                    + " 5 and 130."
         })
 public final class RunCommand implements Callable<Integer> {
     private static final Duration CANCEL_WAIT = Duration.ofSeconds(5);
@@ -54,65 +57,76 @@ public final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--output",
             paramLabel = "DIR",
-            description = "where the output goes, a directory or data:NAME; must not exist yet")
+            description = "output directory or data:NAME; must not exist, unless you use --overwrite or --append")
     private @Nullable String output;
 
-    @Option(names = "--overwrite", description = "replace the output if it exists, once the job succeeds")
+    @Option(names = "--overwrite", description = "replace an existing output when the job succeeds")
     private boolean overwrite;
 
     @Option(
             names = "--append",
-            description = "add to the data set of --output data:NAME; keys that it has get the new values")
+            description = "add to the data set given as --output data:NAME; existing keys get the new values")
     private boolean append;
 
-    @Option(names = "--attempts", paramLabel = "N", description = "how often a task is tried before the job fails")
+    @Option(
+            names = "--attempts",
+            paramLabel = "N",
+            description = "maximum number of attempts per task before the job fails")
     private @Nullable Integer attempts;
 
-    @Option(names = "--no-speculation", description = "never run a second attempt beside a slow one")
+    @Option(names = "--no-speculation", description = "disable speculative attempts for slow tasks")
     private boolean noSpeculation;
 
     @Option(
             names = "--attempt-timeout",
             paramLabel = "TIME",
-            description = "fail an attempt without progress for so long, such as 90s; 0s for never; default 10m")
+            description =
+                    "fail an attempt that makes no progress for this long; 0s disables the timeout (default: 10m)")
     private @Nullable Duration attemptTimeout;
 
     @Option(
             names = "--checkpoint-every",
             paramLabel = "TIME",
-            description = "write a checkpoint between steps after so much work; 0s for never; default 30s on a cluster")
+            description = "write a checkpoint between steps after this much work; 0s disables checkpoints"
+                    + " (default: 30s on a cluster)")
     private @Nullable Duration checkpointEvery;
 
-    @Option(names = "--deadline", paramLabel = "TIME", description = "fail the job if it takes longer, such as 2h")
+    @Option(
+            names = "--deadline",
+            paramLabel = "TIME",
+            description = "fail the job if it runs longer than this, such as 2h")
     private @Nullable Duration deadline;
 
     @Option(
             names = "--skip-records",
             paramLabel = "N",
-            description = "leave out at most N records that the job's code fails on, instead of failing")
+            description = "skip up to N records on which the job's code fails")
     private @Nullable Integer skippableRecords;
 
     @Option(
-            names = "--settled",
-            description = "end with exit code 6 if a loop has ended with its last round instead of by its condition")
+            names = "--require-convergence",
+            description = "exit with 6 if a loop reaches its iteration limit without converging")
     private boolean requireConvergence;
 
-    @Option(names = "--name", paramLabel = "NAME", description = "what to call the job")
+    @Option(names = "--settled", hidden = true)
+    private boolean formerRequireConvergence;
+
+    @Option(names = "--name", paramLabel = "NAME", description = "display name of the job")
     private @Nullable String displayName;
 
     @Option(
             names = "--label",
             paramLabel = "KEY=VALUE",
-            description = "a label to find the job by, and to sum up its slot time; may be repeated")
+            description = "a label for searching jobs and reporting usage; may be repeated")
     private Map<String, String> labels = new LinkedHashMap<>();
 
-    @Option(names = "--detach", description = "print the job's id once it is accepted, and do not wait")
+    @Option(names = "--detach", description = "print the job's id once it is accepted, and exit without waiting")
     private boolean detach;
 
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
-            description = "wait at most so long, such as 90s or 10m; the job goes on")
+            description = "maximum time to wait, such as 90s or 10m; on a cluster, the job keeps running")
     private @Nullable Duration timeout;
 
     @Mixin
@@ -134,7 +148,7 @@ public final class RunCommand implements Callable<Integer> {
         this.terminal = terminal;
     }
 
-    /** For other commands that {@link #run} a job. */
+    /** Creates an instance for another command that calls {@link #run}. */
     RunCommand(Terminal terminal, ClusterOptions cluster, WarehouseOption warehouse, OutputOption form) {
         this(terminal);
         this.cluster = cluster;
@@ -156,8 +170,7 @@ public final class RunCommand implements Callable<Integer> {
     int run(Job job) throws Exception {
         Optional<MasterAddresses> masters = cluster.masters(terminal);
         if (masters.isEmpty() && detach) {
-            throw CommandException.usage(
-                    "--detach needs a cluster that lives on: add --masters HOST:PORT,... or set JANGADA_MASTERS");
+            throw CommandException.usage("--detach requires a cluster: add --masters or set JANGADA_MASTERS");
         }
         JobSubmission submission = JobSubmission.of(job, masters.isEmpty(), () -> warehouse.find(terminal, masters));
         return masters.isPresent() ? runOnCluster(masters.get(), job, submission) : runEmbedded(submission);
@@ -173,11 +186,11 @@ public final class RunCommand implements Callable<Integer> {
             }
             announce(id);
             JobWaiter wait = new JobWaiter(terminal, client, id, Optional.of(" --masters " + masters))
-                    .requireConvergence(requireConvergence)
+                    .requireConvergence(requireConvergence || formerRequireConvergence)
                     .onSuccess(shared::verifyOutput);
             try (InterruptHook hook = new InterruptHook(() -> {
                 terminal.err().println();
-                terminal.printMessage(id + " goes on" + wait.resumeHint(" --masters " + masters));
+                terminal.printMessage(id + " is still running" + wait.resumeHint(" --masters " + masters));
             })) {
                 return wait.await(Optional.ofNullable(timeout), form, cluster.verbose());
             }
@@ -190,9 +203,9 @@ public final class RunCommand implements Callable<Integer> {
                 MasterClient client = new MasterClient(embedded.masters(), Jangada.CALL_TIMEOUT)) {
             String id = submit(client, submission);
             announce(id);
-            embedded.onExit(exit -> ended(embedded, id, exit));
+            embedded.onExit(exit -> handleExit(embedded, id, exit));
             return new JobWaiter(terminal, client, id, Optional.empty())
-                    .requireConvergence(requireConvergence)
+                    .requireConvergence(requireConvergence || formerRequireConvergence)
                     .await(Optional.ofNullable(timeout), form, cluster.verbose());
         }
     }
@@ -201,7 +214,7 @@ public final class RunCommand implements Callable<Integer> {
         try {
             return EmbeddedCluster.start();
         } catch (EmbeddedStartException e) {
-            ClassLoaderHandoff.clear(); // nobody will come for the copies of the job's jars
+            ClassLoaderHandoff.clear(); // No worker will use the copies of the job's jars.
             throw e;
         }
     }
@@ -218,14 +231,14 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     /**
-     * Says why the process ends before the job, and lets the job clear away what it has written. When user code has called
-     * {@code System.exit}, its code is not ours: the job has failed.
+     * Handles a JVM exit during an embedded job: reports the cause and cancels the job, so that it deletes its staging
+     * files. If user code called {@code System.exit}, its exit code is replaced by {@link ExitCode#FAILED}.
      */
-    private OptionalInt ended(EmbeddedCluster embedded, String id, Optional<EmbeddedCluster.UserExit> exit) {
+    private OptionalInt handleExit(EmbeddedCluster embedded, String id, Optional<EmbeddedCluster.UserExit> exit) {
         InterruptHook.markEnding();
         terminal.err().println();
         exit.ifPresent(call ->
-                terminal.printMessage(id + " failed: " + call.sentence() + ". Nothing was published" + where() + "."));
+                terminal.printMessage(id + " failed: " + call.message() + ". Nothing was published" + where() + "."));
         String end = cancel(embedded, id, exit.isPresent() ? "user code ended the JVM" : "interrupted");
         if (exit.isEmpty()) {
             terminal.printMessage(end);
@@ -238,7 +251,7 @@ public final class RunCommand implements Callable<Integer> {
         return output == null ? "" : " at " + output;
     }
 
-    /** With a client of its own, since the waiting thread closes its one when the job has ended. */
+    /** Cancels the job with a new client, because the waiting thread closes its client when the job ends. */
     private static String cancel(EmbeddedCluster embedded, String id, String reason) {
         try (MasterClient client = new MasterClient(embedded.masters(), CANCEL_WAIT)) {
             client.cancel(id, reason);
@@ -274,22 +287,22 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     private Job withTimeouts(Job job) {
-        Job patient = noSpeculation ? job.withoutSpeculation() : job;
+        Job result = noSpeculation ? job.withoutSpeculation() : job;
         if (attemptTimeout != null) {
-            patient = patient.attemptTimeout(attemptTimeout);
+            result = result.attemptTimeout(attemptTimeout);
         }
         if (checkpointEvery != null) {
-            patient = patient.checkpointEvery(checkpointEvery);
+            result = result.checkpointEvery(checkpointEvery);
         }
         if (deadline != null) {
-            patient = patient.deadline(deadline);
+            result = result.deadline(deadline);
         }
         if (skippableRecords != null) {
             if (skippableRecords < 0) {
-                throw CommandException.usage("--skip-records is at least 0, not " + skippableRecords);
+                throw CommandException.usage("--skip-records must be at least 0, not " + skippableRecords);
             }
-            patient = patient.skippableRecords(skippableRecords);
+            result = result.skippableRecords(skippableRecords);
         }
-        return patient;
+        return result;
     }
 }

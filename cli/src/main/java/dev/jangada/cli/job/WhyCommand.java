@@ -13,12 +13,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code jangada why}. */
+/** Implements {@code jangada why}, a short form of {@code jangada jobs explain}. */
 @Command(
         name = "why",
-        description = "Say what a job waits for, or how it has ended; 'jobs explain' tells the whole story.")
+        description = "Show why a job is waiting or how it ended. Use 'jobs explain' for the full history.")
 public final class WhyCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "JOB")
+    @Parameters(paramLabel = "JOB", description = "the job's id, such as job-17")
     private String job = "";
 
     @Mixin
@@ -36,21 +36,31 @@ public final class WhyCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (ClusterReader cluster = new ClusterReader(terminal, options)) {
-            ExplainJobResponse whole = cluster.explanation(job);
-            form.print(terminal, whole.toBuilder().clearHistory().clearTasks().build(), () -> {
-                StatusReport.print("", whole.getVerdict(), terminal.out());
-                if (whole.getJob().getFinishedAtMillis() == 0
-                        && !whole.getVerdict().getKind().equals("JOB_WAITING")) {
-                    whole.getFindingsList().forEach(finding -> terminal.out().println("* " + finding));
-                    if (whole.getHeader().getStale()) {
-                        terminal.out().println("* No leader answered, so this may be old: see jangada status.");
-                    } else if (whole.getWaitingCount() == 0 && whole.getJob().getAttemptsLive() > 0) {
-                        terminal.out()
-                                .println("* It waits for its own "
-                                        + Format.count(whole.getJob().getAttemptsLive(), "running attempt") + ".");
-                    }
-                }
-            });
+            ExplainJobResponse explanation = cluster.explanation(job);
+            form.print(
+                    terminal,
+                    explanation.toBuilder().clearHistory().clearTasks().build(),
+                    () -> {
+                        StatusReport.print("", explanation.getVerdict(), terminal.out());
+                        if (explanation.getJob().getFinishedAtMillis() == 0
+                                && !explanation.getVerdict().getKind().equals("JOB_WAITING")) {
+                            explanation
+                                    .getFindingsList()
+                                    .forEach(finding -> terminal.out().println("* " + finding));
+                            if (explanation.getHeader().getStale()) {
+                                terminal.out()
+                                        .println(
+                                                "* No leader responded, so this information may be stale: see jangada status.");
+                            } else if (explanation.getWaitingCount() == 0
+                                    && explanation.getJob().getAttemptsLive() > 0) {
+                                terminal.out()
+                                        .println("* The job is waiting for its "
+                                                + Format.count(
+                                                        explanation.getJob().getAttemptsLive(), "running attempt")
+                                                + ".");
+                            }
+                        }
+                    });
             return ExitCode.SUCCEEDED;
         }
     }

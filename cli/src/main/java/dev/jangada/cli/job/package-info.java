@@ -1,4 +1,4 @@
-/** TODO describe this package. */
+/** Commands for running and inspecting jobs, and for managing their outputs and named data sets. */
 @NullMarked
 package dev.jangada.cli.job;
 

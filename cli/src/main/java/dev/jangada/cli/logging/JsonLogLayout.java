@@ -14,11 +14,13 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import org.slf4j.LoggerFactory;
 
-/** Lays out each entry of a log as one line of JSON: time, level, logger, thread, message, its keys, and the exception. */
+/**
+ * Formats each log entry as one JSON line with the time, level, logger, thread, message, key-value pairs and exception.
+ */
 public final class JsonLogLayout extends LayoutBase<ILoggingEvent> {
     private static final JsonFactory JSON = new JsonFactory();
 
-    /** From now on the process logs so. */
+    /** Switches the log of this process to JSON. */
     public static void use() {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();

@@ -12,8 +12,8 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 import java.util.List;
 
 /**
- * Configures logback for the command line and its servers. It ranks above logback's own search: a {@code logback.xml}, also
- * one that the system property {@code logback.configurationFile} names, is not read.
+ * Configures Logback for commands and servers. It takes precedence over Logback's default configuration, so
+ * {@code logback.xml} and the {@code logback.configurationFile} property are ignored.
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_LOW_PRIORITY)
 public final class LogConfigurator extends ContextAwareBase implements Configurator {
@@ -21,12 +21,12 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
             "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} level=%-5level logger=%logger{0} %replace(%kvp{NONE}){'.+','$0 '}%msg%n%ex";
     private static final String COMMAND_LINE = "jangada: %-5level %logger{0}: %msg%n%ex{short}";
 
-    /** What these call errors is usual, or told by us in a sentence, such as a start that fails. */
+    /** Loggers whose errors are routine or already reported by Jangada, such as a failed start. */
     private static final List<String> NOISY =
             List.of("org.apache.ratis.util.LifeCycle", "org.apache.ratis.grpc", "org.apache.ratis.thirdparty");
 
-    /** A pause of the JVM, and a leader that has lost its majority. */
-    private static final List<String> TELLING =
+    /** Loggers whose warnings matter: JVM pauses, and a leader that has lost its majority. */
+    private static final List<String> IMPORTANT =
             List.of("org.apache.ratis.util.JvmPauseMonitor", "org.apache.ratis.server.RaftServer$Division");
 
     @Override
@@ -51,8 +51,8 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
     }
 
     /**
-     * Ratis reports as warnings and errors, with stack traces, what happens at every failover and every stop: a peer that is
-     * gone for a moment. What matters of it our own lines say.
+     * Silences most of Ratis. It logs warnings and stack traces whenever a peer is briefly unreachable, which happens
+     * at every failover and shutdown. Jangada logs the relevant events itself.
      */
     private static void configureRatis(LoggerContext context, LogProfile profile) {
         boolean server = profile == LogProfile.SERVER;
@@ -62,6 +62,6 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
             return;
         }
         NOISY.forEach(name -> context.getLogger(name).setLevel(Level.OFF));
-        TELLING.forEach(name -> context.getLogger(name).setLevel(Level.WARN));
+        IMPORTANT.forEach(name -> context.getLogger(name).setLevel(Level.WARN));
     }
 }

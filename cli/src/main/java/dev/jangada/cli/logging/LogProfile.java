@@ -3,20 +3,20 @@ package dev.jangada.cli.logging;
 import java.util.List;
 import java.util.Set;
 
-/** Selects level and target of this process's log. */
+/** The log level and destination of this process. */
 public enum LogProfile {
-    /** Warnings of ours and errors of others, on standard error. */
+    /** Logs Jangada's warnings and libraries' errors to stderr. */
     QUIET,
-    /** What we do and warnings of others, on standard error. */
+    /** Logs Jangada's informational messages and libraries' warnings to stderr. */
     VERBOSE,
-    /** One line per event on standard output. */
+    /** Logs one line per event to stdout. */
     SERVER;
 
     private static final Set<String> SERVERS = Set.of("master", "worker", "console");
 
     private static volatile LogProfile chosen = QUIET;
 
-    /** Chooses by the command line, before the first logger is made. */
+    /** Selects the profile from the command line. Call this before the first logger is created. */
     public static void chooseFor(String... arguments) {
         List<String> words = List.of(arguments);
         if (!words.isEmpty() && SERVERS.contains(words.get(0))) {
@@ -27,7 +27,7 @@ public enum LogProfile {
         PlatformLogging.install();
     }
 
-    /** Whether this process is a server. */
+    /** Returns whether this process is a master, worker or console server. */
     public static boolean isServer() {
         return chosen == SERVER;
     }

@@ -7,13 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.logging.LogManager;
 
 /**
- * Quietens libraries that log by {@code java.util.logging}, gRPC above all. Named by a system property, so that it costs
- * nothing where that is not loaded.
+ * Silences libraries that use {@code java.util.logging}, mainly gRPC. It is registered through a system property, so it
+ * costs nothing unless such a library logs.
  */
 public final class PlatformLogging {
     private static final String PROPERTY = "java.util.logging.config.class";
 
-    /** Called by the platform when its logging is first used. */
+    /** Applies the configuration. {@code LogManager} calls this constructor when it initializes. */
     public PlatformLogging() {
         String settings = "handlers=java.util.logging.ConsoleHandler\n.level="
                 + (LogProfile.chosen() == LogProfile.QUIET ? "OFF" : "SEVERE") + "\n";

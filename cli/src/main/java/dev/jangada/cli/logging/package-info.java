@@ -1,4 +1,4 @@
-/** How much the processes say: servers one line per event on standard output, commands only warnings on standard error. */
+/** Configures logging. Servers log one line per event to stdout, and other commands log only warnings to stderr. */
 @NullMarked
 package dev.jangada.cli.logging;
 

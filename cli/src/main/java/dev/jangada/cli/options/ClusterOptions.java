@@ -12,16 +12,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of every command that talks to a cluster. */
+/** The options shared by all commands that connect to a cluster. */
 public final class ClusterOptions {
     @Option(
             names = "--masters",
             paramLabel = "PROFILE",
-            description =
-                    "your profile, or PROFILE@HOST:PORT,...; without security only HOST:PORT,... (default: JANGADA_MASTERS)")
+            description = "the cluster: a profile directory, PROFILE@HOST:PORT,..., or HOST:PORT,..."
+                    + " for a cluster without security (default: JANGADA_MASTERS)")
     private @Nullable String masters;
 
-    @Option(names = "--verbose", description = "say more, with stack traces")
+    @Option(names = "--verbose", description = "print more detail, including stack traces")
     private boolean verbose;
 
     private boolean hasWarned;
@@ -30,7 +30,12 @@ public final class ClusterOptions {
         return verbose;
     }
 
-    /** The masters named by the option or the environment, if any; a list that is none is a usage error. */
+    /**
+     * Returns the masters from {@code --masters} or the environment, or empty if neither names any. Warns once if the
+     * user's certificate expires soon.
+     *
+     * @throws CommandException if the value is malformed
+     */
     public Optional<MasterAddresses> masters(Terminal terminal) {
         String named = masters;
         String from = "--masters";
@@ -57,16 +62,16 @@ public final class ClusterOptions {
         }
     }
 
-    /** A client of the named masters. */
+    /** Returns a new client for the masters. The caller must close it. */
     public MasterClient client(Terminal terminal) {
         return new MasterClient(required(terminal), Jangada.CALL_TIMEOUT);
     }
 
-    /** The masters, which this command cannot do without. */
+    /** Returns the masters, or throws a usage error if none were given. */
     public MasterAddresses required(Terminal terminal) {
         return masters(terminal)
                 .orElseThrow(() -> CommandException.usage(
-                        "which cluster? Add --masters with your profile (without security: HOST:PORT,...), or set "
-                                + Jangada.MASTERS_VARIABLE));
+                        "no cluster specified: pass --masters with your profile (or HOST:PORT,..."
+                                + " without security), or set " + Jangada.MASTERS_VARIABLE));
     }
 }

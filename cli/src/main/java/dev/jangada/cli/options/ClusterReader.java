@@ -32,10 +32,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/** Reads a cluster for the commands that only look. Without a leader any master answers, and stderr says how old that is. */
+/**
+ * Queries a cluster on behalf of read-only commands. If there is no leader, any master may answer, and a warning on
+ * stderr gives the age of its state. Not thread-safe.
+ */
 public final class ClusterReader implements AutoCloseable {
-    /** Longer than an election takes. */
-    private static final Duration ELECTION = Duration.ofSeconds(4);
+    /** How long to look for a leader. This is longer than an election takes. */
+    private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(4);
 
     private static final Duration DIRECT_TIMEOUT = Duration.ofMillis(1_500);
 
@@ -45,26 +48,29 @@ public final class ClusterReader implements AutoCloseable {
 
     public ClusterReader(Terminal terminal, ClusterOptions options) {
         this.terminal = terminal;
-        this.client = new MasterClient(options.required(terminal), ELECTION);
+        this.client = new MasterClient(options.required(terminal), LEADER_TIMEOUT);
     }
 
     public <Q extends Message, A extends Message> A read(MethodDescriptor<Q, A> method, Q request) {
         A answer = client.query(method, request);
         ResponseHeader header = MessageHeaders.of(answer);
         if (header.getAsOfMillis() > 0 && !isStale) {
-            terminal.printMessage("no leader answered, so this may be old: the last change in it is of "
+            terminal.printMessage("no leader responded, so this information may be stale; it was last updated at "
                     + Format.dateTime(Instant.ofEpochMilli(header.getAsOfMillis())));
         }
         isStale = header.getAsOfMillis() > 0;
         return answer;
     }
 
-    /** That no master answers is a status, too. */
+    /** Returns the cluster status. If no master responds, the result has severity {@code DOWN}. */
     public StatusResponse status() {
         return status(GetStatusRequest.getDefaultInstance());
     }
 
-    /** Returns the status after calling the masters that the cluster cannot reach: they may be running, but cut off. */
+    /**
+     * Returns the cluster status after directly calling each master that is reported as unreachable. This distinguishes
+     * a network partition from a stopped master.
+     */
     public StatusResponse verifiedStatus() {
         StatusResponse status = status();
         String reached = status.getMastersList().stream()
@@ -81,14 +87,16 @@ public final class ClusterReader implements AutoCloseable {
         try {
             return client.askOnce(
                             HostPort.parse(master.getApiAddress()),
-                            ClientGrpc.getListWorkersMethod(), // A master answers this without calling the others.
+                            ClientGrpc
+                                    .getListWorkersMethod(), // A master answers this request without calling other
+                                                             // masters.
                             ListWorkersRequest.getDefaultInstance(),
                             DIRECT_TIMEOUT)
                     .getHeader()
                     .getMaster()
                     .equals(master.getId());
         } catch (StatusRuntimeException | IllegalArgumentException e) {
-            return false; // The status says already that it cannot be reached.
+            return false; // The status already reports this master as unreachable.
         }
     }
 
@@ -96,20 +104,20 @@ public final class ClusterReader implements AutoCloseable {
         try {
             return read(ClientGrpc.getGetStatusMethod(), request);
         } catch (NoLeaderException e) {
-            Problem silence = Problem.newBuilder()
+            Problem noLeader = Problem.newBuilder()
                     .setSeverity(Severity.DOWN)
                     .setKind("NO_LEADER")
-                    .setSentence("No master answers this client.")
+                    .setSentence("No master responds to this client.")
                     .setRemedy(e.getMessage() + ".")
                     .build();
             return StatusResponse.newBuilder()
-                    .setVerdict(silence)
-                    .addProblems(silence)
+                    .setVerdict(noLeader)
+                    .addProblems(noLeader)
                     .build();
         }
     }
 
-    /** As many pages as it takes for the limit of {@code request}; 0 is none. */
+    /** Lists jobs, fetching pages until the limit of {@code request} is reached. A limit of 0 means all jobs. */
     public List<JobInfo> jobs(ListJobsRequest.Builder request) {
         int limit = request.getLimit() == 0 ? Integer.MAX_VALUE : request.getLimit();
         List<JobInfo> jobs = new ArrayList<>();
@@ -143,24 +151,27 @@ public final class ClusterReader implements AutoCloseable {
         return read(ClientGrpc.getListWorkersMethod(), ListWorkersRequest.getDefaultInstance());
     }
 
-    /** Looks each second until {@code look} says that it was the last, or nobody reads stdout; outlasts masters that are all away. */
-    public void follow(BooleanSupplier look) throws InterruptedException {
+    /**
+     * Calls {@code poll} once a second until it returns true or stdout is closed. After the first successful call, it
+     * keeps polling even if all masters are unreachable.
+     */
+    public void follow(BooleanSupplier poll) throws InterruptedException {
         boolean hasAnswered = false;
-        boolean isAway = false;
+        boolean isUnreachable = false;
         while (true) {
             try {
-                if (look.getAsBoolean() || terminal.out().checkError()) {
+                if (poll.getAsBoolean() || terminal.out().checkError()) {
                     return;
                 }
                 hasAnswered = true;
-                isAway = false;
+                isUnreachable = false;
             } catch (NoLeaderException e) {
                 if (!hasAnswered) {
                     throw e;
-                } else if (!isAway) {
-                    terminal.printMessage("no master answers; this goes on when one does");
+                } else if (!isUnreachable) {
+                    terminal.printMessage("no master is responding; retrying");
                 }
-                isAway = true;
+                isUnreachable = true;
             }
             TimeUnit.SECONDS.sleep(1);
         }

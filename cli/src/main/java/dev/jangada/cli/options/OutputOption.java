@@ -5,9 +5,9 @@ import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.protocol.ProtoJson;
 import picocli.CommandLine.Option;
 
-/** Formats the results of a command: for people, or as JSON as {@code /v1} of the masters' console has it. */
+/** The {@code -o} option, which selects text or JSON output. The JSON matches the {@code /v1} HTTP API. */
 public final class OutputOption {
-    /** The forms. */
+    /** The output formats. */
     enum Form {
         TEXT,
         JSON
@@ -16,7 +16,7 @@ public final class OutputOption {
     @Option(
             names = "-o",
             paramLabel = "text|json",
-            description = "form of the result: text for people, or json (camel case names, numbers as numbers)",
+            description = "output format (default: text); JSON uses camelCase field names and unquoted numbers",
             defaultValue = "text")
     private Form form = Form.TEXT;
 
@@ -24,7 +24,7 @@ public final class OutputOption {
         return form == Form.JSON;
     }
 
-    /** Prints a message as JSON, or else what {@code text} makes of it. */
+    /** Prints {@code message} if JSON was requested, and otherwise runs {@code text}. */
     public void print(Terminal terminal, Message message, Runnable text) {
         if (json()) {
             terminal.out().println(ProtoJson.print(message, true));

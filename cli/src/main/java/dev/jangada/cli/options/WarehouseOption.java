@@ -13,26 +13,33 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Finds the home of named data sets for a command. */
+/** The {@code --warehouse} option, which selects the location of named data sets. */
 public final class WarehouseOption {
     @Option(
-            names = "--home",
+            names = "--warehouse",
             paramLabel = "PLACE",
-            description =
-                    "where named data sets lie (default: JANGADA_HOME, else the cluster's home, and without a cluster ~/.local/share/jangada)")
-    private @Nullable String home;
+            description = "location of named data sets (default: JANGADA_WAREHOUSE, then the cluster's"
+                    + " warehouse, or ~/.local/share/jangada without a cluster)")
+    private @Nullable String location;
+
+    @Option(names = "--home", hidden = true)
+    private @Nullable String formerLocation;
 
     public boolean isGiven() {
-        return home != null;
+        return location != null || formerLocation != null;
     }
 
-    /** Reads from a home. */
+    /** An action that reads from a warehouse. */
     @FunctionalInterface
     public interface Reader {
-        void read(Warehouse home) throws StorageException;
+        void read(Warehouse warehouse) throws StorageException;
     }
 
-    /** Reads one data set, or lists all. It goes through the cluster if this host has no access to the storage. */
+    /**
+     * Runs {@code reader} on the warehouse. Reads go through the cluster if this host cannot access the storage.
+     *
+     * @param dataSet the data set that will be read, or empty if the reader lists all data sets
+     */
     public void read(Terminal terminal, Optional<MasterAddresses> masters, Optional<String> dataSet, Reader reader)
             throws StorageException {
         Warehouse found = find(terminal, masters);
@@ -40,17 +47,18 @@ public final class WarehouseOption {
             reader.read(found);
             return;
         }
-        boolean isOwnChoice =
+        boolean isExplicit =
                 isGiven() || Warehouse.fromEnvironment(terminal.environment()).isPresent();
         try (MasterClient client = new MasterClient(masters.get(), Jangada.CALL_TIMEOUT)) {
-            reader.read(WarehouseAccess.forReading(client, found, dataSet, isOwnChoice));
+            reader.read(WarehouseAccess.forReading(client, found, dataSet, isExplicit));
         }
     }
 
     public Warehouse find(Terminal terminal, Optional<MasterAddresses> masters) {
-        if (home != null) {
+        String given = location != null ? location : formerLocation;
+        if (given != null) {
             try {
-                return Warehouse.at(home);
+                return Warehouse.at(given);
             } catch (IllegalArgumentException e) {
                 throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
             }

@@ -1,4 +1,4 @@
-/** TODO describe this package. */
+/** Options that several commands share, and the cluster access that they configure. */
 @NullMarked
 package dev.jangada.cli.options;
 

@@ -8,14 +8,14 @@ import dev.jangada.data.VersionLog;
 import java.io.PrintStream;
 import java.util.SortedMap;
 
-/** Formats what is known about named data sets without reading them. */
+/** Prints the metadata of named data sets as text or JSON. It does not read their objects. */
 public record DataReport(PrintStream out, boolean asJson) {
     public static String summary(Version version) {
         return "version " + version.number() + ", " + atMost(version) + Format.count(version.records(), "object")
                 + " in " + Format.count(version.runs().size(), "run") + ", " + Format.bytes(version.bytes());
     }
 
-    /** Several runs may have a key. */
+    /** The object count is an upper bound if there are several runs, because a key can occur in more than one. */
     private static String atMost(Version version) {
         return version.runs().size() > 1 ? "at most " : "";
     }
@@ -50,9 +50,9 @@ public record DataReport(PrintStream out, boolean asJson) {
         if (!version.owner().isEmpty()) {
             out.println("  owner    " + version.owner());
         }
-        out.println("  place    " + log.directory());
+        out.println("  location " + log.directory());
         out.println();
-        Table table = new Table("RUN, THE OLDEST FIRST", "PARTS#", "OBJECTS#", "SIZE#");
+        Table table = new Table("RUN (OLDEST FIRST)", "PARTS#", "OBJECTS#", "SIZE#");
         version.runs()
                 .forEach(run -> table.row(run.tag(), run.parts().size(), run.records(), Format.bytes(run.bytes())));
         table.print(out);

@@ -9,18 +9,24 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.TypeConversionException;
 
-/** Numbers, sizes and times as people read and write them. */
+/** Formats and parses numbers, sizes and times for the command line. */
 public final class Format {
     private static final Pattern DURATION = Pattern.compile("(\\d{1,9})(ms|s|m|h|d)?");
     private static final String[] UNITS = {"bytes", "kB", "MB", "GB", "TB", "PB"};
 
     private Format() {}
 
-    public static String count(long number, String one) {
-        return String.format(Locale.ROOT, "%,d %s%s", number, one, number == 1 ? "" : "s");
+    /** Returns the versions of Jangada and Java. The former comes from the jar's manifest. */
+    public static String version() {
+        String version = Format.class.getPackage().getImplementationVersion();
+        return "jangada " + (version == null ? "(not packaged)" : version) + " on Java " + Runtime.version();
     }
 
-    /** Such as {@code 12.3 MB}, in powers of 1,000. */
+    public static String count(long number, String singular) {
+        return String.format(Locale.ROOT, "%,d %s%s", number, singular, number == 1 ? "" : "s");
+    }
+
+    /** Formats a size in decimal units, such as {@code 12.3 MB}. */
     static String bytes(long number) {
         if (number < 1000) {
             return count(number, "byte");
@@ -34,7 +40,7 @@ public final class Format {
         return String.format(Locale.ROOT, value < 9.95 ? "%.1f %s" : "%.0f %s", value, UNITS[unit]);
     }
 
-    /** Such as {@code 1.3 s} or {@code 4 min 12 s}. */
+    /** Formats a duration, such as {@code 1.3 s} or {@code 4 min 12 s}. */
     public static String duration(Duration duration) {
         long millis = Math.max(0, duration.toMillis());
         if (millis < 60_000) {
@@ -46,14 +52,14 @@ public final class Format {
                 : seconds / 3600 + " h " + seconds % 3600 / 60 + " min";
     }
 
-    /** The local date and time with milliseconds. */
+    /** Formats an instant as a local date and time with milliseconds. */
     public static String time(Instant instant) {
         return DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS xxx", Locale.ROOT)
                 .withZone(ZoneId.systemDefault())
                 .format(instant);
     }
 
-    /** The local date and time. */
+    /** Formats an instant as a local date and time with seconds. */
     public static String dateTime(Instant instant) {
         return DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss xxx", Locale.ROOT)
                 .withZone(ZoneId.systemDefault())
@@ -64,7 +70,7 @@ public final class Format {
         return Math.round(Math.floor(fraction * 100)) + "%";
     }
 
-    /** Reads {@code 500ms}, {@code 30s}, {@code 5m}, {@code 2h} or a number of seconds. */
+    /** Parses {@code 500ms}, {@code 30s}, {@code 5m}, {@code 2h}, {@code 1d} or a plain number of seconds. */
     public static Duration parseDuration(String text) {
         Matcher matcher = DURATION.matcher(text);
         if (!matcher.matches()) {
@@ -73,7 +79,7 @@ public final class Format {
         try {
             return duration(Long.parseLong(matcher.group(1)), matcher.group(2) == null ? "s" : matcher.group(2));
         } catch (NumberFormatException | ArithmeticException e) {
-            throw new TypeConversionException("'" + text + "' is more than a clock can count: write less");
+            throw new TypeConversionException("'" + text + "' is too long a duration: use a smaller value");
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Formats the report of an ended job. */
+/** Formats the state and the final report of a job. */
 public final class JobReport {
     private static final String INPUT_RECORDS = "map.input.records";
     private static final String SKIPPED_RECORDS = "jangada.records.skipped";
@@ -22,10 +22,10 @@ public final class JobReport {
 
     private JobReport() {}
 
-    /** What has become of a job, in a sentence. */
+    /** Returns a one-line description of the job's state. */
     public static String headline(JobStatus job) {
         String state = switch (job.state()) {
-            case SUBMITTED -> "waits to be planned";
+            case SUBMITTED -> "is waiting to be planned";
             case PLANNING -> "is being planned";
             case RUNNING -> "is running, " + ProgressText.brief(job) + " done";
             case PUBLISHING -> "is publishing its output";
@@ -39,7 +39,7 @@ public final class JobReport {
                 + (job.reason().isEmpty() ? "" : ": " + job.reason());
     }
 
-    /** The summary of a job that has succeeded. */
+    /** Prints the summary of a successful job. */
     public static void success(JobStatus job, PrintStream to) {
         to.println(PrintableText.ofLine(job.name()) + " succeeded in "
                 + job.duration().map(Format::duration).orElse("an unknown time") + ": " + tasks(job) + ", "
@@ -50,16 +50,18 @@ public final class JobReport {
             read.add(Format.bytes(job.inputBytes()));
         }
         Long records = job.counters().get(INPUT_RECORDS);
-        if (records != null && job.steps().isEmpty()) { // later steps read what the first ones have made
+        if (records != null
+                && job.steps().isEmpty()) { // In a multi-step job, the counter also includes intermediate records.
             read.add(Format.count(records, "record"));
         }
         to.println("  read    " + (read.isEmpty() ? "nothing" : String.join(", ", read)));
         long skipped = job.counters().getOrDefault(SKIPPED_RECORDS, 0L);
         if (skipped > 0) {
-            to.println("  note    left out " + Format.count(skipped, "record") + " at which the program failed twice");
+            to.println(
+                    "  note    skipped " + Format.count(skipped, "record") + " on which the job's code failed twice");
         }
         if (hasNotConverged(job)) {
-            to.println("  note    a loop ended with its last round, and would have gone on: allow more rounds");
+            to.println("  note    a loop reached its iteration limit without converging: consider raising the limit");
         }
         if (job.output().isPresent()) {
             to.println("  wrote   " + Format.count(job.parts().size(), "part") + ", " + Format.bytes(job.outputBytes())
@@ -69,7 +71,7 @@ public final class JobReport {
         to.flush();
     }
 
-    /** Whether a loop has ended with its last round, though no condition held that would have ended it. */
+    /** Returns whether a loop reached its iteration limit before its stop condition was met. */
     public static boolean hasNotConverged(JobStatus job) {
         return job.counters().getOrDefault(LOOPS_UNSETTLED, 0L) > 0;
     }
@@ -89,53 +91,53 @@ public final class JobReport {
     }
 
     private static String attempts(JobStatus job) {
-        List<String> troubles = new ArrayList<>();
+        List<String> details = new ArrayList<>();
         if (job.attempts().failed() > 0) {
-            troubles.add(job.attempts().failed() + " failed");
+            details.add(job.attempts().failed() + " failed");
         }
         if (job.attempts().lost() > 0) {
-            troubles.add(job.attempts().lost() + " lost with their worker");
+            details.add(job.attempts().lost() + " lost with their worker");
         }
         if (job.failovers() > 0) {
-            troubles.add(Format.count(job.failovers(), "failover"));
+            details.add(Format.count(job.failovers(), "failover"));
         }
-        ProgressText.restarts(job).ifPresent(troubles::add);
+        ProgressText.restarts(job).ifPresent(details::add);
         return Format.count(job.attempts().started(), "attempt")
-                + (troubles.isEmpty() ? "" : " (" + String.join(", ", troubles) + ")");
+                + (details.isEmpty() ? "" : " (" + String.join(", ", details) + ")");
     }
 
     /**
-     * Why a job has failed, in one paragraph, and the end of the log of the attempt that failed it.
+     * Prints the reason for a job's failure, followed by the end of the failed attempt's log.
      *
-     * @param explain the command that tells more, if the cluster lives on
-     * @param stackTraces whether lines of stack traces are shown
+     * @param explain the command that prints more detail; empty if the cluster ends with this process
+     * @param stackTraces whether to include stack trace lines from the log
      */
     public static void failure(JobStatus job, Optional<String> explain, boolean stackTraces, Terminal terminal) {
         StringBuilder text = new StringBuilder(job.id())
                 .append(" (")
                 .append(PrintableText.ofLine(job.name()))
                 .append(") failed: ")
-                .append(sentence(job.reason()));
-        // A removal publishes nothing, and a job that was ended while it published may have an output.
+                .append(asSentence(job.reason()));
+        // A removal job has no output, and a job that was stopped while publishing may have one.
         job.output()
                 .filter(output -> !job.definition().equals(RemovalJob.DEFINITION))
                 .filter(output -> !job.reason().contains("may have been published"))
                 .ifPresent(output ->
                         text.append(" Nothing was published at ").append(output).append('.'));
-        explain.ifPresent(command -> text.append(" What happened in detail: ").append(command));
+        explain.ifPresent(command -> text.append(" For details, run: ").append(command));
         terminal.printMessage(text.toString());
         List<String> log = Arrays.stream(job.failureLogTail().split("\r?\n"))
                 .filter(line -> !line.isBlank() && (stackTraces || !isTrace(line)))
                 .toList();
         if (!log.isEmpty()) {
-            terminal.err().println("The end of its log:");
+            terminal.err().println("Last lines of the log:");
             log.subList(Math.max(0, log.size() - LOG_LINES), log.size())
                     .forEach(line -> terminal.err().println("  | " + line));
         }
         terminal.err().flush();
     }
 
-    private static String sentence(String reason) {
+    private static String asSentence(String reason) {
         String text = reason.strip();
         return text.isEmpty() ? "no reason was given." : text.endsWith(".") ? text : text + ".";
     }

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Prints objects of a named data set, with their bytes as they are. Used by one thread. */
+/** Prints the objects of a named data set without altering their bytes. Not thread-safe. */
 public final class ObjectPrinter {
     private static final int BUFFER_BYTES = 64 << 10;
 
@@ -37,7 +37,7 @@ public final class ObjectPrinter {
         this.asJson = asJson;
     }
 
-    /** Prints those with some keys, or all. */
+    /** Prints the objects with the given keys, or all objects if {@code keys} is empty. */
     public void print(List<String> keys) throws StorageException {
         List<StoredObject> asked = find(keys);
         if (keys.size() == 1 && !keysOnly && !asJson) {
@@ -96,7 +96,8 @@ public final class ObjectPrinter {
                 .orElseThrow(() -> new CommandException(
                         ExitCode.FAILED,
                         "the object " + schemas.quoted(object.key())
-                                + " would be read as other lines or columns: ask for one key, for --keys, or for -o json",
+                                + " contains tabs or newlines that would make this listing"
+                                + " ambiguous: request a single key, or use --keys or -o json",
                         null));
     }
 
@@ -112,7 +113,7 @@ public final class ObjectPrinter {
         }
     }
 
-    /** Returns false once nobody reads any more, as behind {@code head}. */
+    /** Writes the buffer. Returns false if stdout is closed, for example by {@code head}. */
     private boolean flush() {
         out.write(buffer.bytes(), 0, buffer.length());
         buffer.clear();

@@ -17,20 +17,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Formats the forecast of a job, with warnings about what may be slow. */
+/** Formats the plan preview of a job, with warnings about skew and large shuffles. */
 public record PlanReport(String job, PlanPreview forecast) {
-    /** Less is moved in no time. */
+    /** Smaller shuffles are too fast to warn about. */
     private static final long LARGE_SHUFFLE_BYTES = 100_000_000;
-    /** How many times as much as the others a task may get before that is worth a word. */
+    /** A reduce task is reported if it gets at least this multiple of the average load. */
     private static final int SKEW_FACTOR = 2;
-    /** Less may be chance, for samples have some thousand pairs. */
+    /** A key with a smaller share may be sampling noise, because a sample has only a few thousand pairs. */
     private static final double MIN_SHARE = 0.02;
-    /** What takes all values of a key, where a function that merges two of them may do. */
-    private static final Set<String> OF_GROUPS = Set.of("reduce", "mapGroups", "flatMapGroups");
+    /** Operators that receive all values of a key, and that a merge function can often replace. */
+    private static final Set<String> GROUP_OPERATORS = Set.of("reduce", "mapGroups", "flatMapGroups");
 
     private static final Pattern INNERMOST = Pattern.compile("\\([^()]*\\)");
 
-    /** Steps that are repeated, by their numbers. */
+    /** A range of step numbers that belong to one loop. */
     private record Loop(int first, int last, StepLabel.Loop label) {}
 
     public void print(PrintStream to) {
@@ -47,16 +47,20 @@ public record PlanReport(String job, PlanPreview forecast) {
                     + loop.label().callSite());
         }
         if (forecast.isSmall()) {
-            to.println("For so little input one task takes all steps. With --reducers N they have tasks of their own.");
+            to.println("The input is small, so one task runs all steps. Use --reducers N to give each step"
+                    + " its own tasks.");
         }
         to.println();
-        Table table = new Table("STEP#", "COMPUTES", "READS", "MOVES", "MAPS#", "REDUCES#");
+        Table table = new Table("STEP#", "OPERATOR", "READS", "SHUFFLE", "MAPS#", "REDUCES#");
         for (Step step : forecast.steps()) {
             table.row(
                     number(step),
                     step.plan().label().callSite(),
                     String.join(", ", sources(step)),
-                    step.plan().shuffle().map(shuffle -> moved(shuffle, step)).orElse(""),
+                    step.plan()
+                            .shuffle()
+                            .map(shuffle -> describeShuffle(shuffle, step))
+                            .orElse(""),
                     step.forecast().maps(),
                     step.reduces());
         }
@@ -87,7 +91,7 @@ public record PlanReport(String job, PlanPreview forecast) {
         return loops;
     }
 
-    /** Inputs, by their names if they have some, and earlier steps. */
+    /** Returns the names of the inputs and earlier steps that a step reads. */
     private static List<String> sources(Step step) {
         List<String> sources = new ArrayList<>();
         for (MapBranch branch : step.plan().branches()) {
@@ -96,23 +100,23 @@ public record PlanReport(String job, PlanPreview forecast) {
             }
         }
         for (String earlier : step.reads()) {
-            boolean isHeld = step.held().filter(earlier::equals).isPresent();
-            sources.add("step " + earlier + (isHeld ? " in memory" : ""));
+            boolean isBroadcast = step.held().filter(earlier::equals).isPresent();
+            sources.add("step " + earlier + (isBroadcast ? " (broadcast)" : ""));
         }
         return sources.stream().distinct().toList();
     }
 
-    private static String moved(Shuffle shuffle, Step step) {
+    private static String describeShuffle(Shuffle shuffle, Step step) {
         String pairs =
                 name(shuffle.spec().valueType()) + " by " + name(shuffle.spec().keyType());
         String size = step.forecast()
                 .shuffle()
                 .map(sample -> ", about " + Format.bytes(sample.bytes()))
                 .orElse("");
-        return pairs + (shuffle.combinesOnMapSide() ? ", merged first" : size);
+        return pairs + (shuffle.combinesOnMapSide() ? ", combined" : size);
     }
 
-    /** Of a record its name alone. */
+    /** Returns the name of a type without the components of its records. */
     private static String name(Type<Object> type) {
         String name = type.name();
         String shorter = INNERMOST.matcher(name).replaceAll("");
@@ -134,17 +138,18 @@ public record PlanReport(String job, PlanPreview forecast) {
     private static void warn(Step step, ShuffleEstimate pairs, List<String> warnings) {
         String call = step.plan().label().callSite().toString();
         if (pairs.commonShare() >= MIN_SHARE && pairs.commonShare() * step.reduces() >= SKEW_FACTOR) {
-            warnings.add("About " + Format.percent(pairs.commonShare()) + " of what " + call + " groups has the key "
-                    + pairs.commonKey() + ": one of its " + step.reduces() + " reduces gets all of that.");
+            warnings.add("About " + Format.percent(pairs.commonShare()) + " of the pairs that " + call
+                    + " groups have the key " + pairs.commonKey() + ": one of its " + step.reduces()
+                    + " reduce tasks receives all of them.");
         }
         if (pairs.bytes() >= LARGE_SHUFFLE_BYTES
-                && OF_GROUPS.contains(step.plan().label().callSite().method())) {
-            warnings.add(call + " takes all values of a key, so each of them travels. If two can be merged into one,"
-                    + " reduce((a, b) -> ...) moves less.");
+                && GROUP_OPERATORS.contains(step.plan().label().callSite().method())) {
+            warnings.add(call + " needs all values of a key, so every value is shuffled. If two values can be merged"
+                    + " into one, reduce((a, b) -> ...) shuffles less data.");
         }
     }
 
-    /** The same for programs; {@code movedBytes} is absent where only running the job would tell. */
+    /** Returns the report as JSON. {@code movedBytes} is absent if it cannot be estimated without running the job. */
     public String json() {
         ObjectNode root = JsonNodeFactory.instance.objectNode();
         root.put("job", job);

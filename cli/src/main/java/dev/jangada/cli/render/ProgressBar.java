@@ -4,7 +4,7 @@ import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.JobStatus;
 import java.time.Duration;
 
-/** One line of a terminal, drawn anew at each change. */
+/** Shows progress on a terminal as a single line that is redrawn on every change. */
 final class ProgressBar implements ProgressView {
     private static final String CLEAR_LINE = "\r\u001b[K";
 

@@ -6,7 +6,7 @@ import dev.jangada.client.JobStatus;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Plain lines for logs: one for each change of the job's state, and at most one every few seconds between. */
+/** Shows progress as plain lines: one per state change, and otherwise at most one every five seconds. */
 final class ProgressLines implements ProgressView {
     private static final long INTERVAL_NANOS = 5_000_000_000L;
 

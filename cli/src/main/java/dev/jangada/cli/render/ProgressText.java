@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Words for how far a job is. */
+/** Formats the progress of a job. */
 final class ProgressText {
     private static final int BAR_CELLS = 20;
 
     private ProgressText() {}
 
-    /** One line that fits the width: a bar, the stages, what runs, and the time left if it is known. */
+    /** Returns a line with a bar, stage counts and the estimated remaining time, truncated to {@code width}. */
     static String bar(JobStatus job, Duration elapsed, Optional<Duration> left, int width) {
         int full = (int) Math.floor(BAR_CELLS * Math.max(0, Math.min(1, job.progress())));
         String line = job.id() + " [" + "#".repeat(full) + "-".repeat(BAR_CELLS - full) + "] "
@@ -25,13 +25,13 @@ final class ProgressText {
         return line.length() < width ? line : line.substring(0, width - 1);
     }
 
-    /** The same for a log: no bar. */
+    /** Returns a progress line without a bar, for logs. */
     static String line(JobStatus job, Optional<Duration> left) {
         return job.id() + " " + brief(job) + "  " + details(job)
                 + left.map(time -> ", about " + Format.duration(time) + " left").orElse("");
     }
 
-    /** How far a job is: {@code 40%}, or {@code step 9, round 3 of at most 50, 40%}. */
+    /** Returns a short form, such as {@code 40%} or {@code step 9, iteration 3 of at most 50, 40%}. */
     static String brief(JobStatus job) {
         String percent = Format.percent(job.progress());
         JobStatus.Steps steps = job.steps().orElse(null);
@@ -39,12 +39,12 @@ final class ProgressText {
             return percent;
         }
         StringBuilder text = new StringBuilder("step ").append(steps.number());
-        steps.all().ifPresent(all -> text.append(" of ").append(all));
-        steps.round()
-                .ifPresent(round -> text.append(", round ")
+        steps.total().ifPresent(all -> text.append(" of ").append(all));
+        steps.iteration()
+                .ifPresent(round -> text.append(", iteration ")
                         .append(round.number())
                         .append(" of at most ")
-                        .append(round.most()));
+                        .append(round.limit()));
         if (steps.checkpoints() > 0) {
             text.append(", ").append(Format.count(steps.checkpoints(), "checkpoint"));
         }
@@ -52,21 +52,22 @@ final class ProgressText {
         return text.append(", ").append(percent).toString();
     }
 
-    /** How often a job went back, if it did, and how far the last time. */
+    /** Describes how often the job restarted and from where. Empty if it never restarted. */
     static Optional<String> restarts(JobStatus job) {
         return job.steps().filter(steps -> steps.restarts() > 0).map(ProgressText::restarts);
     }
 
     private static String restarts(JobStatus.Steps steps) {
         if (steps.checkpoints() == 0) {
-            return "began again " + (steps.restarts() == 1 ? "once" : steps.restarts() + " times");
+            return "restarted " + (steps.restarts() == 1 ? "once" : steps.restarts() + " times");
         }
-        String place =
-                steps.restartRound() > 0 ? "round " + steps.restartRound() : "step " + (steps.restartSteps() + 1);
-        return "went back " + (steps.restarts() == 1 ? "" : steps.restarts() + " times, last ") + "to " + place;
+        String place = steps.restartIteration() > 0
+                ? "iteration " + steps.restartIteration()
+                : "step " + (steps.restartSteps() + 1);
+        return "rolled back " + (steps.restarts() == 1 ? "" : steps.restarts() + " times, last ") + "to " + place;
     }
 
-    /** What the job is doing, such as {@code map 12/27, reduce 0/4, 2 running}. */
+    /** Describes the current activity, such as {@code map 12/27, reduce 0/4, 2 running}. */
     static String details(JobStatus job) {
         List<String> parts = new ArrayList<>();
         if (job.state() == JobState.RUNNING) {
@@ -83,9 +84,9 @@ final class ProgressText {
         if (job.attempts().live() > 0) {
             parts.add(job.attempts().live() + " running");
         }
-        int troubled = job.attempts().failed() + job.attempts().lost();
-        if (troubled > 0) {
-            parts.add(troubled + " failed or lost");
+        int unsuccessful = job.attempts().failed() + job.attempts().lost();
+        if (unsuccessful > 0) {
+            parts.add(unsuccessful + " failed or lost");
         }
         if (job.failovers() > 0) {
             parts.add(Format.count(job.failovers(), "failover"));

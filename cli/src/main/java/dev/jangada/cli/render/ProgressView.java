@@ -3,13 +3,13 @@ package dev.jangada.cli.render;
 import dev.jangada.cli.terminal.Terminal;
 import dev.jangada.client.JobListener;
 
-/** Shows on standard error how a job goes, while somebody waits for it. Used by one thread. */
+/** Shows the progress of a job on stderr while a command waits for it. Not thread-safe. */
 public interface ProgressView extends JobListener {
 
-    /** Clears what is on the screen for the moment only. */
+    /** Removes any temporary progress output from the screen. */
     void finish();
 
-    /** The view that suits the console. */
+    /** Returns a progress bar for an interactive terminal, and plain lines otherwise. */
     static ProgressView of(Terminal terminal) {
         return terminal.interactive() ? new ProgressBar(terminal) : new ProgressLines(terminal, System::nanoTime);
     }

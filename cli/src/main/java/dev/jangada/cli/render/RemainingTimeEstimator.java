@@ -8,10 +8,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Estimates the time that a job still takes, from the progress seen by this process. It says nothing until it has seen
- * a tenth of the job done over five seconds: a guess from less is no better than none. Nor does it say anything once
- * nothing waits in the last stage: how long the last tasks take does not follow from how many ended before. Used by one
- * thread.
+ * Estimates the remaining time of a job from the progress that this process has observed. Not thread-safe.
+ *
+ * <p>There is no estimate until the job has advanced by 10% and five seconds have passed. There is also none once all
+ * tasks of the last stage have started, because the earlier rate does not predict how long stragglers take.
  */
 final class RemainingTimeEstimator {
     private static final double MIN_PROGRESS = 0.1;
@@ -22,7 +22,8 @@ final class RemainingTimeEstimator {
     private long firstNanos;
 
     Optional<Duration> left(JobStatus job, long nowNanos) {
-        if (job.state() != JobState.RUNNING || job.steps().isPresent()) { // one step says nothing of the others
+        if (job.state() != JobState.RUNNING
+                || job.steps().isPresent()) { // The progress of one step does not predict later steps.
             started = false;
             return Optional.empty();
         }

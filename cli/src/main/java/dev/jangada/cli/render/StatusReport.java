@@ -5,6 +5,7 @@ import dev.jangada.client.JobStatus;
 import dev.jangada.client.internal.rpc.StatusDecoder;
 import dev.jangada.protocol.v1.JobInfo;
 import dev.jangada.protocol.v1.Problem;
+import dev.jangada.protocol.v1.Severity;
 import dev.jangada.protocol.v1.StatusResponse;
 import dev.jangada.protocol.v1.WorkerInfo;
 import dev.jangada.protocol.v1.WorkerMetrics;
@@ -15,14 +16,18 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 
-/** Prints the status of a cluster, its workers and its jobs for people, in the words that the console shows too. */
+/** Formats the status of a cluster, its workers and its jobs. The web console shows the same problem messages. */
 public final class StatusReport {
     private static final int PROBLEMS_SHOWN = 4;
 
     private StatusReport() {}
 
+    private static String label(Severity severity) {
+        return severity == Severity.WELL ? "HEALTHY" : severity.name();
+    }
+
     public static void print(StatusResponse status, PrintStream out) {
-        print(status.getVerdict().getSeverity() + ": ", status.getVerdict(), out);
+        print(label(status.getVerdict().getSeverity()) + ": ", status.getVerdict(), out);
         List<Problem> others = status.getProblemsList().stream()
                 .filter(problem -> !problem.equals(status.getVerdict()))
                 .toList();
@@ -40,7 +45,7 @@ public final class StatusReport {
                             .collect(Collectors.joining(", ")));
             out.println("workers  " + status.getWorkers() + ", with " + status.getBusySlots() + " of "
                     + Format.count(status.getSlots(), "slot") + " busy");
-            out.println("jobs     " + status.getLiveJobs() + " live, " + Format.count(status.getReadyTasks(), "task")
+            out.println("jobs     " + status.getLiveJobs() + " active, " + Format.count(status.getReadyTasks(), "task")
                     + " waiting");
             status.getMarginsList().forEach(out::println);
         }
@@ -57,7 +62,8 @@ public final class StatusReport {
     }
 
     public static Table jobs(List<JobInfo> jobs) {
-        Table table = new Table("JOB", "NAME", "STATE", "PROGRESS#", "ATTEMPTS#", "SUBMITTED", "TOOK#", "BY", "LABELS");
+        Table table =
+                new Table("JOB", "NAME", "STATE", "PROGRESS#", "ATTEMPTS#", "SUBMITTED", "DURATION#", "USER", "LABELS");
         for (JobInfo info : jobs) {
             JobStatus job = StatusDecoder.job(info);
             table.row(
@@ -76,7 +82,7 @@ public final class StatusReport {
     }
 
     public static Table load(List<WorkerInfo> workers) {
-        Table table = new Table("WORKER", "STATE", "BUSY#", "DISK FREE#", "HEAP#", "EXECUTOR HEAP#", "RUNS");
+        Table table = new Table("WORKER", "STATE", "BUSY#", "DISK FREE#", "HEAP#", "EXECUTOR HEAP#", "RUNNING");
         for (WorkerInfo worker : workers) {
             WorkerMetrics metrics = worker.getMetrics();
             int slots = worker.getDetails().getSlots();

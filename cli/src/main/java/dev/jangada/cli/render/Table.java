@@ -5,14 +5,14 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Rows in aligned columns; a column of numbers is aligned to the right. Used by one thread. */
+/** Prints rows in aligned columns. Not thread-safe. */
 public final class Table {
     private static final String GAP = "  ";
 
     private final List<String[]> rows = new ArrayList<>();
     private final boolean[] numeric;
 
-    /** With a heading for each column; one that ends with {@code #} has numbers below it. */
+    /** Creates a table. A heading that ends in {@code #} marks a numeric column, which is right-aligned. */
     public Table(String... headings) {
         numeric = new boolean[headings.length];
         String[] shown = new String[headings.length];

@@ -1,4 +1,4 @@
-/** TODO describe this package. */
+/** Formats results and progress for the terminal. These classes do not call the masters. */
 @NullMarked
 package dev.jangada.cli.render;
 

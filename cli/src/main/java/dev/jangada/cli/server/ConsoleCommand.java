@@ -24,27 +24,28 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code jangada console}. */
+/** Implements {@code jangada console}, which serves the web console and forwards its requests to the masters. */
 @Command(
         name = "console",
-        description = "Serve the console of a cluster at one address, in the foreground, whichever masters live."
-                + " Each master serves it too, for as long as that master lives.",
-        footerHeading = "%nEach option can be given as JANGADA_... in the environment or in the file of --config.%n"
-                + "%nExamples:%n",
+        description = "Serve the web console in the foreground, at an address that stays available when a"
+                + " master fails. Each master also serves the console at its own address.",
+        footerHeading = "%nSettings can also come from JANGADA_* environment variables or the --config"
+                + " file.%n%nExamples:%n",
         footer = "  jangada console --masters blue/user/ana --http-address 127.0.0.1:7100")
 public final class ConsoleCommand extends ServerCommand {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleCommand.class);
 
     private static final String BEYOND_LOOPBACK = "allow-plaintext-beyond-loopback";
     private static final List<Setting> SETTINGS = List.of(
-            Setting.of("masters", "PROFILE", "", "your profile; without security, the masters' API addresses"),
-            Setting.of("http-address", "HOST:PORT", "127.0.0.1:7100", "where it listens"),
+            Setting.of(
+                    "masters", "PROFILE", "", "your profile, or the API addresses of the masters if security is off"),
+            Setting.of("http-address", "HOST:PORT", "127.0.0.1:7100", "address to listen on"),
             Setting.flag(
-                    BEYOND_LOOPBACK, "listen on another address than loopback, though this console speaks no TLS"));
+                    BEYOND_LOOPBACK, "allow a non-loopback --http-address, even though this server does not use TLS"));
 
     @Option(
             names = "--link",
-            description = "only print links that log you in for 12 hours: at --http-address, and at each master")
+            description = "print login links for --http-address and each master, valid for 12 hours, and exit")
     private boolean printsLinks;
 
     private final Terminal terminal;
@@ -63,8 +64,8 @@ public final class ConsoleCommand extends ServerCommand {
         if (!isLoopback && !settings.isOn(BEYOND_LOOPBACK)) {
             settings.problem(
                     "http-address",
-                    "other machines reach it, and nothing is encrypted there: use a master's own console,"
-                            + " or add --" + BEYOND_LOOPBACK);
+                    "other machines can reach this address, and the connection is not encrypted:"
+                            + " use a master's own console, or add --" + BEYOND_LOOPBACK);
         }
         settings.check();
         String login = masters.orElseThrow()
@@ -77,9 +78,12 @@ public final class ConsoleCommand extends ServerCommand {
             printLinks(masters.orElseThrow(), link, login);
             return Server.NONE;
         }
-        ConsoleServer gateway = listen(address.orElseThrow(), masters.orElseThrow());
+        ConsoleServer server = listen(address.orElseThrow(), masters.orElseThrow());
         LOG.info("the console is at http://{}/", address.orElseThrow());
-        if (isLoopback && !login.isEmpty()) { // elsewhere it is a service, and what it prints is a log
+        if (isLoopback
+                && !login
+                        .isEmpty()) { // On other addresses this is a service, and the login token must stay out of its
+                                      // log.
             terminal.out().println("Open " + link);
         }
         CountDownLatch ended = new CountDownLatch(1);
@@ -91,7 +95,7 @@ public final class ConsoleCommand extends ServerCommand {
 
             @Override
             public void stop() throws Exception {
-                gateway.close();
+                server.close();
                 ended.countDown();
             }
         };
@@ -118,13 +122,13 @@ public final class ConsoleCommand extends ServerCommand {
                     new InetSocketAddress(address.host(), address.port()),
                     new ApiClient(
                             masters.addresses().stream().map(HostPort::toString).toList(), masters.security()),
-                    new HttpAuthenticator(masters.security(), (person, call) -> {}, new RefusalCounter()),
+                    new HttpAuthenticator(masters.security(), (user, call) -> {}, new RefusalCounter()),
                     () -> List.of(address.toString()),
                     MonitoringEndpoints.NONE);
         } catch (IOException e) {
             throw new IOException(
-                    "can't listen on " + address + " (" + e.getMessage() + "): choose another --http-address, or stop"
-                            + " what uses it",
+                    "can't listen on " + address + " (" + e.getMessage()
+                            + "): choose another --http-address, or stop the process that uses it",
                     e);
         }
     }

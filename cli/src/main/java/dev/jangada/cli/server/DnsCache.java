@@ -3,9 +3,8 @@ package dev.jangada.cli.server;
 import java.security.Security;
 
 /**
- * Bounds the time for which a server caches the address of a host name: the JVM and gRPC, each with a memory of its
- * own, do so for 30 s. Containers get other addresses when they are started anew, and a master that keeps to the old
- * ones finds nobody.
+ * Limits how long a server caches DNS results. By default, the JVM and gRPC each cache them for 30 seconds. A recreated
+ * container gets a new address, and a master with a stale address cannot reach its peers.
  */
 final class DnsCache {
     private static final String TTL = "networkaddress.cache.ttl";
@@ -14,11 +13,11 @@ final class DnsCache {
 
     private DnsCache() {}
 
-    /** Shortens it to a second, unless the operator has said otherwise; must come before the first lookup. */
+    /** Sets the TTL to one second, unless the operator has set another. Call this before the first lookup. */
     static void shorten() {
-        String ttl = System.getProperty(TTL, SECONDS); // what gRPC reads
+        String ttl = System.getProperty(TTL, SECONDS); // read by gRPC
         System.setProperty(TTL, ttl);
-        Security.setProperty(TTL, ttl); // what the JVM reads
+        Security.setProperty(TTL, ttl); // read by the JVM
         Security.setProperty(TTL_OF_FAILURES, SECONDS);
     }
 }

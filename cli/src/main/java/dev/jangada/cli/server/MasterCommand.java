@@ -23,50 +23,63 @@ import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
-/** {@code jangada master}. */
+/** Implements {@code jangada master}, which reads the master's settings and runs it in the foreground. */
 @Command(
         name = "master",
-        description = "Be a master, in the foreground, until told to end; then hand over leadership and leave.",
-        footerHeading = "%nEach option can be given as JANGADA_... in the environment or in the file of --config.%n"
-                + "%nExamples:%n",
+        description = "Run a master in the foreground. On SIGTERM or Ctrl-C, it transfers leadership and exits.",
+        footerHeading = "%nSettings can also come from JANGADA_* environment variables or the --config"
+                + " file.%n%nExamples:%n",
         footer = {
             "  jangada master --id m1 --directory /var/lib/jangada/m1 --security blue/master/m1 --group m1=...,m2=...,m3=... --bootstrap",
             "  jangada master --config master.properties --print-config"
         })
 public final class MasterCommand extends ServerCommand {
     private static final List<Setting> SETTINGS = List.of(
-            Setting.of("id", "ID", "", "the master's id, the same at each start"),
+            Setting.of("id", "ID", "", "id of this master; must not change between starts"),
             Setting.of(
-                    "directory", "DIR", "", "where it keeps the log and snapshots; on a disk of its own if possible"),
-            Setting.of("group", RaftGroupSetting.FORM, "", "all masters with their addresses, HOST:PORT each"),
-            Setting.of("cluster-id", "ID", "", "the cluster's id; without it, a new cluster draws it from its group"),
-            Setting.of("bind-host", "HOST", "", "where it listens, if that is not the host of its addresses"),
+                    "directory", "DIR", "", "directory for the Raft log and snapshots, preferably on a dedicated disk"),
             Setting.of(
-                    "home",
-                    "PLACE",
+                    "group",
+                    RaftGroupSetting.FORM,
                     "",
-                    "where named data sets lie: a directory that all workers share, s3://... or hdfs://..."),
-            Setting.of("otlp-endpoint", "URL", "", "a collector for traces of jobs, such as http://collector:4318"),
+                    "all masters and their Raft, API and HTTP addresses, each HOST:PORT"),
+            Setting.of("cluster-id", "ID", "", "id of the cluster (default for a new cluster: derived from --group)"),
+            Setting.of("bind-host", "HOST", "", "host to listen on (default: the host in this master's addresses)"),
+            Setting.of(
+                            "warehouse",
+                            "PLACE",
+                            "",
+                            "location of named data sets: a directory shared by all workers, s3://... or"
+                                    + " hdfs://...")
+                    .formerly("home"),
+            Setting.of(
+                    "otlp-endpoint",
+                    "URL",
+                    "",
+                    "OpenTelemetry collector for job traces, such as http://collector:4318"),
             Setting.of(
                     "restart-command",
                     "TEXT",
                     "",
-                    "what the console proposes for a process that is down; {} is its id"),
-            Setting.of("snapshot-entries", "N", "", "advanced: after how many log entries it takes a snapshot"),
-            Setting.of("entries-kept", "N", "", "advanced: how many entries before a snapshot stay in the log"),
+                    "command that the console suggests for restarting a process; {} stands for its id"),
+            Setting.of("snapshot-entries", "N", "", "advanced: number of log entries between snapshots"),
+            Setting.of(
+                            "retained-entries",
+                            "N",
+                            "",
+                            "advanced: number of log entries to retain before a snapshot; requires --snapshot-entries")
+                    .formerly("entries-kept"),
             Setting.of(
                     "log-format",
                     "N",
                     "",
-                    "advanced: after an upgrade, keep to this format of the log, so that the version before can come"
-                            + " back"),
+                    "advanced: keep writing this log format after an upgrade, so that you can roll back"),
             Setting.flag(
-                    "bootstrap",
-                    "found a new cluster together with the others of the group; only on an empty directory"),
-            Setting.flag("join", "start empty and wait to be added to a cluster; only on an empty directory"),
+                    "bootstrap", "create a new cluster with the other masters in --group; requires an empty directory"),
+            Setting.flag("join", "start without state and wait to be added to a cluster; requires an empty directory"),
             SecuritySetting.SETTING);
 
-    private static final MasterAddress NOBODY = new MasterAddress("", "", "", "");
+    private static final MasterAddress UNKNOWN_ADDRESS = new MasterAddress("", "", "", "");
 
     public MasterCommand(Terminal terminal) {
         super(terminal, SETTINGS);
@@ -106,17 +119,17 @@ public final class MasterCommand extends ServerCommand {
         Optional<MasterAddress> self =
                 group.stream().filter(master -> master.id().equals(id)).findFirst();
         if (self.isEmpty() && !group.isEmpty()) {
-            settings.problem("group", "has no master '" + id + "': add this one with its addresses");
+            settings.problem("group", "has no master '" + id + "': add this master and its addresses");
         }
         StartMode mode = mode(settings);
         if (mode == StartMode.JOIN && group.size() == 1) {
-            settings.problem("group", "names nobody else: add a master of the cluster that this one is to join");
+            settings.problem("group", "lists only this master: add at least one master of the cluster to join");
         }
         Optional<String> bindHost = settings.find("bind-host");
 
         return new MasterConfiguration(
                 clusterId(settings, mode, group),
-                self.orElse(NOBODY),
+                self.orElse(UNKNOWN_ADDRESS),
                 group,
                 Path.of(settings.text("directory")),
                 mode,
@@ -126,7 +139,7 @@ public final class MasterCommand extends ServerCommand {
                 snapshots(settings),
                 logFormat(settings),
                 FatalErrorHandler.haltProcess(),
-                settings.find("home")
+                settings.find("warehouse")
                         .map(place -> Warehouse.at(place).location())
                         .orElse(""),
                 settings.find("otlp-endpoint").orElse(""),
@@ -140,20 +153,21 @@ public final class MasterCommand extends ServerCommand {
         int format = settings.number("log-format", LogFormat.FIRST);
         if (format > LogFormat.LATEST) {
             settings.problem(
-                    "log-format", "is later than " + LogFormat.LATEST + ", the latest that this version knows");
+                    "log-format",
+                    "is newer than " + LogFormat.LATEST + ", the newest format that this version supports");
         }
         return format;
     }
 
     private static @Nullable SnapshotInterval snapshots(Settings settings) {
         if (settings.find("snapshot-entries").isEmpty()) {
-            if (settings.find("entries-kept").isPresent()) {
-                settings.problem("entries-kept", "only goes with --snapshot-entries: give that, too");
+            if (settings.find("retained-entries").isPresent()) {
+                settings.problem("retained-entries", "requires --snapshot-entries");
             }
             return null;
         }
         int entries = settings.number("snapshot-entries", SnapshotInterval.MIN_ENTRIES);
-        int kept = settings.find("entries-kept").isPresent() ? settings.number("entries-kept", 0) : 0;
+        int kept = settings.find("retained-entries").isPresent() ? settings.number("retained-entries", 0) : 0;
         return new SnapshotInterval(entries, kept);
     }
 
@@ -166,12 +180,13 @@ public final class MasterCommand extends ServerCommand {
     }
 
     private static StartMode mode(Settings settings) {
-        boolean founds = settings.isOn("bootstrap");
+        boolean bootstraps = settings.isOn("bootstrap");
         boolean joins = settings.isOn("join");
-        if (founds && joins) {
-            settings.problem("join", "a master either founds a cluster or joins one: leave out --bootstrap or --join");
+        if (bootstraps && joins) {
+            settings.problem(
+                    "join", "cannot be combined with --bootstrap: a master either creates a cluster or joins one");
         }
-        return founds ? StartMode.BOOTSTRAP : joins ? StartMode.JOIN : StartMode.RESTART;
+        return bootstraps ? StartMode.BOOTSTRAP : joins ? StartMode.JOIN : StartMode.RESTART;
     }
 
     private static MasterAddress address(MasterNode node) {

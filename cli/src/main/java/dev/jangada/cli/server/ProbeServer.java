@@ -12,15 +12,16 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Serves {@code /livez} and {@code /readyz} of a worker. They tell nothing of jobs. */
+/** Serves a worker's {@code /livez} and {@code /readyz} endpoints. The responses reveal nothing about jobs. */
 final class ProbeServer implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService threads =
             new ThreadPoolExecutor(0, 16, 1, TimeUnit.MINUTES, new SynchronousQueue<>());
 
-    /** Takes the port; port 0 is any. */
+    /** Binds the port. Port 0 selects any free port. */
     ProbeServer(String host, int port) throws IOException {
-        System.setProperty("sun.net.httpserver.maxReqTime", "5"); // seconds; else who says nothing keeps a thread
+        System.setProperty(
+                "sun.net.httpserver.maxReqTime", "5"); // In seconds. Prevents an idle client from holding a thread.
         System.setProperty("jdk.httpserver.maxConnections", "256");
         try {
             server = HttpServer.create(new InetSocketAddress(host, port), 0);

@@ -5,7 +5,10 @@ import dev.jangada.client.address.HostPort;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads {@code m1=RAFT/API/HTTP,m2=...}, each address a {@code host:port}, the last one left out for no console. */
+/**
+ * Parses the {@code --group} setting, {@code m1=RAFT/API/HTTP,m2=...}. Each address is {@code host:port}. A master
+ * without an HTTP address serves no console.
+ */
 public final class RaftGroupSetting {
     static final String FORM = "ID=RAFT/API[/HTTP],...";
 

@@ -8,15 +8,15 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Something to do when the process is told to end (SIGTERM, Ctrl-C) a second time, while its shutdown hooks still work on
- * the first; the JVM alone would do nothing then. Where the platform has no such signals, this does nothing.
+ * Runs an action when a second SIGTERM or SIGINT arrives while shutdown hooks are still handling the first. The JVM
+ * would ignore the second signal. Does nothing on platforms without these signals.
  */
 final class SecondSignalHandler implements AutoCloseable {
     private static final List<String> NAMES = List.of("TERM", "INT");
-    private static final int SIGNALLED = 128;
+    private static final int SIGNAL_EXIT_BASE = 128;
 
-    private final Map<Object, Object> before = new LinkedHashMap<>();
-    private final AtomicBoolean told = new AtomicBoolean();
+    private final Map<Object, Object> previousHandlers = new LinkedHashMap<>();
+    private final AtomicBoolean signalled = new AtomicBoolean();
     private final Runnable action;
 
     SecondSignalHandler(Runnable action) {
@@ -24,14 +24,14 @@ final class SecondSignalHandler implements AutoCloseable {
         try {
             for (String name : NAMES) {
                 Object signal = signalClass().getConstructor(String.class).newInstance(name);
-                before.put(signal, handle(signal, handler()));
+                previousHandlers.put(signal, handle(signal, handler()));
             }
         } catch (ReflectiveOperationException e) {
-            // a platform without: the first signal ends the process as always
+            // Signals are not supported here. The first signal still ends the process.
         }
     }
 
-    // By reflection, since the compiler warns of every direct use and lets nobody say that it is meant.
+    // Uses reflection because javac's warning about {@code sun.misc.Signal} cannot be suppressed.
 
     private static Class<?> signalClass() throws ClassNotFoundException {
         return Class.forName("sun.misc.Signal");
@@ -59,9 +59,9 @@ final class SecondSignalHandler implements AutoCloseable {
     }
 
     private void received(Object signal) throws ReflectiveOperationException {
-        if (told.compareAndSet(false, true)) {
+        if (signalled.compareAndSet(false, true)) {
             int number = (int) signalClass().getMethod("getNumber").invoke(signal);
-            System.exit(SIGNALLED + number); // runs the hooks and does not return
+            System.exit(SIGNAL_EXIT_BASE + number); // Runs the shutdown hooks and does not return.
         } else {
             action.run();
         }
@@ -70,11 +70,11 @@ final class SecondSignalHandler implements AutoCloseable {
     @Override
     public void close() {
         try {
-            for (Map.Entry<Object, Object> signal : new ArrayList<>(before.entrySet())) {
+            for (Map.Entry<Object, Object> signal : new ArrayList<>(previousHandlers.entrySet())) {
                 handle(signal.getKey(), signal.getValue());
             }
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("a signal that was handled cannot be given back", e);
+            throw new IllegalStateException("cannot restore the previous signal handler", e);
         }
     }
 }

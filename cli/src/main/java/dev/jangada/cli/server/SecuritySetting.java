@@ -8,13 +8,17 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
-/** Reads {@code --security} of a master or worker, which has no default: a cluster is open only if that is asked for by name. */
+/**
+ * The {@code --security} setting of masters and workers. It has no default, so a cluster runs without security only on
+ * explicit request.
+ */
 final class SecuritySetting {
     static final Setting SETTING = Setting.of(
             "security",
             "DIR|none",
             "",
-            "its ca.crt, tls.crt and tls.key, from 'jangada security issue'; none lets everybody in");
+            "directory with ca.crt, tls.crt and tls.key from 'jangada security issue'; none"
+                    + " disables authentication and encryption");
 
     private SecuritySetting() {}
 
@@ -22,8 +26,8 @@ final class SecuritySetting {
         if (settings.find(SETTING.key()).isEmpty()) {
             settings.problem(
                     SETTING.key(),
-                    "give --security DIR, which 'jangada security issue' makes; or, in a network that you trust"
-                            + " entirely, --security none");
+                    "give --security DIR, with a directory from 'jangada security issue', or"
+                            + " --security none on a fully trusted network");
             return Security.NONE;
         }
         return settings.parsed(
@@ -34,7 +38,7 @@ final class SecuritySetting {
                 .orElse(Security.NONE);
     }
 
-    /** Once the process has started. */
+    /** Logs a warning if security is off or the certificate expires soon. Call this after the server has started. */
     static void warn(Security security) {
         (security.equals(Security.NONE)
                         ? Optional.of(Security.NONE_WARNING)

@@ -21,22 +21,22 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
-/** A command that is a server until it is told to end. Its settings are options too. */
+/** Base class for commands that run a server until it receives a signal. Each setting also becomes an option. */
 public abstract class ServerCommand implements Callable<Integer> {
-    private static final Setting JSON_LOGS = Setting.flag("json-logs", "write the log as JSON, an object on each line");
+    private static final Setting JSON_LOGS = Setting.flag("json-logs", "write the log as one JSON object per line");
 
     private final Terminal terminal;
     private final List<Setting> settings;
     private @Nullable CommandLine commandLine;
 
-    @Option(names = "--config", paramLabel = "FILE", description = "a properties file with settings")
+    @Option(names = "--config", paramLabel = "FILE", description = "read settings from this properties file")
     private @Nullable Path file;
 
-    @Option(names = "--print-config", description = "show every setting with where it comes from, and end")
+    @Option(names = "--print-config", description = "print each setting with its value and origin, and exit")
     private boolean printConfig;
 
-    @SuppressWarnings("UnusedVariable") // read by whoever reports an error, and for the level of logs
-    @Option(names = "--verbose", description = "say more, with stack traces")
+    @SuppressWarnings("UnusedVariable") // ErrorHandler reads the option from the parse result
+    @Option(names = "--verbose", description = "print more detail, including stack traces")
     private boolean verbose;
 
     ServerCommand(Terminal terminal, List<Setting> settings) {
@@ -44,7 +44,12 @@ public abstract class ServerCommand implements Callable<Integer> {
         this.settings = Stream.concat(settings.stream(), Stream.of(JSON_LOGS)).toList();
     }
 
-    /** The command with an option for each setting. */
+    /** Returns all settings of this server. */
+    public List<Setting> settings() {
+        return settings;
+    }
+
+    /** Returns the picocli model of this command, with an option for each setting. */
     public CommandLine commandLine() {
         CommandSpec spec = CommandSpec.forAnnotatedObject(this);
         for (Setting setting : settings) {
@@ -60,6 +65,12 @@ public abstract class ServerCommand implements Callable<Integer> {
                 option.arity("1").paramLabel(setting.label());
             }
             spec.addOption(option.build());
+            if (!setting.formerKey().isEmpty()) {
+                spec.addOption(OptionSpec.builder("--" + setting.formerKey())
+                        .type(String.class)
+                        .hidden(true)
+                        .build());
+            }
         }
         CommandLine line = new CommandLine(spec);
         commandLine = line;
@@ -94,12 +105,12 @@ public abstract class ServerCommand implements Callable<Integer> {
         }
     }
 
-    /** Checks the settings and starts the server. */
+    /** Validates the settings and starts the server. */
     abstract Server start(Settings values) throws Exception;
 
     /** A running server. */
     interface Server {
-        /** Of a command that has only printed something. */
+        /** The result of a command that only printed something and started no server. */
         Server NONE = new Server() {
             @Override
             public void awaitEnd() {}
@@ -108,13 +119,13 @@ public abstract class ServerCommand implements Callable<Integer> {
             public void stop() {}
         };
 
-        /** Waits until it has ended, whether it was told to or not. */
+        /** Blocks until the server has stopped, for any reason. */
         void awaitEnd() throws Exception;
 
-        /** Ends it with consideration for others. */
+        /** Stops the server gracefully. */
         void stop() throws Exception;
 
-        /** Ends it with no more consideration, since it was told to end again. It may be ending already. */
+        /** Stops the server immediately, after a second signal. A graceful stop may be in progress. */
         default void stopAtOnce() {}
     }
 
@@ -122,19 +133,20 @@ public abstract class ServerCommand implements Callable<Integer> {
         try {
             server.stop();
         } catch (Exception e) {
-            terminal.printMessage("the end was not clean: " + e);
+            terminal.printMessage("the server did not stop cleanly: " + e);
         }
     }
 
     private Map<String, String> flags() {
         Map<String, String> flags = new HashMap<>();
-        if (commandLine != null) {
-            for (Setting setting : settings) {
-                String value = commandLine.getParseResult().matchedOptionValue(setting.option(), null);
+        CommandLine parsed = commandLine;
+        if (parsed != null) {
+            settings.stream().flatMap(Setting::withAlias).forEach(setting -> {
+                String value = parsed.getParseResult().matchedOptionValue(setting.option(), null);
                 if (value != null) {
                     flags.put(setting.key(), value);
                 }
-            }
+            });
         }
         return flags;
     }

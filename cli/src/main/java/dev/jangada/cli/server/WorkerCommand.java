@@ -24,14 +24,13 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 
-/** {@code jangada worker}. */
+/** Implements {@code jangada worker}, which reads the worker's settings and runs it in the foreground. */
 @Command(
         name = "worker",
-        description = "Be a worker, in the foreground, until told to end; then finish what runs and leave. Told a"
-                + " second time (SIGTERM or Ctrl-C), leave at once: what runs, and what other workers still need of this"
-                + " one, is made again elsewhere.",
-        footerHeading = "%nEach option can be given as JANGADA_... in the environment or in the file of --config.%n"
-                + "%nExamples:%n",
+        description = "Run a worker in the foreground. On SIGTERM or Ctrl-C, it drains and exits. On a second"
+                + " signal, it exits immediately, and other workers redo its tasks and map outputs.",
+        footerHeading = "%nSettings can also come from JANGADA_* environment variables or the --config"
+                + " file.%n%nExamples:%n",
         footer = {
             "  jangada worker --id w1 --directory /var/lib/jangada/w1 --security blue/worker/w1 --masters m1:7102,m2:7102,m3:7102",
             "  jangada worker --config worker.properties --print-config"
@@ -41,58 +40,69 @@ public final class WorkerCommand extends ServerCommand {
     private static final String MEMORY_OUTPUTS = "memory-outputs";
 
     private static final List<Setting> SETTINGS = List.of(
-            Setting.of("id", "ID", "", "the worker's id, the same at each start"),
-            Setting.of("directory", "DIR", "", "where it keeps its files"),
-            Setting.of("masters", "HOST:PORT,...", "", "the masters of the cluster"),
-            Setting.of("slots", "N", cores(), "how many attempts run at once"),
-            Setting.of("executor", "process|in-process", "process", "where the code of jobs runs"),
-            Setting.of("executor-options", "OPTIONS", "", "further options of the JVMs that run the code of jobs"),
+            Setting.of("id", "ID", "", "id of this worker; must not change between starts"),
+            Setting.of("directory", "DIR", "", "directory for map outputs, caches and logs"),
+            Setting.of("masters", "HOST:PORT,...", "", "API addresses of the masters"),
+            Setting.of("slots", "N", "", "number of concurrent task attempts (default: the number of cores)"),
+            Setting.of(
+                    "executor",
+                    "process|in-process",
+                    "process",
+                    "run job code in a separate JVM per job, or in the worker's JVM"),
+            Setting.of("executor-options", "OPTIONS", "", "additional options for executor JVMs"),
             Setting.of(
                     "executor-environment",
                     "NAME,...",
                     "",
-                    "variables of the worker's environment that the code of jobs gets beside PATH, HOME and the like"),
-            Setting.of("memory-per-slot", "MIB", MEBIBYTES_PER_SLOT, "heap for each slot"),
+                    "environment variables to pass to job code, in addition to standard ones such"
+                            + " as PATH and HOME"),
+            Setting.of("memory-per-slot", "MIB", MEBIBYTES_PER_SLOT, "executor heap per slot, in MiB"),
             Setting.of(
                     "listen-host",
                     "HOST",
                     "",
-                    "where it serves map outputs (default: the address by which it reaches the masters)"),
+                    "host on which to serve map outputs (default: the local address used to reach the masters)"),
             Setting.of(
                     "listen-port",
                     "PORT",
                     "",
-                    "the port for that; 0 for any (default: " + DataPortSettings.DEFAULT_PORT
-                            + ", or any on a loopback address)"),
+                    "port on which to serve map outputs; 0 selects a free port (default: "
+                            + DataPortSettings.DEFAULT_PORT + ", or a free port on a loopback address)"),
             Setting.of(
                     "probe-port",
                     "PORT",
                     "0",
-                    "the port of /livez and /readyz on --listen-host or else on 127.0.0.1; 0 for any"),
-            Setting.of("advertised-host", "HOST", "", "the name under which other workers find it"),
-            Setting.of("drain-grace", "TIME", "30s", "how long an ending worker waits for what runs"),
+                    "port for /livez and /readyz, on --listen-host or else 127.0.0.1; 0 selects a free port"),
+            Setting.of("advertised-host", "HOST", "", "host name that other workers use to reach this worker"),
+            Setting.of("drain-grace", "TIME", "30s", "maximum time that a stopping worker spends draining"),
             Setting.of(
-                    "machine",
-                    "NAME",
-                    "",
-                    "its machine: workers of the same name read each other's files; found out if left out"),
-            Setting.of("spare-executors", "N", "1", "JVMs started and warmed up before a job needs them"),
-            Setting.of("cache-size", "MIB", "10240", "what copies of named data sets may take of its disk; 0 for none"),
-            Setting.flag(MEMORY_OUTPUTS, "keep map outputs in memory (/dev/shm) while there is room, not on disk"),
+                            "host-id",
+                            "NAME",
+                            "",
+                            "identifies the machine; workers with the same value read each other's map"
+                                    + " outputs from disk (default: detected)")
+                    .formerly("machine"),
+            Setting.of("spare-executors", "N", "1", "number of executor JVMs to start and warm up in advance"),
+            Setting.of(
+                    "cache-size",
+                    "MIB",
+                    "10240",
+                    "disk space for cached copies of named data sets, in MiB; 0 disables the cache"),
+            Setting.flag(MEMORY_OUTPUTS, "store map outputs in /dev/shm instead of on disk while there is room"),
             Setting.of(
                     "sandbox",
                     "auto|required|none",
                     "auto",
-                    "whether bubblewrap keeps jobs from its key; auto: wherever that works"),
-            Setting.of("hide", "PATH,...", "", "what else the sandbox hides from jobs, such as a master's directories"),
+                    "whether bubblewrap isolates jobs from the worker's key; auto uses it where it works"),
+            Setting.of(
+                    "hide",
+                    "PATH,...",
+                    "",
+                    "additional paths that the sandbox hides from jobs, such as a master's directory"),
             SecuritySetting.SETTING);
 
     public WorkerCommand(Terminal terminal) {
         super(terminal, SETTINGS);
-    }
-
-    private static String cores() {
-        return String.valueOf(Runtime.getRuntime().availableProcessors());
     }
 
     @Override
@@ -137,7 +147,9 @@ public final class WorkerCommand extends ServerCommand {
     }
 
     private static WorkerConfiguration configuration(Settings settings) {
-        int slots = settings.number("slots", 1);
+        int slots = settings.find("slots").isPresent()
+                ? settings.number("slots", 1)
+                : Runtime.getRuntime().availableProcessors();
         DataPortSettings dataPort = new DataPortSettings(
                 settings.find("listen-host").orElse(""),
                 settings.find("listen-port").isPresent()
@@ -170,7 +182,7 @@ public final class WorkerCommand extends ServerCommand {
                 dataPort,
                 executors,
                 settings.parsed("drain-grace", WorkerCommand::duration).orElse(Duration.ZERO),
-                settings.find("machine").orElse(""),
+                settings.find("host-id").orElse(""),
                 settings.isOn(MEMORY_OUTPUTS),
                 (long) settings.number("cache-size", 0) << 20);
     }
@@ -184,17 +196,17 @@ public final class WorkerCommand extends ServerCommand {
                                 .map(Path::of))
                 .map(path -> path.toAbsolutePath().normalize())
                 .toList();
-        Path own =
+        Path workerDirectory =
                 Path.of(settings.find("directory").orElse("/")).toAbsolutePath().normalize();
-        boolean isWanted =
+        boolean isEnabled =
                 !sandboxMode.equals("none") && settings.text("executor").equals("process");
-        for (Path path : isWanted ? hidden : List.<Path>of()) {
-            if (!Files.exists(path) || own.equals(path)) {
+        for (Path path : isEnabled ? hidden : List.<Path>of()) {
+            if (!Files.exists(path) || workerDirectory.equals(path)) {
                 settings.problem(
                         "hide", path + " can't be hidden: it must exist, and must not be the worker's --directory");
             }
         }
-        Sandbox sandbox = isWanted ? Sandbox.hiding(hidden) : Sandbox.NONE;
+        Sandbox sandbox = isEnabled ? Sandbox.hiding(hidden) : Sandbox.NONE;
         if (!sandboxMode.matches("auto|required|none")) {
             settings.problem("sandbox", "must be auto, required or none");
         } else if (sandboxMode.equals("required") && !sandbox.warning().isEmpty()) {

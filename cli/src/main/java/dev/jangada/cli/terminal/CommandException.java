@@ -2,30 +2,30 @@ package dev.jangada.cli.terminal;
 
 import org.jspecify.annotations.Nullable;
 
-/** A command cannot go on; the message is the sentence for the person. */
+/** Ends a command with an exit code and a message for the user. */
 public final class CommandException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
     private final int exitCode;
 
-    /** Ends the command with {@code exitCode} and {@code message}. */
+    /** Creates an exception with one of the codes in {@link ExitCode}. */
     public CommandException(int exitCode, String message) {
         this(exitCode, message, null);
     }
 
-    /** The same, because of {@code cause}, which {@code --verbose} shows. */
+    /** Creates an exception with a cause, which {@code --verbose} prints. */
     public CommandException(int exitCode, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.exitCode = exitCode;
     }
 
-    /** A command line that is wrong by itself. */
+    /** Returns an exception for an invalid command line. */
     public static CommandException usage(String message) {
         return new CommandException(ExitCode.USAGE, message);
     }
 
-    /** See {@link ExitCode}. */
+    /** Returns the exit code, usually a constant of {@link ExitCode}. */
     public int exitCode() {
         return exitCode;
     }

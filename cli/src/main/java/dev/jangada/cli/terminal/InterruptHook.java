@@ -1,8 +1,8 @@
 package dev.jangada.cli.terminal;
 
 /**
- * Something to do when the process is told to end (Ctrl-C, SIGTERM) before this is closed. It runs beside whatever the
- * command was doing, which says nothing any more.
+ * A shutdown hook that runs on SIGINT or SIGTERM unless it has been closed. The action runs concurrently with the
+ * command, which stops reporting its own errors from then on.
  */
 public final class InterruptHook implements AutoCloseable {
     private static volatile boolean ending;
@@ -19,12 +19,12 @@ public final class InterruptHook implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    /** Says that the process is ending from outside, for those who have a hook of their own. */
+    /** Records that the process is shutting down. Call this from shutdown hooks that do not use this class. */
     public static void markEnding() {
         ending = true;
     }
 
-    /** Whether the process is ending from outside: what fails now fails because of that. */
+    /** Returns whether the process is shutting down. Later failures are side effects and are not reported. */
     public static boolean isEnding() {
         return ending;
     }
@@ -34,7 +34,7 @@ public final class InterruptHook implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            // The process is ending: the hook runs, or has run.
+            // Shutdown has begun, so the hook is running or has already run.
         }
     }
 }

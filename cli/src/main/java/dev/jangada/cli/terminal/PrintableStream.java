@@ -5,8 +5,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Prints lines for people and programs. What data, names and logs may hold of control characters is shown, so that it can't command
- * a terminal; {@code print} leaves them as they are, for progress.
+ * A stream whose {@code println} escapes control characters, so that data, names and logs cannot inject terminal
+ * commands. {@code print} does not escape them, because the progress bar needs them.
  */
 final class PrintableStream extends PrintStream {
 

@@ -6,11 +6,11 @@ import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the results of a command to where its output goes, and remembers why that failed: a {@code PrintStream} says
- * nothing, and a disk that is full would look like a command without results.
+ * Wraps stdout and records write failures. {@code PrintStream} swallows them, so a full disk would otherwise look like
+ * a successful command with no results.
  */
 public final class ResultStream extends FilterOutputStream {
-    /** As if the signal SIGPIPE had ended the process, which is what shells expect. */
+    /** The exit code that shells report for SIGPIPE. */
     private static final int PIPE_CLOSED = 128 + 13;
 
     private volatile @Nullable IOException failure;
@@ -34,7 +34,7 @@ public final class ResultStream extends FilterOutputStream {
         }
     }
 
-    /** The exit code of a command that would end with {@code code}; says what became of its results. */
+    /** Flushes the results and returns the final exit code. A write failure turns success into an error. */
     public int endWith(int code, Terminal terminal) {
         terminal.out().flush();
         IOException why = failure;
@@ -43,10 +43,12 @@ public final class ResultStream extends FilterOutputStream {
         }
         String message = String.valueOf(why.getMessage());
         if (message.contains("Broken pipe")) {
-            return code == ExitCode.SUCCEEDED ? PIPE_CLOSED : code; // whoever read it had enough
+            return code == ExitCode.SUCCEEDED
+                    ? PIPE_CLOSED
+                    : code; // The reader closed the pipe; this needs no message.
         }
         terminal.printMessage(
-                "the results could not be written (" + message + "): what this command was to print is not whole");
+                "the results could not be written (" + message + "): the output of this command is incomplete");
         return code == ExitCode.SUCCEEDED ? ExitCode.FAILED : code;
     }
 }

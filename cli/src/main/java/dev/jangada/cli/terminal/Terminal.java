@@ -14,14 +14,14 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Gives a command its input, output and error streams.
+ * The output streams and environment of a command. Tests supply their own instance to capture the output.
  *
- * @param out for results
- * @param err for progress and messages
+ * @param out the stream for results
+ * @param err the stream for progress and messages
  * @param environment the environment variables
- * @param interactive whether a person watches {@code err} on a terminal
- * @param width columns of that terminal
- * @param ofOwnProcess whether the process ends with the command
+ * @param interactive whether {@code err} is a terminal
+ * @param width the width of the terminal in columns
+ * @param ofOwnProcess whether the process exits when the command ends
  */
 public record Terminal(
         PrintStream out,
@@ -33,18 +33,18 @@ public record Terminal(
     private static final int DEFAULT_WIDTH = 80;
     private static final int MIN_WIDTH = 40;
 
-    /** Gives streams that show control characters in each line. */
+    /** Wraps both streams so that {@code println} escapes control characters. */
     public Terminal {
         out = new PrintableStream(out);
         err = new PrintableStream(err);
     }
 
-    /** The streams and the environment of this process. */
+    /** Returns the terminal of this process. */
     public static Terminal ofProcess() {
         return ofProcess(new ResultStream(new FileOutputStream(FileDescriptor.out)));
     }
 
-    /** The same with results that go to {@code results}. */
+    /** Returns the terminal of this process, with results written to {@code results}. */
     public static Terminal ofProcess(ResultStream results) {
         return new Terminal(
                 stream(results),
@@ -55,29 +55,29 @@ public record Terminal(
                 true);
     }
 
-    /** Says something to the person, one sentence. */
+    /** Prints a message to stderr, prefixed with the program name. */
     public void printMessage(String message) {
         err.println("jangada: " + message);
         err.flush();
     }
 
-    /** One of the streams, for those who want a writer. */
+    /** Returns an auto-flushing UTF-8 writer for {@code stream}. */
     public static PrintWriter writer(PrintStream stream) {
         return new PrintWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8), true);
     }
 
-    /** UTF-8 whatever the platform's default: names of files and jobs are shown as they are. */
+    /** Uses UTF-8 regardless of the platform default, so that file and job names print correctly. */
     private static PrintStream stream(OutputStream target) {
         return new PrintStream(new BufferedOutputStream(target, 8192), true, StandardCharsets.UTF_8);
     }
 
-    /** Java has no isatty for one stream, and before 22 none that tells stderr from stdout. Linux does. */
+    /** Java cannot test whether stderr is a terminal, so this method uses Linux's {@code /proc}. */
     private static boolean errIsTerminal() {
         try {
             String target = Files.readSymbolicLink(Path.of("/proc/self/fd/2")).toString();
             return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty") || target.equals("/dev/console");
         } catch (IOException | UnsupportedOperationException e) {
-            return false; // not Linux: plain lines suit everything
+            return false; // Not Linux. Plain progress lines work everywhere.
         }
     }
 

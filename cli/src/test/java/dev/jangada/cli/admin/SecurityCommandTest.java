@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Mistakes with certificates that would leave somebody with rights, or send the operator the wrong way. */
+/** Tests certificate mistakes that would leave a user with unintended rights or mislead the operator. */
 class SecurityCommandTest {
     private static final String NOBODY = "127.0.0.1:1";
 
@@ -48,7 +48,7 @@ class SecurityCommandTest {
     }
 
     @Test
-    void anotherRoleComesWithTheWordThatOldCopiesKeepTheirs() {
+    void changingARoleWarnsThatOldCopiesKeepTheirs() {
         issue("ana", "operate");
         assertThat(console.err()).doesNotContain("keep the role");
 
@@ -57,7 +57,7 @@ class SecurityCommandTest {
     }
 
     @Test
-    void keyOfAnotherIsNotBlamedOnTheMasters() throws IOException {
+    void mismatchedKeyIsNotBlamedOnTheMasters() throws IOException {
         issue("vic", "view");
         Files.copy(ca.resolve("user/vic/tls.key"), ca.resolve("user/ana/tls.key"), StandardCopyOption.REPLACE_EXISTING);
 

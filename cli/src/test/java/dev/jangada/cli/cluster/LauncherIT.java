@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code bin/jangada} in an installation, with a java that only says how it was called. */
+/** Tests {@code bin/jangada} in an installation, with a fake {@code java} that prints its arguments. */
 class LauncherIT {
     @TempDir
     private Path home;
@@ -50,7 +50,7 @@ class LauncherIT {
         return start("m1:7101", "jobs", "list");
     }
 
-    /** What java was called with. */
+    /** Runs the launcher and returns the arguments that it passed to {@code java}. */
     private String start(String masters, String... words) throws IOException, InterruptedException {
         List<String> command =
                 new ArrayList<>(List.of("bash", home.resolve("bin/jangada").toString()));
@@ -58,7 +58,7 @@ class LauncherIT {
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().put("JANGADA_JAVA_HOME", home.resolve("jdk").toString());
         builder.environment().put("JANGADA_MASTERS", masters);
-        builder.environment().remove("JANGADA_JAVA_OPTS"); // those of the other tests
+        builder.environment().remove("JANGADA_JAVA_OPTS"); // set for the other tests
         Process process = builder.redirectErrorStream(true).start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(said).isZero();
@@ -132,7 +132,7 @@ class LauncherIT {
     }
 
     @Test
-    void onlyAProcessThatWorksItselfHasTheSecondCompiler() throws Exception {
+    void onlyProcessesThatExecuteTasksUseC2() throws Exception {
         String firstOnly = "-XX:TieredStopAtLevel=1";
         assertThat(start("m1:7101", "run", "wordcount", "in")).contains(firstOnly);
         assertThat(start("", "run", "wordcount", "in", "--masters", "m1:7101")).contains(firstOnly);

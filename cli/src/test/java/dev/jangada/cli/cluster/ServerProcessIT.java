@@ -43,7 +43,7 @@ class ServerProcessIT {
         assertThat(process.running()).isEmpty();
     }
 
-    /** Else a restart takes the sandbox for the server, and starts none. */
+    /** Otherwise a restart would mistake the sandbox for the server and start nothing. */
     @Test
     void processHasEndedOnlyOnceItsSandboxHas() throws IOException {
         Path lingering = Files.copy(Path.of("/bin/sh"), directory.resolve("bwrap"));
@@ -90,7 +90,7 @@ class ServerProcessIT {
     }
 
     @Test
-    void numberOfAnotherProcessIsNotOurs() throws IOException {
+    void reusedProcessIdIsNotMistakenForTheServer() throws IOException {
         Path file = directory.resolve("pids").resolve("w1.pid");
         Files.createDirectories(file.getParent());
         Files.writeString(file, ProcessHandle.current().pid() + " " + Instant.EPOCH + "\n");
@@ -110,7 +110,7 @@ class ServerProcessIT {
     }
 
     @Test
-    void portsAreFreeNeighboursBelowThoseOfConnections() {
+    void portsAreFreeAdjacentAndBelowTheEphemeralRange() {
         List<Integer> ports = FreePorts.find(9, directory);
         assertThat(ports).hasSize(9).allMatch(port -> port >= 7_100 && port < 32_768);
         assertThat(ports.get(8) - ports.get(0)).isEqualTo(8);

@@ -41,7 +41,7 @@ class ChecksTest {
 
     @ParameterizedTest
     @EnumSource(value = Reachability.class, names = "REACHED", mode = EnumSource.Mode.EXCLUDE)
-    void hostThatFailsEverybodyIsOneFailure(Reachability result) {
+    void hostThatAllCallersFailToReachIsOneFinding(Reachability result) {
         ConnectionChecks connections = new ConnectionChecks();
         connections.add("m1", Port.RAFT, HostPort.parse("m3:7101"), result);
         connections.add("m2", Port.API, HostPort.parse("m3:7102"), result);

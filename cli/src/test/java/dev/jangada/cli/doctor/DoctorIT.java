@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Examines a cluster in this JVM. FirstClusterIT does so on several hosts. */
+/** Tests the doctor's checks on an embedded cluster. {@code FirstClusterIT} covers several hosts. */
 class DoctorIT {
     private static List<Finding> examine(MasterAddresses masters, String... paths) {
         try (MasterClient client = new MasterClient(masters, Duration.ofSeconds(10))) {
@@ -42,6 +42,6 @@ class DoctorIT {
                 .extracting(Finding::result)
                 .containsExactly(
                         Result.OK, Result.FAIL, Result.SKIP, Result.SKIP, Result.SKIP, Result.SKIP, Result.SKIP);
-        assertThat(findings.get(1).text()).endsWith("127.0.0.1:1 (API): it is refused.");
+        assertThat(findings.get(1).text()).endsWith("127.0.0.1:1 (API): the connection is refused.");
     }
 }

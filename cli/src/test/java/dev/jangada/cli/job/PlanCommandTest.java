@@ -27,7 +27,7 @@ class PlanCommandTest {
         return Files.writeString(directory.resolve(name), text).toString();
     }
 
-    /** What is printed, with one blank between columns and without the numbers of lines. */
+    /** Returns the printed plan, with single spaces between columns and without source line numbers. */
     private static List<String> plan(String... words) {
         TestTerminal console = new TestTerminal();
         List<String> all = new ArrayList<>(List.of("plan"));
@@ -44,51 +44,51 @@ class PlanCommandTest {
         assertThat(plan("pagerank", file("links", "a\tb\nb\ta\n"), "--reducers", "3"))
                 .containsExactly(
                         "pagerank: 5 steps, 1 file of 8 bytes",
-                        "Steps 3 and 4 are repeated, at most 50 times: rounds (PageRank.java)",
+                        "Steps 3 and 4 are repeated, at most 50 times: iterate (PageRank.java)",
                         "",
-                        "STEP COMPUTES READS MOVES MAPS REDUCES",
+                        "STEP OPERATOR READS SHUFFLE MAPS REDUCES",
                         "1 mapGroups (PageRank.java) input Link by STRING, about 22 bytes 1 3",
                         "2 mapValues (PageRank.java) step 1 3 0",
-                        "3 sum (PageRank.java) step 2, step 1 DOUBLE by STRING, merged first 3 3",
+                        "3 sum (PageRank.java) step 2, step 1 DOUBLE by STRING, combined 3 3",
                         "4 leftJoin (PageRank.java) step 3, step 2 3 0",
                         "5 writeText (PageRank.java) step 4 3 0");
     }
 
     @Test
-    void jobThatOneTaskDoesSaysSo() throws IOException {
+    void singleTaskJobIsReported() throws IOException {
         assertThat(plan("top-urls", file("visits", "ana\t/a\t1\n")))
-                .contains(
-                        "For so little input one task takes all steps. With --reducers N they have tasks of their own.");
-        assertThat(plan("wordcount", file("words", "a b\n")).toString()).doesNotContain("one task takes");
+                .contains("The input is small, so one task runs all steps. Use --reducers N to give each step its own"
+                        + " tasks.");
+        assertThat(plan("wordcount", file("words", "a b\n")).toString()).doesNotContain("one task runs");
     }
 
     @Test
-    void joinWithALittleDataSetMovesNothing() throws IOException {
+    void broadcastJoinShufflesNothing() throws IOException {
         String visits = file("visits", "ana\t/a\t1\n");
         String users = file("users", "ana\tBR\n");
         assertThat(plan("visits-by-country", "visits=" + visits, "users=" + users, "--reducers", "8"))
                 .endsWith(
                         "1 keyBy (VisitsByCountry.java) users 1 0",
-                        "2 join (VisitsByCountry.java) visits, step 1 in memory 1 0",
-                        "3 count (VisitsByCountry.java) step 2 LONG by Place, merged first 0 8");
+                        "2 join (VisitsByCountry.java) visits, step 1 (broadcast) 1 0",
+                        "3 count (VisitsByCountry.java) step 2 LONG by Place, combined 0 8");
     }
 
     @Test
-    void keyOfMostPairsIsNamedWhereItMatters() throws IOException {
+    void hotKeyIsReportedWhereItCausesSkew() throws IOException {
         String visits = file("visits", "ana\t/a\t1\nbob\t/b\t2\nana\t/c\t3\nana\t/d\t4\n".repeat(500));
         assertThat(plan("sessions", visits, "--reducers", "8"))
                 .endsWith(
                         "",
-                        "* About 75% of what flatMapGroups (Sessions.java) groups has the key 'ana': one of its 8 reduces"
-                                + " gets all of that.");
+                        "* About 75% of the pairs that flatMapGroups (Sessions.java) groups have the key 'ana':"
+                                + " one of its 8 reduce tasks receives all of them.");
         assertThat(plan("sessions", visits, "--reducers", "1").toString()).doesNotContain("ana");
         assertThat(plan("top-urls", visits, "--reducers", "8").toString())
-                .as("what is merged first is even")
+                .as("a combiner removes the skew")
                 .doesNotContain("About");
     }
 
     @Test
-    void programsGetJson() throws IOException {
+    void planIsAvailableAsJson() throws IOException {
         assertThat(console.run("plan", "top-urls", file("visits", "ana\t/a\t1\n"), "--reducers", "2", "-o", "json"))
                 .isZero();
         JsonNode plan = new ObjectMapper().readTree(console.out());

@@ -21,7 +21,7 @@ class LogConfiguratorTest {
     }
 
     @Test
-    void serverTellsItsStoryAndNotThatOfRatis() {
+    void serverLogsJangadaEventsButNotRatisNoise() {
         LogProfile.chooseFor("master");
         new LogConfigurator().configure(context);
 
@@ -34,7 +34,7 @@ class LogConfiguratorTest {
     }
 
     @Test
-    void commandKeepsToWarningsOfOurs() {
+    void commandLogsOnlyJangadaWarnings() {
         LogProfile.chooseFor("run");
         new LogConfigurator().configure(context);
 

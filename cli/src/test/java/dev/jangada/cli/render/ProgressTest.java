@@ -56,7 +56,7 @@ class ProgressTest {
     }
 
     @Test
-    void stepAndRoundAreNamedBesideTheirPercentage() {
+    void progressNamesTheStepAndIteration() {
         JobInfo.Builder one = inStep(2);
         one.getStepsBuilder().setAll(3);
         assertThat(ProgressText.line(status(one), Optional.empty()))
@@ -64,11 +64,11 @@ class ProgressTest {
         JobInfo.Builder looping = inStep(9);
         looping.getStepsBuilder().setRound(3).setMostRounds(50).setRestarts(1);
         assertThat(ProgressText.bar(status(looping), Duration.ofSeconds(9), Optional.empty(), 150))
-                .isEqualTo("job-7 [########------------] step 9, round 3 of at most 50, began again once, 40%"
+                .isEqualTo("job-7 [########------------] step 9, iteration 3 of at most 50, restarted once, 40%"
                         + "  map 12/27, reduce 0/4, 2 running  9.0 s");
         looping.getStepsBuilder().setCheckpoints(2).setRestartSteps(5).setRestartRound(2);
         assertThat(ProgressText.brief(status(looping)))
-                .isEqualTo("step 9, round 3 of at most 50, 2 checkpoints, went back to round 2, 40%");
+                .isEqualTo("step 9, iteration 3 of at most 50, 2 checkpoints, rolled back to iteration 2, 40%");
     }
 
     @Test
@@ -91,7 +91,7 @@ class ProgressTest {
     }
 
     @Test
-    void noTimeIsGuessedFromTooLittle() {
+    void noEstimateWithoutEnoughProgress() {
         RemainingTimeEstimator eta = new RemainingTimeEstimator();
         assertThat(eta.left(status(running(1, 0.5)), 0)).isEmpty();
         assertThat(eta.left(status(running(1, 0.9)), SECOND)).isEmpty();
@@ -100,7 +100,7 @@ class ProgressTest {
     }
 
     @Test
-    void noTimeIsGuessedForTheLastTasks() {
+    void noEstimateDuringTheLastTasks() {
         RemainingTimeEstimator eta = new RemainingTimeEstimator();
         assertThat(eta.left(status(running(1, 0.5)), 0)).isEmpty();
         JobInfo.Builder reducing = running(27, 0.75);
@@ -113,7 +113,7 @@ class ProgressTest {
     }
 
     @Test
-    void summaryTellsWhatWasDone() {
+    void summaryReportsTasksInputAndOutput() {
         TestTerminal console = new TestTerminal();
         JobReport.success(
                 status(running(27, 1)
@@ -136,7 +136,7 @@ class ProgressTest {
                         "wordcount succeeded in 2.5 s: 27 map tasks, 4 reduce tasks,"
                                 + " 33 attempts (2 lost with their worker, 1 failover)",
                         "  read    3 files, 12 MB, 1,234 records",
-                        "  note    left out 2 records at which the program failed twice",
+                        "  note    skipped 2 records on which the job's code failed twice",
                         "  wrote   2 parts, 700 bytes, 42 records",
                         "  output  /tmp/out");
     }
@@ -156,7 +156,7 @@ class ProgressTest {
         JobReport.success(status(job), console.console().out());
         assertThat(console.out().lines())
                 .containsExactly(
-                        "wordcount succeeded in 2.5 s: 152 steps, 310 attempts (began again 2 times)",
+                        "wordcount succeeded in 2.5 s: 152 steps, 310 attempts (restarted 2 times)",
                         "  read    1 file, 12 MB");
         job.getStepsBuilder().setNumber(1).setAll(1).clearRestarts();
         TestTerminal small = new TestTerminal();
@@ -177,8 +177,8 @@ class ProgressTest {
                 .containsExactly(
                         "jangada: job-7 (wordcount) failed: map task 3, attempt 1 on w2: no number in a.txt at offset 17."
                                 + " Nothing was published at /tmp/out."
-                                + " What happened in detail: jangada jobs explain job-7",
-                        "The end of its log:",
+                                + " For details, run: jangada jobs explain job-7",
+                        "Last lines of the log:",
                         "  | reading a.txt",
                         "  | java.lang.X: no");
         TestTerminal verbose = new TestTerminal();

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class PrintableStreamTest {
 
     @Test
-    void whatCommandsATerminalIsShownInEachLine() {
+    void printlnEscapesControlCharacters() {
         TestTerminal terminal = new TestTerminal();
         terminal.console().printMessage("the map function failed: not a number: '12\r'");
         terminal.console().out().println("two\nlines \u001b[2J");

@@ -42,7 +42,7 @@ class ResultStreamTest {
     }
 
     @Test
-    void readerThatHadEnoughIsNot() {
+    void closedPipeGivesNoMessage() {
         assertThat(codeAfter(failing("Broken pipe"))).isEqualTo(141);
         assertThat(said.size()).isZero();
     }

@@ -3,14 +3,18 @@ package dev.jangada.client.address;
 import java.util.Optional;
 
 /**
- * An address as people write it, never resolved here.
+ * An unresolved network address. Immutable.
  *
- * @param host a name or an IP address; IPv6 without brackets
- * @param port 1 to 65535
+ * @param host a host name or IP address; an IPv6 address has no brackets
+ * @param port the port, from 1 to 65535
  */
 public record HostPort(String host, int port) {
 
-    /** Checks the shape. */
+    /**
+     * Validates the address.
+     *
+     * @throws IllegalArgumentException if the host or port is malformed
+     */
     public HostPort {
         if (host.isEmpty() || host.chars().anyMatch(c -> c <= ' ' || c == '/' || c == ',')) {
             throw new IllegalArgumentException("'" + host + "' is not a host name");
@@ -21,9 +25,11 @@ public record HostPort(String host, int port) {
     }
 
     /**
-     * Reads {@code host:port} or {@code [ipv6]:port}.
+     * Parses an address.
      *
-     * @throws IllegalArgumentException with a sentence that names the text
+     * @param text {@code host:port} or {@code [ipv6]:port}
+     * @return the address
+     * @throws IllegalArgumentException if {@code text} is malformed
      */
     public static HostPort parse(String text) {
         int colon = text.lastIndexOf(':');
@@ -45,7 +51,12 @@ public record HostPort(String host, int port) {
         return new HostPort(host, Integer.parseInt(number));
     }
 
-    /** The same for what a master said; empty if nobody could call it. */
+    /**
+     * Parses an address that may be missing or malformed.
+     *
+     * @param text {@code host:port} or {@code [ipv6]:port}
+     * @return the address, or empty if {@code text} is not valid
+     */
     public static Optional<HostPort> find(String text) {
         try {
             return Optional.of(parse(text));

@@ -12,9 +12,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Names the masters of a cluster, each once, and how the caller shows them who it is. */
+/**
+ * The API addresses of a cluster's masters, and the credentials for connecting to them. Immutable.
+ *
+ * @param addresses at least one address; duplicates are removed
+ * @param security the client's credentials, or {@link Security#NONE}
+ */
 public record MasterAddresses(List<HostPort> addresses, Security security) {
-    /** The file of a profile that has the addresses. */
+    /** The name of the file in a profile directory that lists the addresses. */
     public static final String FILE = "masters";
 
     public MasterAddresses {
@@ -25,10 +30,13 @@ public record MasterAddresses(List<HostPort> addresses, Security security) {
     }
 
     /**
-     * Reads the path of a profile, which is a directory with a certificate and the file {@value #FILE}; or {@code PROFILE@ADDRESSES}; or,
-     * for a cluster without security, only the addresses: {@code host:port,host:port}.
+     * Parses the value of {@code --masters} or {@code JANGADA_MASTERS}. A profile is a directory that contains a user's
+     * certificate and the file {@value #FILE}.
      *
-     * @throws IllegalArgumentException with a sentence that says what is wrong
+     * @param text the path of a profile, {@code PROFILE@host:port,...}, or {@code host:port,...} for a cluster without
+     *     security
+     * @return the addresses and credentials
+     * @throws IllegalArgumentException if {@code text} is malformed or the profile cannot be read
      */
     public static MasterAddresses parse(String text) {
         if (isDirectory(text) || (text.contains("/") && !text.contains(":"))) {
@@ -53,7 +61,7 @@ public record MasterAddresses(List<HostPort> addresses, Security security) {
         try {
             return Optional.of(Files.readString(profile.resolve(FILE)).strip());
         } catch (IOException e) {
-            return Optional.empty(); // the caller says what to write instead
+            return Optional.empty(); // The caller reports the missing list.
         }
     }
 
@@ -69,7 +77,7 @@ public record MasterAddresses(List<HostPort> addresses, Security security) {
         return addresses;
     }
 
-    /** In the shortest form that {@link #parse} reads. */
+    /** Returns the shortest text that {@link #parse} accepts for this value. */
     @Override
     public String toString() {
         String list = addresses.stream().map(HostPort::toString).collect(Collectors.joining(","));

@@ -1,4 +1,4 @@
-/** TODO describe this package. */
+/** The addresses of a cluster's masters and the credentials for connecting to them. All types are immutable. */
 @NullMarked
 package dev.jangada.client.address;
 

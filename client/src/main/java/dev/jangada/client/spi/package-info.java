@@ -1,7 +1,4 @@
-/**
- * Service provider interfaces: what other modules bring to the client when they are on the class path. Not for use by
- * programs.
- */
+/** Service provider interfaces through which other modules extend the client. Applications do not use this package. */
 @NullMarked
 package dev.jangada.client.spi;
 

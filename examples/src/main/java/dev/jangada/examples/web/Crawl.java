@@ -18,62 +18,76 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Fetches web pages and those that they link to, on the hosts that it began with. Reads lines with a URL each. Writes the output {@code
- * urls}, lines of URL and status, which is 0 where nobody answered, and {@code pages}, lines of URL and HTML, whose line breaks and tabs
- * become blanks. {@link WebHost} asks for each page once, and only for what robots.txt allows.
+ * Crawls the web breadth-first from a list of seed URLs, staying on the hosts of the seeds. Shows how to combine a loop
+ * with side effects: {@link WebHost} avoids repeated requests when tasks are retried, and obeys robots.txt.
  *
- * <p>Arguments: {@code depth}, how many links a page is away at most, 3 if it is not given; {@code pages}, how many URLs there are at
- * most, 1000; {@code delay}, the pause between two requests to a host in seconds, 0.2; {@code save}, a named data set that gets the pages as files
- * named by their URLs, instead of both outputs.
+ * <p>Input: one seed URL per line. The output {@code urls} has each URL and its HTTP status, which is 0 if the host did
+ * not respond. The output {@code pages} has each URL and its HTML, with line breaks and tabs replaced by spaces.
+ *
+ * <p>Arguments:
+ *
+ * <ul>
+ *   <li>{@code depth}: the maximum number of links between a seed and a page (default 3)
+ *   <li>{@code pages}: the maximum number of URLs (default 1000)
+ *   <li>{@code delay}: the seconds between two requests to a host (default 0.2)
+ *   <li>{@code save}: a named data set that receives the pages, keyed by URL, instead of the two outputs
+ * </ul>
  */
 public final class Crawl implements JobDefinition {
 
-    private static final int DEPTH = 3;
-    private static final int PAGES = 1000;
-    private static final int MOST = 100_000;
-    private static final double DELAY = 0.2;
-    private static final int MILLIS = 1000;
+    private static final int DEFAULT_DEPTH = 3;
+    private static final int DEFAULT_PAGES = 1000;
+    private static final int MAX_ARGUMENT = 100_000;
+    private static final double DEFAULT_DELAY_SECONDS = 0.2;
+    private static final int MILLIS_PER_SECOND = 1000;
 
-    /** What is known of a URL. Each of these is less than any status, and the greatest that is known of a URL counts. */
+    /**
+     * Pseudo-statuses for URLs that were not fetched. Both are below every real status, so taking the maximum per URL
+     * keeps the most advanced state.
+     */
     private static final int NEW = -2;
 
     private static final int FORBIDDEN = -1;
 
+    /** A discovered URL with its HTTP status, or {@link #NEW} or {@link #FORBIDDEN}. */
     record Known(String url, int status) {
         boolean isNew() {
             return status == NEW;
         }
     }
 
+    /** A fetched page. */
     record Html(String url, String html) {}
 
     @Override
     public void define(JobBuilder job) {
         Arguments arguments = job.arguments();
-        int depth = arguments.intValue("depth", DEPTH, 0, MOST);
-        int most = arguments.intValue("pages", PAGES, 1, MOST);
-        Duration delay = Duration.ofMillis((long) (arguments.doubleValue("delay", DELAY, 0) * MILLIS));
-        Broadcast<WriteOnceStore> notes = job.writeOnceStore();
+        int depth = arguments.intValue("depth", DEFAULT_DEPTH, 0, MAX_ARGUMENT);
+        int maxPages = arguments.intValue("pages", DEFAULT_PAGES, 1, MAX_ARGUMENT);
+        Duration delay = Duration.ofMillis(
+                (long) (arguments.doubleValue("delay", DEFAULT_DELAY_SECONDS, 0) * MILLIS_PER_SECOND));
+        Broadcast<WriteOnceStore> store = job.writeOnceStore();
         String dataSet = arguments.string("save", "");
-        Counter asked = job.counter("pages");
-        DataSet<Known> begin = job.readText()
+        Counter fetched = job.counter("pages");
+        DataSet<Known> seeds = job.readText()
                 .map(line -> line.toString().strip())
                 .filter(line -> !line.isEmpty())
-                .map(Crawl::begin);
+                .map(Crawl::parseSeed);
         Broadcast<List<String>> hosts =
-                begin.map(known -> WebPage.host(known.url())).distinct().toList();
-        DataSet<Known> crawled = begin.distinct()
-                .top(most, Known::status)
-                .iterate(depth + 1, (known, round) -> {
-                    round.until(asked, n -> n == 0);
+                seeds.map(known -> WebPage.host(known.url())).distinct().toList();
+        DataSet<Known> crawled = seeds.distinct()
+                .top(maxPages, Known::status)
+                .iterate(depth + 1, (known, iteration) -> {
+                    iteration.until(fetched, n -> n == 0);
+                    // Group the new URLs by host, so that one task makes all requests to a host.
                     DataSet<WebPage> pages = known.filter(Known::isNew)
                             .keyBy(url -> WebPage.host(url.url()))
                             .sortedBy(Known::url)
                             .reduce(STRING, Type.record(WebPage.class), (host, urls, out) -> {
-                                WebHost site = new WebHost(delay, notes.get());
+                                WebHost site = new WebHost(delay, store.get());
                                 for (Known url : urls) {
                                     Optional<WebPage> page = site.page(url.url());
-                                    asked.add(page.isPresent() ? 1 : 0);
+                                    fetched.add(page.isPresent() ? 1 : 0);
                                     out.emit(host, page.orElse(new WebPage(url.url(), FORBIDDEN, "", List.of())));
                                 }
                             })
@@ -81,6 +95,7 @@ public final class Crawl implements JobDefinition {
                     if (dataSet.isEmpty()) {
                         html(pages).writeText("pages");
                     }
+                    // Add the fetched pages and their links, and keep the most advanced state of each URL.
                     return known.union(pages.map(page -> new Known(page.url(), page.status())))
                             .union(pages.flatMap(WebPage::links)
                                     .filter(url -> hosts.get().contains(WebPage.host(url)))
@@ -88,13 +103,13 @@ public final class Crawl implements JobDefinition {
                             .keyBy(Known::url)
                             .reduce((one, other) -> one.status() > other.status() ? one : other)
                             .values()
-                            .top(most, Known::status);
+                            .top(maxPages, Known::status);
                 })
                 .filter(known -> known.status() > FORBIDDEN);
         if (dataSet.isEmpty()) {
             crawled.sortedBy(Known::url).writeText("urls");
         } else {
-            save(crawled, notes, dataSet);
+            save(crawled, store, dataSet);
         }
     }
 
@@ -102,20 +117,21 @@ public final class Crawl implements JobDefinition {
         return pages.filter(page -> !page.html().isEmpty()).map(page -> new Html(page.url(), page.html()));
     }
 
-    /** Takes the pages of all rounds from the notes. */
-    private static void save(DataSet<Known> crawled, Broadcast<WriteOnceStore> notes, String dataSet) {
+    /** Saves the pages of all iterations, reading them back from the write-once store. */
+    private static void save(DataSet<Known> crawled, Broadcast<WriteOnceStore> store, String dataSet) {
         html(crawled.flatMap(known ->
-                        WebHost.noted(known.url(), notes.get()).stream().toList()))
+                        WebHost.stored(known.url(), store.get()).stream().toList()))
                 .keyBy(Html::url)
                 .mapValues(page -> page.html().getBytes(UTF_8))
                 .save(dataSet);
     }
 
-    private static Known begin(String line) {
+    private static Known parseSeed(String line) {
         String url = WebPage.resolve("http://localhost/", line)
                 .filter(found -> line.contains("://"))
-                .orElseThrow(() -> new JobDefinitionException(
-                        "a URL to begin with is as https://example.org/, and not as " + PrintableText.quoted(line)));
+                .orElseThrow(() ->
+                        new JobDefinitionException("a seed must be an absolute URL such as https://example.org/, not "
+                                + PrintableText.quoted(line)));
         return new Known(url, NEW);
     }
 }

@@ -5,12 +5,12 @@ import dev.jangada.api.text.Utf8;
 import java.util.function.Consumer;
 
 /**
- * Finds the links of an HTML page: the {@code href} of every {@code a} and {@code area} tag, in any case, with double,
- * single or no quotes. Comments and the content of {@code script} and {@code style} are passed over. Empty targets are left
- * out. Nothing is ever an error: broken HTML gives the links that can be made out.
+ * Extracts the links of an HTML page: the {@code href} attribute of every {@code a} and {@code area} tag. Names are
+ * case-insensitive, and quotes are optional. Comments, scripts, styles and empty targets are skipped. Malformed HTML is
+ * never an error.
  *
- * <p>Works on bytes, so any encoding that contains ASCII will do. White space around a target is dropped, and tabs and line
- * ends within it, as browsers do. Used once, by one thread.
+ * <p>The scanner works on bytes, so it supports any ASCII-compatible encoding. Like a browser, it strips whitespace
+ * around a target and removes tabs and line breaks within it. Use an instance once, from one thread.
  */
 final class HtmlLinks {
 
@@ -18,23 +18,26 @@ final class HtmlLinks {
     private static final Utf8 AMPERSAND = Utf8.of("&amp;");
 
     private final Utf8 page;
-    private int at;
+    private int position;
 
     HtmlLinks(Utf8 page) {
         this.page = page;
     }
 
-    /** Gives each target, in order, as often as it is linked to; valid until the next one. */
+    /**
+     * Passes each link target to the consumer in page order, including duplicates. A target is valid only during the
+     * call.
+     */
     void forEach(Consumer<Utf8> targets) {
         while (true) {
-            int tag = page.indexOf((byte) '<', at);
+            int tag = page.indexOf((byte) '<', position);
             if (tag < 0) {
                 return;
             }
-            at = tag + 1;
-            if (page.slice(at).startsWith("!--")) {
-                int end = page.slice(at).indexOf(COMMENT_END);
-                at = end < 0 ? page.length() : at + end + COMMENT_END.length();
+            position = tag + 1;
+            if (page.slice(position).startsWith("!--")) {
+                int end = page.slice(position).indexOf(COMMENT_END);
+                position = end < 0 ? page.length() : position + end + COMMENT_END.length();
             } else if (isLetter(peek())) {
                 tag(targets);
             }
@@ -43,12 +46,12 @@ final class HtmlLinks {
 
     private void tag(Consumer<Utf8> targets) {
         Utf8 name = name();
-        boolean links = same(name, "a") || same(name, "area");
+        boolean isLink = equalsIgnoreCase(name, "a") || equalsIgnoreCase(name, "area");
         boolean found = false;
         while (nextAttribute()) {
             Utf8 attribute = name();
             Utf8 value = value();
-            if (links && !found && same(attribute, "href")) {
+            if (isLink && !found && equalsIgnoreCase(attribute, "href")) {
                 found = true;
                 Utf8 target = clean(value);
                 if (!target.isEmpty()) {
@@ -56,73 +59,73 @@ final class HtmlLinks {
                 }
             }
         }
-        if (same(name, "script") || same(name, "style")) {
+        if (equalsIgnoreCase(name, "script") || equalsIgnoreCase(name, "style")) {
             skipToEndOf(name);
         }
     }
 
-    /** Goes to the start of the next attribute's name, or past the end of the tag. */
+    /** Advances to the next attribute name and returns true, or advances past the end of the tag and returns false. */
     private boolean nextAttribute() {
-        while (at < page.length()) {
+        while (position < page.length()) {
             byte b = peek();
             if (b == '>') {
-                at++;
+                position++;
                 return false;
             }
             if (b != '/' && !isSpace(b)) {
                 return true;
             }
-            at++;
+            position++;
         }
         return false;
     }
 
-    /** The name of a tag or attribute that starts here; a stray {@code =} counts as one, so that the scan moves on. */
+    /** Reads a tag or attribute name. It always consumes a byte, so a stray {@code =} cannot stall the scan. */
     private Utf8 name() {
-        int start = at++;
-        while (at < page.length() && !isSpace(peek()) && peek() != '=' && peek() != '>' && peek() != '/') {
-            at++;
+        int start = position++;
+        while (position < page.length() && !isSpace(peek()) && peek() != '=' && peek() != '>' && peek() != '/') {
+            position++;
         }
-        return page.slice(start, at);
+        return page.slice(start, position);
     }
 
-    /** The value after an attribute's name, empty if it has none. */
+    /** Reads the value that follows an attribute name. Returns an empty value if there is none. */
     private Utf8 value() {
         skipSpace();
-        if (at == page.length() || peek() != '=') {
-            return page.slice(at, at);
+        if (position == page.length() || peek() != '=') {
+            return page.slice(position, position);
         }
-        at++;
+        position++;
         skipSpace();
-        if (at == page.length()) {
-            return page.slice(at, at);
+        if (position == page.length()) {
+            return page.slice(position, position);
         }
         byte quote = peek();
         if (quote == '"' || quote == '\'') {
-            int start = at + 1;
+            int start = position + 1;
             int end = page.indexOf(quote, start);
             end = end < 0 ? page.length() : end;
-            at = Math.min(end + 1, page.length());
+            position = Math.min(end + 1, page.length());
             return page.slice(start, end);
         }
-        int start = at;
-        while (at < page.length() && !isSpace(peek()) && peek() != '>') {
-            at++;
+        int start = position;
+        while (position < page.length() && !isSpace(peek()) && peek() != '>') {
+            position++;
         }
-        return page.slice(start, at);
+        return page.slice(start, position);
     }
 
     private void skipToEndOf(Utf8 element) {
         while (true) {
-            int tag = page.indexOf((byte) '<', at);
+            int tag = page.indexOf((byte) '<', position);
             if (tag < 0) {
-                at = page.length();
+                position = page.length();
                 return;
             }
-            at = tag + 1;
-            if (at < page.length() && peek() == '/') {
-                int end = Math.min(at + 1 + element.length(), page.length());
-                if (same(page.slice(at + 1, end), element.toString())) {
+            position = tag + 1;
+            if (position < page.length() && peek() == '/') {
+                int end = Math.min(position + 1 + element.length(), page.length());
+                if (equalsIgnoreCase(page.slice(position + 1, end), element.toString())) {
                     return;
                 }
             }
@@ -151,12 +154,12 @@ final class HtmlLinks {
     }
 
     private byte peek() {
-        return at < page.length() ? page.byteAt(at) : 0;
+        return position < page.length() ? page.byteAt(position) : 0;
     }
 
     private void skipSpace() {
-        while (at < page.length() && isSpace(peek())) {
-            at++;
+        while (position < page.length() && isSpace(peek())) {
+            position++;
         }
     }
 
@@ -168,7 +171,7 @@ final class HtmlLinks {
         return (b >= 'a' && b <= 'z') || (b >= 'A' && b <= 'Z');
     }
 
-    private static boolean same(Utf8 name, String lower) {
+    private static boolean equalsIgnoreCase(Utf8 name, String lower) {
         if (name.length() != lower.length()) {
             return false;
         }

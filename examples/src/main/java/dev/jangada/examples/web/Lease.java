@@ -12,40 +12,46 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Lets one attempt at a time work on a note. The lease is a row of numbered notes: its holder adds one each second, and whoever sees
- * none added for five seconds takes the holder for dead and adds the next. No clocks are compared. Used by one thread.
+ * A lease that lets only one attempt at a time compute an entry of the write-once store. Not thread-safe.
+ *
+ * <p>The lease is a sequence of numbered entries. The holder renews it by adding one every second. An attempt that sees
+ * no renewal for five seconds assumes that the holder has died, and takes over by adding the next entry. The protocol
+ * does not compare the clocks of different hosts.
  */
 final class Lease {
     private static final Duration RENEWAL = Duration.ofSeconds(1);
     private static final Duration EXPIRY = Duration.ofSeconds(5);
     private static final long POLL_MILLIS = 100;
 
-    private final WriteOnceStore notes;
+    private final WriteOnceStore store;
     private final String name;
     private final byte[] holder = UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8);
     private int next;
 
-    Lease(WriteOnceStore notes, String name) {
-        this.notes = notes;
+    Lease(WriteOnceStore store, String name) {
+        this.store = store;
         this.name = name;
     }
 
-    /** The note, once another attempt has created it; empty if this one holds the lease now, and is to create it. */
+    /**
+     * Waits until another attempt has created the entry and returns it, or acquires the lease and returns empty. In the
+     * second case, the caller must create the entry.
+     */
     Optional<byte[]> readOrAcquire() throws InterruptedException {
-        Optional<byte[]> note = notes.read(name);
-        while (note.isEmpty() && !extend()) {
+        Optional<byte[]> entry = store.read(name);
+        while (entry.isEmpty() && !extend()) {
             long end = System.nanoTime() + EXPIRY.toNanos();
-            while (note.isEmpty()
+            while (entry.isEmpty()
                     && System.nanoTime() - end < 0
-                    && notes.read(nextName()).isEmpty()) {
+                    && store.read(nextName()).isEmpty()) {
                 Thread.sleep(POLL_MILLIS);
-                note = notes.read(name);
+                entry = store.read(name);
             }
         }
-        return note;
+        return entry;
     }
 
-    /** Keeps the lease until some work is done, which must end by itself. */
+    /** Renews the lease until {@code work} completes, and returns its result. The work must have its own timeout. */
     <T> T holdUntil(Future<T> work) throws InterruptedException, ExecutionException {
         while (true) {
             try {
@@ -57,7 +63,7 @@ final class Lease {
     }
 
     private boolean extend() {
-        boolean isMine = Arrays.equals(notes.create(nextName(), holder), holder);
+        boolean isMine = Arrays.equals(store.create(nextName(), holder), holder);
         next++;
         return isMine;
     }

@@ -11,12 +11,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Turns links around: lines of target, tab, and the pages that link to it, separated by commas, each once, sorted by the
- * bytes of their names. Targets stay as they are written (relative ones are not resolved), except that an escaped ampersand
- * is unescaped; {@link HtmlLinks} says what counts as a link. Only where the name of a page is its URL, as in what {@link Crawl} saves,
- * targets become whole URLs.
+ * Reverses the link graph of a set of HTML pages, as in the MapReduce paper.
  *
- * <p>The sources of one target are held in memory.
+ * <p>Input: one HTML page per file. Output: each link target, a tab, and the sorted, comma-separated names of the pages
+ * that link to it. {@link HtmlLinks} defines what counts as a link. Relative links are resolved only if the page's name
+ * is a URL, as in a data set saved by {@link Crawl}.
+ *
+ * <p>The sources of one target must fit in memory.
  */
 public final class LinkGraph implements JobDefinition {
 
@@ -39,6 +40,7 @@ public final class LinkGraph implements JobDefinition {
         SortedSet<Utf8> distinct = new TreeSet<>();
         for (Utf8 source : sources) {
             if (!distinct.contains(source)) {
+                // The value is a view of a buffer that is reused, so the set needs a copy.
                 distinct.add(source.copy());
             }
         }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Knows what the robots.txt of a host says to one crawler, as RFC 9309 reads it. Immutable. */
+/** The rules of a robots.txt file for one crawler, as specified by RFC 9309. Immutable. */
 final class Robots {
     private final List<Rule> rules;
 
@@ -14,23 +14,23 @@ final class Robots {
         this.rules = rules;
     }
 
-    /** Allows or forbids paths that begin in some way. */
+    /** Allows or disallows the paths that match a prefix pattern. */
     private record Rule(String path, boolean allows) {
-        /** A star stands for anything, and a dollar at the end for the end. */
+        /** In the pattern, {@code *} matches any characters, and a final {@code $} anchors the end. */
         boolean matches(String target) {
-            boolean isWhole = path.endsWith("$");
-            String[] parts = (isWhole ? path.substring(0, path.length() - 1) : path).split("[*]", -1);
+            boolean isAnchored = path.endsWith("$");
+            String[] parts = (isAnchored ? path.substring(0, path.length() - 1) : path).split("[*]", -1);
             StringBuilder pattern = new StringBuilder();
             for (String part : parts) {
                 pattern.append(pattern.isEmpty() ? "" : ".*").append(Pattern.quote(part));
             }
-            return Pattern.compile(pattern.append(isWhole ? "" : ".*").toString(), Pattern.DOTALL)
+            return Pattern.compile(pattern.append(isAnchored ? "" : ".*").toString(), Pattern.DOTALL)
                     .matcher(target)
                     .matches();
         }
     }
 
-    /** The rules for a crawler, or else those for all. */
+    /** Parses the rules for {@code crawler}, or the rules for {@code *} if the file does not name it. */
     static Robots of(String text, String crawler) {
         List<Rule> own = new ArrayList<>();
         List<Rule> common = new ArrayList<>();
@@ -61,7 +61,7 @@ final class Robots {
         return new Robots(List.copyOf(isNamed ? own : common));
     }
 
-    /** Whether a path with its query may be fetched: the longest rule decides, and of two the one that allows it. */
+    /** Returns whether a path and query may be fetched. The longest matching rule wins, and allow wins a tie. */
     boolean allows(String target) {
         return rules.stream()
                 .filter(rule -> rule.matches(target))

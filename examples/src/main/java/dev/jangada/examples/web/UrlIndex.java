@@ -4,8 +4,10 @@ import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 
 /**
- * Extracts the URLs that pages link to, each once: URL, and how many links lead there. Where the name of a page is its URL, as in what
- * {@link Crawl} saves, relative links are resolved; elsewhere they are left out.
+ * Counts the links to each URL in a set of HTML pages.
+ *
+ * <p>Input: one HTML page per file. Output: URL and count. Relative links are resolved if the page's name is a URL, as
+ * in a data set saved by {@link Crawl}, and are ignored otherwise.
  */
 public final class UrlIndex implements JobDefinition {
     @Override

@@ -25,34 +25,36 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Asks one host for pages, as its robots.txt allows, one after the other and with a pause between. What it answers is kept in the job's
- * notes: so a page is fetched once, also if an attempt fails after that, or if two run at a time. Only a request whose attempt dies or
- * stands still before it has noted the answer is made again. Used by one thread.
+ * Fetches pages from one host sequentially, with a pause between requests and as its robots.txt allows. Not
+ * thread-safe.
+ *
+ * <p>Responses are recorded in the job's write-once store, so retried and speculative attempts do not fetch a page
+ * again. A request is repeated only if its attempt dies or stalls before recording the response.
  */
 final class WebHost {
-    /** By this name robots.txt speaks to us. */
+    /** The user agent, which also selects the rules in robots.txt. */
     private static final String CRAWLER = "jangada";
 
-    private static final String RULES = "/robots.txt";
+    private static final String ROBOTS_PATH = "/robots.txt";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_BYTES = 16 << 20;
     private static final int SERVER_ERROR = 500;
     private static final int REDIRECT = 300;
     private static final Pattern CHARSET = Pattern.compile("charset=[\"']?([^\\s;\"']+)", Pattern.CASE_INSENSITIVE);
-    private static final Type<WebPage> PAGES = Type.record(WebPage.class);
+    private static final Type<WebPage> PAGE_TYPE = Type.record(WebPage.class);
 
     private static final HttpClient CLIENT = client(HttpClient.Redirect.NEVER);
-    private static final HttpClient FOLLOWING = client(HttpClient.Redirect.NORMAL);
+    private static final HttpClient REDIRECTING_CLIENT = client(HttpClient.Redirect.NORMAL);
 
     private final Duration pause;
-    private final WriteOnceStore notes;
-    /** Answers for robots.txt, which each page needs. */
+    private final WriteOnceStore store;
+    /** Caches the robots.txt responses, which are needed for every page. */
     private final Map<String, WebPage> knownRules = new HashMap<>();
 
-    WebHost(Duration pause, WriteOnceStore notes) {
+    WebHost(Duration pause, WriteOnceStore store) {
         this.pause = pause;
-        this.notes = notes;
+        this.store = store;
     }
 
     private static HttpClient client(HttpClient.Redirect redirect) {
@@ -63,51 +65,54 @@ final class WebHost {
                 .build();
     }
 
-    /** What the host answers; empty if its robots.txt forbids to ask. */
+    /** Returns the response for {@code url}, or empty if robots.txt disallows it. */
     Optional<WebPage> page(String url) throws InterruptedException {
         URI parts = URI.create(url);
-        String rulesUrl = parts.resolve(RULES).toString();
+        String rulesUrl = parts.resolve(ROBOTS_PATH).toString();
         WebPage rules = knownRules.get(rulesUrl);
         if (rules == null) {
-            rules = once(rulesUrl);
+            rules = fetchOnce(rulesUrl);
             knownRules.put(rulesUrl, rules);
         }
         if (rules.status() == 0 || rules.status() >= SERVER_ERROR) {
             return Optional.of(
-                    new WebPage(url, 0, "", List.of())); // Who can't say what is allowed isn't asked for more.
+                    new WebPage(url, 0, "", List.of())); // RFC 9309: an unreachable robots.txt disallows everything.
         }
         Robots robots = Robots.of(rules.status() < REDIRECT ? rules.html() : "", CRAWLER);
         String target = parts.getRawPath() + (parts.getRawQuery() == null ? "" : "?" + parts.getRawQuery());
-        return robots.allows(target) ? Optional.of(once(url)) : Optional.empty();
+        return robots.allows(target) ? Optional.of(fetchOnce(url)) : Optional.empty();
     }
 
-    /** What was answered earlier in this job. */
-    static Optional<WebPage> noted(String url, WriteOnceStore notes) {
-        return notes.read(url).map(bytes -> PAGES.decoder().decode(bytes, 0, bytes.length));
+    /** Returns the response that this job recorded for {@code url}, if any. */
+    static Optional<WebPage> stored(String url, WriteOnceStore store) {
+        return store.read(url).map(bytes -> PAGE_TYPE.decoder().decode(bytes, 0, bytes.length));
     }
 
-    /** Takes what is noted, or asks. Attempts go through a host's URLs in the same order, so one request runs at a time. */
-    private WebPage once(String url) throws InterruptedException {
-        Lease lease = new Lease(notes, url);
-        Optional<byte[]> noted = lease.readOrAcquire();
-        byte[] bytes = noted.isPresent() ? noted.get() : notes.create(url, encode(ask(url, lease)));
-        return PAGES.decoder().decode(bytes, 0, bytes.length);
+    /**
+     * Returns the recorded response, or fetches and records it. Concurrent attempts process a host's URLs in the same
+     * order, so only one request to the host runs at a time.
+     */
+    private WebPage fetchOnce(String url) throws InterruptedException {
+        Lease lease = new Lease(store, url);
+        Optional<byte[]> stored = lease.readOrAcquire();
+        byte[] bytes = stored.isPresent() ? stored.get() : store.create(url, encode(fetch(url, lease)));
+        return PAGE_TYPE.decoder().decode(bytes, 0, bytes.length);
     }
 
     private static byte[] encode(WebPage page) {
         ByteSink encoded = new ByteSink(page.html().length());
-        PAGES.encode(page, encoded);
+        PAGE_TYPE.encode(page, encoded);
         return Arrays.copyOf(encoded.bytes(), encoded.length());
     }
 
-    private WebPage ask(String url, Lease lease) throws InterruptedException {
-        boolean isRules = URI.create(url).getPath().equals(RULES);
+    private WebPage fetch(String url, Lease lease) throws InterruptedException {
+        boolean isRules = URI.create(url).getPath().equals(ROBOTS_PATH);
         HttpRequest request = HttpRequest.newBuilder(URI.create(url))
                 .header("User-Agent", CRAWLER)
                 .build();
         try {
             lease.holdUntil(new CompletableFuture<>().completeOnTimeout(url, pause.toNanos(), TimeUnit.NANOSECONDS));
-            var answer = (isRules ? FOLLOWING : CLIENT)
+            var answer = (isRules ? REDIRECTING_CLIENT : CLIENT)
                     .sendAsync(request, HttpResponse.BodyHandlers.ofInputStream())
                     .thenApply(response -> read(url, isRules, response));
             try {

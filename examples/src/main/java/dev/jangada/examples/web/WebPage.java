@@ -8,34 +8,37 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Holds what a host has answered.
+ * The response to an HTTP request.
  *
- * @param url what was asked for
- * @param status the status of HTTP; 0 if there was no answer
- * @param html the page in one line; empty if it is none
- * @param links the URLs that it names, or the one that it redirects to
+ * @param url the requested URL
+ * @param status the HTTP status, or 0 if there was no response
+ * @param html the page as a single line; empty if the response is not HTML
+ * @param links the URLs that the page links to, or the target of a redirect
  */
 record WebPage(String url, int status, String html, List<String> links) {
 
-    /** A page, with its line breaks and tabs as blanks, and its links as whole URLs. */
+    /** Creates a page from HTML. Line breaks and tabs become spaces, and links are resolved to absolute URLs. */
     static WebPage of(String url, int status, String html) {
 
         return new WebPage(url, status, html.replaceAll("[\\r\\n\\t]", " "), links(url, Utf8.of(html)));
     }
 
-    /** The whole URLs that the links of a page lead to. */
+    /** Returns the absolute URLs of the links in a page. */
     static List<String> links(String url, Utf8 html) {
         List<String> links = new ArrayList<>();
         new HtmlLinks(html).forEach(link -> resolve(url, link.toString()).ifPresent(links::add));
         return List.copyOf(links);
     }
 
-    /** Whether the name of a page says where on the web it is. */
+    /** Returns whether a page's name is an HTTP or HTTPS URL. */
     static boolean isUrl(String name) {
         return name.startsWith("http://") || name.startsWith("https://");
     }
 
-    /** The URL that a link in a page leads to, without what stands after {@code #}; empty if that is not on the web. */
+    /**
+     * Resolves a link against the URL of its page and drops the fragment. Returns empty unless the result is HTTP or
+     * HTTPS.
+     */
     static Optional<String> resolve(String page, String link) {
         try {
             URI url = URI.create(page).resolve(escaped(link.strip())).normalize();
@@ -47,11 +50,11 @@ record WebPage(String url, int status, String html, List<String> links) {
             String query = url.getRawQuery() == null ? "" : "?" + url.getRawQuery();
             return Optional.of(scheme + "://" + host(url) + path + query);
         } catch (IllegalArgumentException e) {
-            return Optional.empty(); // It is no URL, as many links are.
+            return Optional.empty(); // Malformed links are common and are ignored.
         }
     }
 
-    /** Blanks, and the bytes that {@code Utf8.toString()} has found not to be UTF-8, as browsers send them. */
+    /** Percent-encodes spaces and bytes that are not valid UTF-8, as browsers do. */
     private static String escaped(String link) {
         StringBuilder escaped = new StringBuilder(link.length());
         link.codePoints().forEach(point -> {
@@ -64,7 +67,7 @@ record WebPage(String url, int status, String html, List<String> links) {
         return escaped.toString();
     }
 
-    /** The host of a URL, with its port if that is named. */
+    /** Returns the lowercase host of a URL, including the port if it has one. */
     static String host(String url) {
         return host(URI.create(url));
     }

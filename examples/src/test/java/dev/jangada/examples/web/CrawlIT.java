@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The crawler on a small server of its own. */
+/** Tests the crawler against a small local web server. */
 class CrawlIT {
     private static final Map<String, String> PAGES = Map.of(
             "/robots.txt", "User-agent: *\nDisallow: /private\n",
@@ -112,7 +112,7 @@ class CrawlIT {
     }
 
     @Test
-    void onlySoManyPagesAreFetched() {
+    void pageLimitIsRespected() {
         LocalResult result = LocalRun.of(new Crawl())
                 .arg("pages", "2")
                 .arg("delay", "0")
@@ -150,7 +150,7 @@ class CrawlIT {
     }
 
     @Test
-    void whoDoesNotAnswerIsAskedForNothing() throws Exception {
+    void unreachableHostIsNotCrawled() throws Exception {
         server.stop(0);
         assertThat(new WebHost(Duration.ZERO, notes).page(site + "/a"))
                 .hasValueSatisfying(page -> assertThat(page.status()).isZero());

@@ -42,7 +42,7 @@ class HtmlLinksTest {
     }
 
     @Test
-    void brokenPagesGiveWhatCanBeMadeOut() {
+    void malformedPagesYieldTheirRecognizableLinks() {
         assertThat(links("<a href=a><a href=\"b")).containsExactly("a", "b");
         assertThat(links("<a =x =href href>=<a href=><a href=c")).containsExactly("c");
         assertThat(links("<!-- <a href=a>")).isEmpty();
@@ -61,7 +61,7 @@ class HtmlLinksTest {
     }
 
     @Test
-    void everyPageComesToAnEnd() {
+    void scanTerminatesOnEveryPage() {
         long seed = 7;
         Random random = new Random(seed);
         String[] pieces = {"<", "a", " ", "href", "=", "\"", "'", ">", "/", "<!--", "-->", "<script>", "</", "&amp;"};

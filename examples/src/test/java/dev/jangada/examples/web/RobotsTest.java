@@ -39,7 +39,7 @@ class RobotsTest {
     }
 
     @Test
-    void whoIsNotNamedHasTheRulesForAll() {
+    void unnamedCrawlerGetsTheWildcardRules() {
         assertThat(Robots.of(RULES, "fourth").allows("/public")).isFalse();
         assertThat(Robots.of("User-agent: other\nDisallow: /", "jangada").allows("/"))
                 .isTrue();

@@ -32,20 +32,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One master and one worker in this JVM, with a slot for each processor, in a temporary directory that goes away when
- * this is closed or the process ends. Thread-safe.
+ * One master and one worker inside this JVM, with one slot per processor. The cluster uses a temporary directory that
+ * is deleted when it is closed or the JVM exits. Thread-safe.
  */
 public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningCluster {
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedCluster.class);
 
     private static final int DELETE_TRIES = 5;
-    /** What its master keeps free, and some for map outputs. */
-    private static final long ROOM_NEEDED = 100L << 20;
+    /** The master's free space reserve, plus room for map outputs. */
+    private static final long MIN_FREE_BYTES = 100L << 20;
 
-    private static final String ANOTHER_PLACE =
-            "make room, or name another place by TMPDIR, or by -Djava.io.tmpdir in a program of your own";
+    private static final String DISK_ADVICE =
+            "free some space, or choose another directory with TMPDIR or -Djava.io.tmpdir";
 
-    /** A cluster of its own each time: outputs and what was left of them are told apart by its id. */
+    /** Unique per cluster, because outputs and leftover staging files are identified by cluster id. */
     private final String id = "embedded-" + UUID.randomUUID();
 
     private final ProcessDirectory directory;
@@ -57,38 +57,38 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
     private volatile boolean abandoned;
     private volatile @Nullable Worker startedWorker;
     private volatile ExitHandler exitHandler = exit -> {
-        exit.filter(UserExit::isOfAnAttempt).ifPresent(known -> LOG.error("{}", known.sentence()));
+        exit.filter(UserExit::isOfAnAttempt).ifPresent(known -> LOG.error("{}", known.message()));
         return OptionalInt.empty();
     };
 
     /**
-     * A call of {@code System.exit} that ends this process while the cluster runs.
+     * A call of {@code System.exit} while the cluster is running.
      *
-     * @param attempt the attempt that called; empty if it was another thread, such as one that an attempt has started
-     * @param caller the frame that called
+     * @param attempt the attempt that made the call; empty for any other thread, including one started by an attempt
+     * @param caller the stack frame that made the call
      */
     public record UserExit(Optional<String> attempt, String caller) {
-        /** Whether an attempt called, and not perhaps the program around the cluster. */
+        /** Returns whether a task attempt made the call, rather than the host program. */
         public boolean isOfAnAttempt() {
             return attempt.isPresent();
         }
 
-        /** What has happened, and what to do about it. */
-        public String sentence() {
+        /** Returns a message for the user that explains the exit and how to avoid it. */
+        public String message() {
             return "user code" + attempt.map(name -> " of " + name).orElse("") + " called System.exit in " + caller
-                    + " and so ends this JVM with the cluster in it, before the job is done: let it throw an exception"
-                    + " instead (on a cluster of processes, only its executor would have ended)";
+                    + ", which ends this JVM and its embedded cluster before the job is done: throw"
+                    + " an exception instead (on a real cluster, only the executor would have exited)";
         }
     }
 
-    /** Handles the end of the process while the cluster runs. */
+    /** Handles a JVM exit while the cluster is running. */
     @FunctionalInterface
     public interface ExitHandler {
         /**
-         * Called before the cluster ends.
+         * Called in the shutdown hook, before the cluster stops.
          *
-         * @param exit who called {@code System.exit}; empty when the process was told to end from outside
-         * @return the code to end with at once when the cluster is cleared away; empty to leave that as it is
+         * @param exit the call of {@code System.exit}, or empty if the JVM received a signal
+         * @return an exit code to halt with after cleanup, or empty to keep the original code
          */
         OptionalInt exiting(Optional<UserExit> exit);
     }
@@ -98,12 +98,12 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
     }
 
     /**
-     * Starts one.
+     * Starts a cluster.
      *
-     * @throws EmbeddedStartException with a sentence when this machine cannot run it
+     * @throws EmbeddedStartException if this machine cannot run it
      */
     public static EmbeddedCluster start() {
-        ThreadRoom.check();
+
         EmbeddedCluster cluster = new EmbeddedCluster(temporaryDirectory());
         Runtime.getRuntime().addShutdownHook(cluster.exitHook);
         try {
@@ -122,23 +122,22 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
         Path place = Path.of(System.getProperty("java.io.tmpdir"));
         try {
             long free = Files.getFileStore(place).getUsableSpace();
-            if (free < ROOM_NEEDED) {
+            if (free < MIN_FREE_BYTES) {
                 throw new EmbeddedStartException(
-                        "the embedded cluster needs " + (ROOM_NEEDED >> 20) + " MiB for temporary files, and " + place
-                                + " has " + (free >> 20) + " MiB left: " + ANOTHER_PLACE,
+                        "the embedded cluster needs " + (MIN_FREE_BYTES >> 20) + " MiB for temporary files, and "
+                                + place + " has " + (free >> 20) + " MiB left: " + DISK_ADVICE,
                         null);
             }
             return ProcessDirectory.take(place);
         } catch (IOException e) {
             throw new EmbeddedStartException(
-                    "the embedded cluster can't keep temporary files in " + place + " (" + e + "): " + ANOTHER_PLACE,
-                    e);
+                    "the embedded cluster can't keep temporary files in " + place + " (" + e + "): " + DISK_ADVICE, e);
         }
     }
 
     /**
-     * The worker starts beside the master, since most of the time of both goes into loading classes; it looks for the
-     * master until it is there.
+     * Starts the worker in parallel with the master, because both spend most of their startup loading classes. The
+     * worker retries until the master is up.
      */
     private synchronized void startParts() throws MasterStartException, WorkerStartException {
         ProcessLocks.clusterStarted(id);
@@ -151,7 +150,7 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
         try {
             parts.push(Master.start(masterAt(address)));
         } finally {
-            // Also when the master has failed: what runs is stopped by whoever closes this.
+            // Register the worker even if the master failed, so that closing the cluster stops it.
             parts.push(() -> worker.join().close());
         }
         try {
@@ -169,20 +168,20 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
     }
 
     private MasterConfiguration masterAt(String apiAddress) {
-        MasterConfiguration usual =
+        MasterConfiguration defaults =
                 MasterConfiguration.embedded(directory.path().resolve("m1"), security, this::masterFailed);
         return new MasterConfiguration(
                 id,
-                new MasterAddress(usual.self().id(), usual.self().raftAddress(), apiAddress, ""),
+                new MasterAddress(defaults.self().id(), defaults.self().raftAddress(), apiAddress, ""),
                 List.of(),
-                usual.directory(),
-                usual.mode(),
-                usual.bindHost(),
-                usual.security(),
-                usual.leader(),
-                usual.snapshots(),
-                usual.logFormat(),
-                usual.fatal(),
+                defaults.directory(),
+                defaults.mode(),
+                defaults.bindHost(),
+                defaults.security(),
+                defaults.leader(),
+                defaults.snapshots(),
+                defaults.logFormat(),
+                defaults.fatal(),
                 "",
                 "",
                 "");
@@ -222,7 +221,7 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
         return masters;
     }
 
-    /** Says what is to be done when the process ends while this runs, such as to cancel a job. */
+    /** Sets the handler for a JVM exit while the cluster is running, for example to cancel a job. */
     public void onExit(ExitHandler handler) {
         exitHandler = handler;
     }
@@ -248,31 +247,31 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
                 .or(() -> exits.stream().findFirst());
     }
 
-    /** Stops the worker and the master, and deletes what they kept. */
+    /** Stops the worker and the master, and deletes their files. */
     @Override
     public void close() {
         try {
             Runtime.getRuntime().removeShutdownHook(exitHook);
         } catch (IllegalStateException e) {
-            return; // the process is ending: the hook does it, after what comes before
+            return; // The JVM is shutting down, and the hook cleans up.
         }
         end();
     }
 
     /**
-     * For a process that ends now: stops the worker and deletes what was kept, but leaves the master to end with the
-     * process, since nobody needs the second that it takes to close its log.
+     * Stops the worker and deletes the cluster's files, but leaves the master running. Use this just before the JVM
+     * exits, to save the second that the master needs to close its log.
      */
     public void abandon() {
         try {
             Runtime.getRuntime().removeShutdownHook(exitHook);
         } catch (IllegalStateException e) {
-            return; // the process is ending already, and the hook does it
+            return; // The JVM is shutting down, and the hook cleans up.
         }
         endWorker();
     }
 
-    /** Ends the worker and deletes what was kept; the master ends with the process. */
+    /** Stops the worker and deletes the cluster's files. The master ends with the JVM. */
     private synchronized void endWorker() {
         abandoned = true;
         AutoCloseable worker = parts.poll();
@@ -302,11 +301,11 @@ public final class EmbeddedCluster implements EmbeddedClusterProvider.RunningClu
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (Exception e) {
-            LOG.warn("a part of the embedded cluster did not end cleanly", e);
+            LOG.warn("a component of the embedded cluster did not stop cleanly", e);
         }
     }
 
-    /** Tries some times: a server that is about to end may still write. */
+    /** Retries a few times, because a server that is stopping may still create files. */
     private static void delete(ProcessDirectory root) {
         for (int left = DELETE_TRIES; ; left--) {
             try {

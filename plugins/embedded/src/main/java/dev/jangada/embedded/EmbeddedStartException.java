@@ -3,7 +3,7 @@ package dev.jangada.embedded;
 import dev.jangada.client.JangadaException;
 import org.jspecify.annotations.Nullable;
 
-/** This machine can't run an embedded cluster as it is; the message says what to change. */
+/** Thrown when an embedded cluster cannot start on this machine. The message says what to change. */
 public final class EmbeddedStartException extends JangadaException {
     private static final long serialVersionUID = 1L;
 

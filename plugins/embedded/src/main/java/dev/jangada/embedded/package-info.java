@@ -1,4 +1,7 @@
-/** A whole cluster in this JVM: one master, one worker, a temporary directory that goes away with it. The same calls over loopback as to a real cluster. */
+/**
+ * An embedded cluster: one master and one worker inside the application's JVM, with a temporary directory. Clients
+ * reach it over loopback with the same calls as a real cluster.
+ */
 @NullMarked
 package dev.jangada.embedded;
 

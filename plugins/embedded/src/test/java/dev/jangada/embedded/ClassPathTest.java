@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** This module's class path holds all that a user's program gets, with a client or with an embedded cluster. */
+/**
+ * Checks the dependencies of a user's program. This module's class path has those of both the client and the embedded
+ * cluster.
+ */
 class ClassPathTest {
 
     @ParameterizedTest

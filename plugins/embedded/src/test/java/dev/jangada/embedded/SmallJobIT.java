@@ -23,7 +23,7 @@ class SmallJobIT {
     @TempDir
     private Path directory;
 
-    /** Counts up, and writes a line in each round. */
+    /** Counts up and writes one line per iteration. */
     public static final class Counting implements JobDefinition {
         @Override
         public void define(JobBuilder job) {

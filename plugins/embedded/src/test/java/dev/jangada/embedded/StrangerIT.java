@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class StrangerIT {
     @Test
-    void embeddedMasterRefusesWhoOnlyKnowsItsAddress() {
+    void embeddedMasterRefusesClientsWithoutCredentials() {
         try (EmbeddedCluster cluster = EmbeddedCluster.start();
                 Jangada stranger = Jangada.connect(cluster.masters().toString())) {
             assertThatThrownBy(() -> stranger.jobs(1)).hasMessageContaining("serves only its own process");

@@ -23,45 +23,53 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The benchmarks' command line; see {@code tests/benchmarks/run --help}. */
+/** The command line of the benchmarks; see {@code tests/benchmarks/run --help}. */
 @Command(
         name = "tests/benchmarks/run",
-        description =
-                "Measures Jangada on this machine, on real processes. Without a command: whole jobs, beside others.",
+        description = "Benchmark Jangada on this machine, using real processes. Without a subcommand,"
+                + " measure end-to-end jobs.",
         mixinStandardHelpOptions = true)
 public final class Benchmarks implements Callable<Integer> {
     private static final int QUICK_MEGABYTES = 100;
 
-    @Option(names = "--quick", description = "a tenth of the data, and one round")
+    @Option(names = "--quick", description = "use at most 100 MB of input and one round")
     private boolean quick;
 
-    @Option(names = "--peers", description = "measure Spark, Hadoop, DuckDB and GNU tools as well")
+    @Option(names = "--peers", description = "also measure Spark, Hadoop, DuckDB and Unix tools")
     private boolean peers;
 
     @Option(
             names = "--against",
             paramLabel = "CLONE",
-            description =
-                    "measure another build of Jangada as well: a clone in which tests/benchmarks/run was used before")
+            description = "also measure another build of Jangada: a clone in which the benchmarks have been built")
     private @Nullable Path other;
 
-    @Option(names = "--megabytes", defaultValue = "1000", description = "of each kind of data (${DEFAULT-VALUE})")
+    @Option(
+            names = "--megabytes",
+            defaultValue = "1000",
+            description = "size of each input (default: ${DEFAULT-VALUE})")
     private long megabytes;
 
-    @Option(names = "--rounds", defaultValue = "3", description = "that count (${DEFAULT-VALUE})")
+    @Option(
+            names = "--rounds",
+            defaultValue = "3",
+            description = "measured rounds, after one warm-up round (default: ${DEFAULT-VALUE})")
     private int rounds;
 
     @Option(
             names = "--only",
             split = ",",
-            description = "WORD_COUNT_STRINGS, WORD_COUNT_VIEWS, SORT, GREP, INDEX, VISITS, PAGE_RANK, K_MEANS, TF_IDF;"
-                    + " default: all")
+            description = "workloads to run: WORD_COUNT_STRINGS, WORD_COUNT_VIEWS, SORT, GREP, INDEX, VISITS,"
+                    + " PAGE_RANK, K_MEANS, TF_IDF (default: all)")
     private Set<String> only = Set.of();
 
-    @Option(names = "--by", split = ",", description = "cluster, embedded, Spark, DuckDB, ...; default: all")
+    @Option(
+            names = "--by",
+            split = ",",
+            description = "systems to run, such as cluster, embedded, Spark or DuckDB (default: all)")
     private Set<String> contestants = Set.of();
 
-    @Option(names = "--dir", description = "where cluster, data and outputs live; default: temporary")
+    @Option(names = "--dir", description = "working directory (default: a temporary one)")
     private @Nullable Path directory;
 
     private final PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
@@ -70,7 +78,7 @@ public final class Benchmarks implements Callable<Integer> {
 
     private Benchmarks() {}
 
-    /** Runs one benchmark and exits with its code. */
+    /** Runs one benchmark and exits with its exit code. */
     public static void main(String[] args) throws IOException {
         Benchmarks benchmarks = new Benchmarks();
         int code = new CommandLine(benchmarks).execute(args);
@@ -82,15 +90,15 @@ public final class Benchmarks implements Callable<Integer> {
         if (temporary != null && hasSucceeded) {
             FileTrees.delete(temporary);
         } else if (temporary != null) {
-            out.println("What it leaves, logs among it, is in " + temporary);
+            out.println("The logs and other files were kept in " + temporary);
         }
     }
 
     @Override
     public Integer call() throws Exception {
-        Path home = Path.of(System.getProperty("jangada.benchmarks", "benchmarks"));
+        Path module = Path.of(System.getProperty("jangada.benchmarks", "tests/benchmarks"));
         String launcher = System.getProperty("jangada.launcher", "bin/jangada");
-        Programs programs = programs(launcher, home);
+        Programs programs = programs(launcher, module);
         Suite.Setup setup = new Suite.Setup(
                 quick ? Math.min(megabytes, QUICK_MEGABYTES) : megabytes,
                 quick ? 1 : rounds,
@@ -98,20 +106,30 @@ public final class Benchmarks implements Callable<Integer> {
                 only,
                 contestants,
                 programs,
-                Optional.ofNullable(other)
-                        .map(clone -> programs(clone.resolve("bin/jangada").toString(), clone.resolve("benchmarks"))));
+                Optional.ofNullable(other).map(Benchmarks::programsOfClone));
         return new Suite(workDirectory(directory), out, setup).run() ? 0 : 1;
     }
 
-    private static Programs programs(String launcher, Path home) {
+    /** Locates the programs of another build. Older builds have the benchmarks module at the top level. */
+    private static Programs programsOfClone(Path clone) {
+        Path module = clone.resolve("tests/benchmarks");
+        return programs(
+                clone.resolve("bin/jangada").toString(),
+                Files.exists(module.resolve("pom.xml")) ? module : clone.resolve("benchmarks"));
+    }
+
+    private static Programs programs(String launcher, Path module) {
         return new Programs(
-                launcher, home.resolve("target/jangada-benchmarks-0.1.0-SNAPSHOT.jar"), home.resolve("peers/target"));
+                launcher,
+                module.resolve("target/jangada-benchmarks-0.1.0-SNAPSHOT.jar"),
+                module.resolve("peers/target"));
     }
 
     @Command(
-            name = "rounds",
-            description = "Fifty rounds on a tiny graph, and the memory of all processes over 200 rounds.")
-    int loops(@Option(names = "--dir", description = "where the cluster lives; default: temporary") @Nullable Path dir)
+            name = "iterations",
+            aliases = "rounds",
+            description = "Measure the time of 50 iterations on a tiny graph, and memory growth over 200 iterations.")
+    int loops(@Option(names = "--dir", description = "working directory (default: a temporary one)") @Nullable Path dir)
             throws Exception {
         new IterationBenchmark(workDirectory(dir), out).run();
         return 0;
@@ -119,40 +137,50 @@ public final class Benchmarks implements Callable<Integer> {
 
     @Command(
             name = "data",
-            description = "Named data sets in S3Proxy: one get, a second job beside the first, memory against files.")
+            description = "Measure named data sets in S3Proxy: key lookups, caching, and in-memory map outputs.")
     int data(
-            @Option(names = "--megabytes", defaultValue = "1000", description = "of the data set (${DEFAULT-VALUE})")
+            @Option(
+                            names = "--megabytes",
+                            defaultValue = "1000",
+                            description = "size of the data set (default: ${DEFAULT-VALUE})")
                     int size,
-            @Option(names = "--dir", description = "where cluster and data live; default: temporary") @Nullable
-                    Path dir)
+            @Option(names = "--dir", description = "working directory (default: a temporary one)") @Nullable Path dir)
             throws Exception {
         new DataSetBenchmark(workDirectory(dir), out)
                 .run(
                         size,
                         programs(
                                 System.getProperty("jangada.launcher", "bin/jangada"),
-                                Path.of(System.getProperty("jangada.benchmarks", "benchmarks"))));
+                                Path.of(System.getProperty("jangada.benchmarks", "tests/benchmarks"))));
         return 0;
     }
 
-    @Command(
-            name = "failover",
-            description = "Time from SIGKILL of the leader to the next task assigned, over a number of kills.")
+    @Command(name = "failover", description = "Measure the time from killing the leader to the next task assignment.")
     int failover(
-            @Option(names = "--kills", defaultValue = "10", description = "leaders to kill (${DEFAULT-VALUE})")
+            @Option(
+                            names = "--kills",
+                            defaultValue = "10",
+                            description = "number of leaders to kill (default: ${DEFAULT-VALUE})")
                     int kills,
-            @Option(names = "--dir", description = "where the cluster lives; default: temporary") @Nullable Path dir)
+            @Option(names = "--dir", description = "working directory (default: a temporary one)") @Nullable Path dir)
             throws Exception {
         new FailoverBenchmark(workDirectory(dir), out).run(kills);
         return 0;
     }
 
-    @Command(name = "scheduling", description = "No-op tasks a second, end to end from submit to success.")
+    @Command(name = "scheduling", description = "Measure the throughput of empty tasks, from submission to success.")
     int scheduling(
-            @Option(names = "--tasks", defaultValue = "10000", description = "tasks a job (${DEFAULT-VALUE})")
+            @Option(
+                            names = "--tasks",
+                            defaultValue = "10000",
+                            description = "tasks per job (default: ${DEFAULT-VALUE})")
                     int tasks,
-            @Option(names = "--jobs", defaultValue = "5", description = "jobs, one by one (${DEFAULT-VALUE})") int jobs,
-            @Option(names = "--dir", description = "where the cluster lives; default: temporary") @Nullable Path dir)
+            @Option(
+                            names = "--jobs",
+                            defaultValue = "5",
+                            description = "number of consecutive jobs (default: ${DEFAULT-VALUE})")
+                    int jobs,
+            @Option(names = "--dir", description = "working directory (default: a temporary one)") @Nullable Path dir)
             throws Exception {
         new SchedulingBenchmark(workDirectory(dir), out).run(tasks, jobs);
         return 0;
@@ -160,17 +188,22 @@ public final class Benchmarks implements Callable<Integer> {
 
     @Command(
             name = "storage",
-            description =
-                    "Word counts from S3Proxy beside a directory and the SDK alone: large objects, and small ones.")
+            description = "Compare reading large and small objects from S3Proxy with a directory and"
+                    + " with the SDK alone.")
     int storage(
-            @Option(names = "--megabytes", defaultValue = "1000", description = "in large objects (${DEFAULT-VALUE})")
-                    int size,
-            @Option(names = "--objects", defaultValue = "10000", description = "of 10 KB (${DEFAULT-VALUE})")
-                    int objects,
-            @Option(names = "--rounds", defaultValue = "3", description = "that count (${DEFAULT-VALUE})") int times,
             @Option(
-                            names = "--dir",
-                            description = "where cluster and data live, which is used again; default: temporary")
+                            names = "--megabytes",
+                            defaultValue = "1000",
+                            description = "total size of the large objects (default: ${DEFAULT-VALUE})")
+                    int size,
+            @Option(
+                            names = "--objects",
+                            defaultValue = "10000",
+                            description = "number of 10 KB objects (default: ${DEFAULT-VALUE})")
+                    int objects,
+            @Option(names = "--rounds", defaultValue = "3", description = "measured rounds (default: ${DEFAULT-VALUE})")
+                    int times,
+            @Option(names = "--dir", description = "working directory, whose data is reused (default: a temporary one)")
                     @Nullable
                     Path dir)
             throws Exception {
@@ -178,10 +211,13 @@ public final class Benchmarks implements Callable<Integer> {
         return 0;
     }
 
-    @Command(name = "latency", description = "The smallest jobs on a warm cluster, one by one, from submit to result.")
+    @Command(
+            name = "latency",
+            description = "Measure the latency of tiny jobs on a warm cluster, from submission to result.")
     int latency(
-            @Option(names = "--jobs", defaultValue = "200", description = "that count (${DEFAULT-VALUE})") int jobs,
-            @Option(names = "--dir", description = "where the cluster lives; default: temporary") @Nullable Path dir)
+            @Option(names = "--jobs", defaultValue = "200", description = "measured jobs (default: ${DEFAULT-VALUE})")
+                    int jobs,
+            @Option(names = "--dir", description = "working directory (default: a temporary one)") @Nullable Path dir)
             throws Exception {
         new LatencyBenchmark(workDirectory(dir), out).run(jobs);
         return 0;
@@ -189,15 +225,22 @@ public final class Benchmarks implements Callable<Integer> {
 
     @Command(
             name = "load",
-            description =
-                    "A large cluster on its leader: idle heartbeats, a large job, and the leader's death under it.")
+            description = "Measure the leader of a large simulated cluster: idle, with a large job, and"
+                    + " during a failover.")
     int load(
-            @Option(names = "--workers", defaultValue = "2000", description = "that are simulated (${DEFAULT-VALUE})")
+            @Option(
+                            names = "--workers",
+                            defaultValue = "2000",
+                            description = "simulated workers (default: ${DEFAULT-VALUE})")
                     int workers,
-            @Option(names = "--maps", defaultValue = "100000", description = "of the job (${DEFAULT-VALUE})") int maps,
-            @Option(names = "--reduces", defaultValue = "1000", description = "of the job (${DEFAULT-VALUE})")
+            @Option(names = "--maps", defaultValue = "100000", description = "map tasks (default: ${DEFAULT-VALUE})")
+                    int maps,
+            @Option(
+                            names = "--reduces",
+                            defaultValue = "1000",
+                            description = "reduce tasks (default: ${DEFAULT-VALUE})")
                     int reduces,
-            @Option(names = "--dir", description = "where the cluster lives; default: temporary") @Nullable Path dir)
+            @Option(names = "--dir", description = "working directory (default: a temporary one)") @Nullable Path dir)
             throws Exception {
         new LoadBenchmark(workDirectory(dir), out, new LoadBenchmark.Size(workers, maps, reduces)).run();
         return 0;
@@ -205,29 +248,33 @@ public final class Benchmarks implements Callable<Integer> {
 
     @Command(
             name = "disturbed",
-            description =
-                    "A word count with the leader killed at 30 %% and a worker at 60 %%, against one left in peace.")
+            description = "Kill the leader at 30%% and a worker at 60%% of a word count, and compare it"
+                    + " with a normal run.")
     int disturbed(
-            @Option(names = "--input", required = true, description = "a text of at least 500 MB") Path input,
-            @Option(names = "--dir", description = "where cluster and outputs live; default: temporary") @Nullable
-                    Path dir)
+            @Option(names = "--input", required = true, description = "a text file of at least 500 MB") Path input,
+            @Option(names = "--dir", description = "working directory (default: a temporary one)") @Nullable Path dir)
             throws Exception {
         return new FaultBenchmark(workDirectory(dir), out).run(input) ? 0 : 1;
     }
 
     @Command(
             name = "sort-experiment",
-            description =
-                    "The MapReduce paper's sort, undisturbed and with a straggler, dead workers and dead leaders.")
+            description = "Run the sort experiment of the MapReduce paper: without faults, with a"
+                    + " straggler, and with killed workers and leaders.")
     int sortExperiment(
-            @Option(names = "--records", defaultValue = "30000000", description = "of 100 bytes (${DEFAULT-VALUE})")
+            @Option(
+                            names = "--records",
+                            defaultValue = "30000000",
+                            description = "number of 100-byte records (default: ${DEFAULT-VALUE})")
                     long records,
-            @Option(names = "--workers", defaultValue = "6", description = "of one slot each (${DEFAULT-VALUE})")
+            @Option(
+                            names = "--workers",
+                            defaultValue = "6",
+                            description = "workers, with one slot each (default: ${DEFAULT-VALUE})")
                     int workers,
-            @Option(names = "--reducers", defaultValue = "12", description = "output parts (${DEFAULT-VALUE})")
+            @Option(names = "--reducers", defaultValue = "12", description = "reduce tasks (default: ${DEFAULT-VALUE})")
                     int reducers,
-            @Option(names = "--dir", description = "where cluster and outputs live; default: temporary") @Nullable
-                    Path dir)
+            @Option(names = "--dir", description = "working directory (default: a temporary one)") @Nullable Path dir)
             throws Exception {
         var setup = new SortExperiment.Setup(records, workers, reducers);
         return new SortExperiment(workDirectory(dir), out, setup).run() ? 0 : 1;
@@ -235,10 +282,12 @@ public final class Benchmarks implements Callable<Integer> {
 
     @Command(
             name = "kernels",
-            description =
-                    "What tasks spend their time in, each alone: sorting, merging, splitting into words, counting.")
+            description = "Run JMH microbenchmarks for sorting, merging, word splitting and counting.")
     int kernels(
-            @Parameters(arity = "0..1", paramLabel = "PATTERN", description = "only those whose names it finds")
+            @Parameters(
+                            arity = "0..1",
+                            paramLabel = "PATTERN",
+                            description = "a regular expression that selects benchmarks")
                     @Nullable
                     String pattern)
             throws Exception {
@@ -246,7 +295,9 @@ public final class Benchmarks implements Callable<Integer> {
         return 0;
     }
 
-    @Command(name = "text", description = "Writes lines of words drawn by Zipf's law; the same for the same seed.")
+    @Command(
+            name = "text",
+            description = "Generate text with Zipf-distributed words. The same seed gives the same text.")
     int text(
             @Option(names = "--megabytes", defaultValue = "500") long megabytes,
             @Option(names = "--seed", defaultValue = "1") long seed,
@@ -256,7 +307,7 @@ public final class Benchmarks implements Callable<Integer> {
         return 0;
     }
 
-    @Command(name = "records", description = "Writes records of 100 bytes with random keys of 10 bytes.")
+    @Command(name = "records", description = "Generate 100-byte records with random 10-byte keys.")
     int records(
             @Option(names = "--count", defaultValue = "10000000") long count,
             @Option(names = "--seed", defaultValue = "1") long seed,
@@ -274,9 +325,14 @@ public final class Benchmarks implements Callable<Integer> {
         return temporary;
     }
 
-    @Command(name = "console", description = "What 50 open pages and a scrape a second cost the leader at rest.")
+    @Command(
+            name = "console",
+            description = "Measure the CPU cost of 50 open console pages and one scrape per second on an idle leader.")
     int console(
-            @Option(names = "--seconds", defaultValue = "30", description = "of each turn (${DEFAULT-VALUE})")
+            @Option(
+                            names = "--seconds",
+                            defaultValue = "30",
+                            description = "duration of each measurement (default: ${DEFAULT-VALUE})")
                     int seconds)
             throws Exception {
         new ConsoleBenchmark(out, seconds).run(workDirectory(directory));
@@ -285,7 +341,7 @@ public final class Benchmarks implements Callable<Integer> {
 
     @Command(
             name = "security",
-            description = "With certificates against without; --megabytes and --rounds come before it.")
+            description = "Compare clusters with and without TLS. Give --megabytes and --rounds before the subcommand.")
     int security() throws Exception {
         new SecurityBenchmark(workDirectory(directory), out, rounds).run(megabytes);
         return 0;

@@ -22,11 +22,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Measures what open pages and a scrape a second cost a leader at rest, in turns with the same leader left alone. */
+/**
+ * Measures the CPU that open console pages and one metrics scrape per second cost an idle leader. Measurements with and
+ * without that load alternate.
+ */
 final class ConsoleBenchmark {
     private static final int PAGES = 50;
 
-    /** As the console asks at rest: all hold the stream, and of the six kinds of pages that of the workers asks every five seconds. */
+    /** The number of pages that show the workers and poll every five seconds. All pages hold the event stream open. */
     private static final int WORKER_PAGES = 10;
 
     private final HttpClient http =
@@ -39,9 +42,9 @@ final class ConsoleBenchmark {
         this.seconds = seconds;
     }
 
-    void run(Path at) throws Exception {
-        try (BenchmarkCluster cluster =
-                        BenchmarkCluster.start(at, List.of("--security", "certificates", "--executor", "in-process"));
+    void run(Path directory) throws Exception {
+        try (BenchmarkCluster cluster = BenchmarkCluster.start(
+                        directory, List.of("--security", "certificates", "--executor", "in-process"));
                 Jangada jangada = Jangada.connect(cluster.masters())) {
             for (int job = 0; job < 50; job++) {
                 jangada.run(Job.builtIn("noop").arg("tasks", "20"));
@@ -65,7 +68,8 @@ final class ConsoleBenchmark {
                 double watched = percent(process, eachSecond);
                 pages.forEach(Stream::close);
                 out.printf(
-                        "round %d: the leader takes %.1f %% of a core alone, %.1f %% with %d pages and a scrape a second%n",
+                        "round %d: the leader uses %.1f%% of a core when idle, and %.1f%% with %d"
+                                + " pages and one scrape per second%n",
                         round, alone, watched, PAGES);
             }
         }
@@ -86,7 +90,7 @@ final class ConsoleBenchmark {
 
     private double percent(ProcessHandle leader, List<HttpRequest> eachSecond)
             throws IOException, InterruptedException {
-        TimeUnit.SECONDS.sleep(2); // streams have opened, or closed
+        TimeUnit.SECONDS.sleep(2); // Let the streams open or close.
         Duration before = leader.info().totalCpuDuration().orElseThrow();
         long begin = System.nanoTime();
         for (int second = 1; second <= seconds; second++) {

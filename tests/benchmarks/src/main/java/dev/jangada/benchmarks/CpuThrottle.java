@@ -3,8 +3,8 @@ package dev.jangada.benchmarks;
 import java.io.IOException;
 
 /**
- * A process that gets a small share of a processor, with all it starts: it is stopped by SIGSTOP most of the time, as the
- * tool {@code cpulimit} does it. Ends with {@link #close}, the process then runs on freely.
+ * Throttles a process and its descendants by alternating SIGSTOP and SIGCONT, like {@code cpulimit}. Closing it lets
+ * them run normally.
  */
 final class CpuThrottle implements AutoCloseable {
     private static final int PERIOD_MILLIS = 200;
@@ -15,7 +15,7 @@ final class CpuThrottle implements AutoCloseable {
         this.controller = controller;
     }
 
-    /** Slows {@code process} and its descendants to {@code percent} of their time. */
+    /** Limits {@code process} and its descendants to running {@code percent} percent of the time. */
     static CpuThrottle of(ProcessHandle process, int percent) throws IOException {
         double running = PERIOD_MILLIS * percent / 100.0 / 1000;
         double stopped = PERIOD_MILLIS / 1000.0 - running;

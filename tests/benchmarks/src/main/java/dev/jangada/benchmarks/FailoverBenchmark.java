@@ -16,33 +16,35 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Kills the leader again and again under a running job, each time after the last victim is back. */
+/**
+ * Measures failover time by killing the leader repeatedly during a job. Each killed master rejoins before the next
+ * kill.
+ */
 final class FailoverBenchmark {
     private static final Duration POLL = Duration.ofMillis(50);
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private final Path at;
+    private final Path directory;
     private final PrintWriter out;
 
-    FailoverBenchmark(Path at, PrintWriter out) {
-        this.at = at;
+    FailoverBenchmark(Path directory, PrintWriter out) {
+        this.directory = directory;
         this.out = out;
     }
 
     void run(int kills) throws Exception {
         out.printf(
                 "%d cores, Java %s, 3 masters and 2 workers as processes under %s%n",
-                Runtime.getRuntime().availableProcessors(), Runtime.version(), at);
+                Runtime.getRuntime().availableProcessors(), Runtime.version(), directory);
         List<Long> millis = new ArrayList<>();
-        try (BenchmarkCluster cluster = BenchmarkCluster.start(at, List.of());
+        try (BenchmarkCluster cluster = BenchmarkCluster.start(directory, List.of());
                 Jangada jangada = Jangada.connect(cluster.masters())) {
-            // More tasks than can end in the time, so that one is always waiting to be assigned, and long enough that
-            // the
-            // tasks themselves leave the machine in peace: four slots free one every 25 ms.
+            // Use more tasks than can finish, so that one is always ready to be assigned. The tasks sleep, so they add
+            // little load, and with four slots one becomes free every 25 ms.
             JobHandle job = jangada.submit(Job.builtIn("pause")
                     .arg("tasks", "20000")
                     .arg("millis", "100")
-                    .output(at.resolve("output")));
+                    .output(directory.resolve("output")));
             for (int kill = 1; kill <= kills; kill++) {
                 millis.add(oneKill(cluster, jangada, kill));
             }
@@ -64,8 +66,8 @@ final class FailoverBenchmark {
         Instant assigned = failover.at().plus(failover.firstAssignment().orElseThrow());
         long took = Duration.between(killedAt, assigned).toMillis();
         out.printf(
-                "kill %2d: %s to %s in term %d: next task assigned after %.2f s, of them %.2f s until a leader "
-                        + "was ready%n",
+                "kill %2d: %s to %s in term %d: next task assigned after %.2f s, including %.2f s"
+                        + " until a leader was ready%n",
                 kill,
                 leader.id(),
                 failover.leader(),
@@ -76,9 +78,9 @@ final class FailoverBenchmark {
         return took;
     }
 
-    /** Waits until all masters answer, one leads, and none is behind by more than what is in flight. */
+    /** Waits until there is a leader and all masters are reachable and nearly caught up. */
     private static MastersStatus awaitWholeGroup(Jangada jangada) throws InterruptedException {
-        return poll("three masters at work", () -> {
+        return poll("three healthy masters", () -> {
             MastersStatus now = jangada.masters();
             long head = now.leader().map(MastersStatus.Master::appliedIndex).orElse(Long.MAX_VALUE);
             boolean whole = now.masters().size() == 3
@@ -98,22 +100,22 @@ final class FailoverBenchmark {
     }
 
     private interface Probe<T> {
-        Optional<T> look();
+        Optional<T> poll();
     }
 
     private static <T> T poll(String what, Probe<T> probe) throws InterruptedException {
         Instant deadline = Instant.now().plus(TIMEOUT);
         while (Instant.now().isBefore(deadline)) {
             try {
-                Optional<T> found = probe.look();
+                Optional<T> found = probe.poll();
                 if (found.isPresent()) {
                     return found.get();
                 }
             } catch (NoLeaderException e) {
-                // Expected while there is none; the deadline bounds how long.
+                // Expected during an election. The deadline bounds the retries.
             }
             Thread.sleep(POLL.toMillis());
         }
-        throw new IllegalStateException("waited " + TIMEOUT.toSeconds() + " s in vain for " + what);
+        throw new IllegalStateException("timed out after " + TIMEOUT.toSeconds() + " s waiting for " + what);
     }
 }

@@ -13,44 +13,44 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Runs a word count twice on a cluster, the second time killing the leader and a worker, and compares the outputs. */
+/** Runs a word count twice and compares the outputs. During the second run, it kills the leader and a worker. */
 final class FaultBenchmark {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final double LEADER_AT = 0.3;
     private static final double WORKER_AT = 0.6;
 
-    private final Path at;
+    private final Path directory;
     private final PrintWriter out;
 
-    FaultBenchmark(Path at, PrintWriter out) {
-        this.at = at;
+    FaultBenchmark(Path directory, PrintWriter out) {
+        this.directory = directory;
         this.out = out;
     }
 
-    /** Whether both outputs are equal. */
+    /** Runs both jobs and returns whether their outputs are equal. */
     boolean run(Path input) throws Exception {
-        Path calm = at.resolve("calm");
-        Path disturbed = at.resolve("disturbed");
-        try (BenchmarkCluster cluster = BenchmarkCluster.start(at.resolve("cluster"), List.of());
+        Path baseline = directory.resolve("calm");
+        Path disturbed = directory.resolve("disturbed");
+        try (BenchmarkCluster cluster = BenchmarkCluster.start(directory.resolve("cluster"), List.of());
                 Jangada jangada = Jangada.connect(cluster.masters())) {
-            JobStatus peace = jangada.run(wordCount(input, calm));
-            out.printf("left in peace: %s%n", peace.state());
+            JobStatus baselineStatus = jangada.run(wordCount(input, baseline));
+            out.printf("without faults: %s%n", baselineStatus.state());
             JobHandle job = jangada.submit(wordCount(input, disturbed));
-            Disturber disturber = new Disturber(cluster, jangada);
-            JobStatus status = job.watch(disturber::look, TIMEOUT);
+            FaultInjector injector = new FaultInjector(cluster, jangada);
+            JobStatus status = job.watch(injector::onStatus, TIMEOUT);
             out.printf("disturbed: %s%n", status.state());
             job.explain().findings().forEach(finding -> out.println("  " + finding));
         }
-        return isSame(calm, disturbed);
+        return isSame(baseline, disturbed);
     }
 
     private static Job wordCount(Path input, Path output) {
         return Job.builtIn("wordcount").input(input).output(output).reducers(4).overwrite();
     }
 
-    private boolean isSame(Path calm, Path disturbed) throws IOException {
+    private boolean isSame(Path baseline, Path disturbed) throws IOException {
         int different = 0;
-        try (Stream<Path> parts = Files.list(calm)) {
+        try (Stream<Path> parts = Files.list(baseline)) {
             for (Path part : parts.filter(file -> file.getFileName().toString().startsWith("part-"))
                     .sorted()
                     .toList()) {
@@ -62,19 +62,19 @@ final class FaultBenchmark {
         return different == 0;
     }
 
-    /** Kills at the right moments. Used by the thread that watches the job. */
-    private final class Disturber {
+    /** Kills the leader and a worker at fixed points of progress. Used by the thread that watches the job. */
+    private final class FaultInjector {
         private final BenchmarkCluster cluster;
         private final Jangada jangada;
         private boolean leaderKilled;
         private boolean workerKilled;
 
-        Disturber(BenchmarkCluster cluster, Jangada jangada) {
+        FaultInjector(BenchmarkCluster cluster, Jangada jangada) {
             this.cluster = cluster;
             this.jangada = jangada;
         }
 
-        void look(JobStatus status) {
+        void onStatus(JobStatus status) {
             if (!leaderKilled && status.progress() >= LEADER_AT) {
                 leaderKilled = true;
                 String leader = jangada.masters().leader().orElseThrow().id();

@@ -11,25 +11,25 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
-/** Measures the latency of the smallest jobs on a warm cluster, from submit to result, one after the other. */
+/** Measures the time from submission to result of tiny consecutive jobs on a warm cluster. */
 final class LatencyBenchmark {
     private static final int WARM_UP = 100;
 
-    private final Path at;
+    private final Path directory;
     private final PrintWriter out;
 
-    LatencyBenchmark(Path at, PrintWriter out) {
-        this.at = at;
+    LatencyBenchmark(Path directory, PrintWriter out) {
+        this.directory = directory;
         this.out = out;
     }
 
     void run(int jobs) throws Exception {
-        Path input = at.resolve("tiny.txt");
+        Path input = directory.resolve("tiny.txt");
         Files.writeString(input, "a tiny text\n");
-        try (BenchmarkCluster cluster = BenchmarkCluster.start(at.resolve("cluster"), List.of());
+        try (BenchmarkCluster cluster = BenchmarkCluster.start(directory.resolve("cluster"), List.of());
                 Jangada jangada = Jangada.connect(cluster.masters())) {
             out.printf(
-                    "%d cores, Java %s, 3 masters and 2 workers as processes, %d jobs after %d that do not count%n",
+                    "%d cores, Java %s, 3 masters and 2 workers as processes, %d jobs after %d warm-up jobs%n",
                     Runtime.getRuntime().availableProcessors(), Runtime.version(), jobs, WARM_UP);
             measure(
                     jangada,
@@ -42,19 +42,19 @@ final class LatencyBenchmark {
                     jobs,
                     number -> Job.builtIn("wordcount")
                             .input(input)
-                            .output(at.resolve("out-" + number))
+                            .output(directory.resolve("out-" + number))
                             .reducers(1));
         }
     }
 
-    private interface JobOfNumber {
+    private interface JobFactory {
         Job job(int number);
     }
 
-    private void measure(Jangada jangada, String title, int jobs, JobOfNumber maker) {
+    private void measure(Jangada jangada, String title, int jobs, JobFactory factory) {
         List<Double> millis = new ArrayList<>();
         for (int number = -WARM_UP; number < jobs; number++) {
-            Job job = maker.job(number);
+            Job job = factory.job(number);
             long begin = System.nanoTime();
             jangada.run(job);
             if (number >= 0) {

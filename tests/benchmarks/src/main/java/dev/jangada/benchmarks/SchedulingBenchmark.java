@@ -11,22 +11,22 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs jobs of tasks that do nothing through three masters with synced logs. */
+/** Measures scheduling throughput with jobs of empty tasks, on three masters that sync their logs. */
 final class SchedulingBenchmark {
-    private final Path at;
+    private final Path directory;
     private final PrintWriter out;
 
-    SchedulingBenchmark(Path at, PrintWriter out) {
-        this.at = at;
+    SchedulingBenchmark(Path directory, PrintWriter out) {
+        this.directory = directory;
         this.out = out;
     }
 
     void run(int tasks, int jobs) throws Exception {
         out.printf(
                 "%d cores, Java %s, 3 masters and 2 workers as processes, in-process executors, under %s%n",
-                Runtime.getRuntime().availableProcessors(), Runtime.version(), at);
+                Runtime.getRuntime().availableProcessors(), Runtime.version(), directory);
         List<Double> rates = new ArrayList<>();
-        try (BenchmarkCluster cluster = BenchmarkCluster.start(at, List.of("--executor", "in-process"));
+        try (BenchmarkCluster cluster = BenchmarkCluster.start(directory, List.of("--executor", "in-process"));
                 Jangada jangada = Jangada.connect(cluster.masters())) {
             for (int job = 1; job <= jobs; job++) {
                 long entries = logIndex(jangada);
@@ -45,7 +45,7 @@ final class SchedulingBenchmark {
                 summary.median(), summary.minimum(), summary.maximum(), jobs, tasks);
     }
 
-    /** The last log entry that the leader has applied; 0 while nobody leads. */
+    /** Returns the leader's applied index, or 0 if there is no leader. */
     private static long logIndex(Jangada jangada) {
         return jangada.masters()
                 .leader()

@@ -17,11 +17,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Measures a cluster with certificates against one without, in turns. Their workers read each other's outputs over the data port. */
+/**
+ * Compares a cluster with certificates to one without, alternating between them. The workers shuffle over the network
+ * instead of reading each other's files.
+ */
 final class SecurityBenchmark {
     private static final String LAUNCHER = System.getProperty("jangada.launcher", "bin/jangada");
 
-    private final Path at;
+    private final Path directory;
     private final PrintWriter out;
     private final int rounds;
     private final List<Process> workers = new ArrayList<>();
@@ -30,31 +33,33 @@ final class SecurityBenchmark {
         Object on(BenchmarkCluster cluster) throws Exception;
     }
 
-    SecurityBenchmark(Path at, PrintWriter out, int rounds) {
-        this.at = at;
+    SecurityBenchmark(Path directory, PrintWriter out, int rounds) {
+        this.directory = directory;
         this.out = out;
         this.rounds = rounds;
     }
 
     void run(long megabytes) throws Exception {
-        DataGenerator.text(at.resolve("text"), megabytes * 1_000_000, 1);
-        DataGenerator.records(at.resolve("records"), megabytes * 10_000, 1);
+        DataGenerator.text(directory.resolve("text"), megabytes * 1_000_000, 1);
+        DataGenerator.records(directory.resolve("records"), megabytes * 10_000, 1);
         try (BenchmarkCluster open = start("none");
                 BenchmarkCluster secure = start("certificates");
                 Jangada toOpen = Jangada.connect(open.masters());
                 Jangada toSecure = Jangada.connect(secure.masters())) {
             List<BenchmarkCluster> both = List.of(open, secure);
             for (Job job : List.of(
-                    Job.builtIn("wordcount").input(at.resolve("text")),
+                    Job.builtIn("wordcount").input(directory.resolve("text")),
                     Job.builtIn("sort")
-                            .input(at.resolve("records"))
+                            .input(directory.resolve("records"))
                             .arg("record", "100")
                             .arg("key", "10"))) {
                 compare(
                         job.name(),
                         both,
                         cluster -> (cluster.equals(open) ? toOpen : toSecure)
-                                .run(job.reducers(4).output(at.resolve("out")).overwrite())
+                                .run(job.reducers(4)
+                                        .output(directory.resolve("out"))
+                                        .overwrite())
                                 .parts());
             }
             compare(
@@ -80,27 +85,32 @@ final class SecurityBenchmark {
         }
     }
 
-    /** Workers of their own, since each must believe that it is alone on its machine. */
+    /** Starts the workers separately with distinct host ids, so that they do not read each other's files directly. */
     private BenchmarkCluster start(String security) throws IOException, InterruptedException {
-        Path home = at.resolve(security);
-        BenchmarkCluster cluster = BenchmarkCluster.start(home, List.of("--security", security, "--workers", "0"));
+        Path clusterDirectory = directory.resolve(security);
+        BenchmarkCluster cluster =
+                BenchmarkCluster.start(clusterDirectory, List.of("--security", security, "--workers", "0"));
         for (String id : List.of("w1", "w2")) {
             String files = security.equals("none")
                     ? security
-                    : new CertificateAuthority(home.resolve("security"))
-                            .issue("worker/" + id, List.of(), Duration.ofDays(1), home.resolve(id + ".keys"))
+                    : new CertificateAuthority(clusterDirectory.resolve("security"))
+                            .issue(
+                                    "worker/" + id,
+                                    List.of(),
+                                    Duration.ofDays(1),
+                                    clusterDirectory.resolve(id + ".keys"))
                             .toString();
             workers.add(new ProcessBuilder(
                             LAUNCHER,
                             "worker",
                             "--id=" + id,
-                            "--machine=" + id,
+                            "--host-id=" + id,
                             "--slots=1",
-                            "--directory=" + home.resolve(id),
+                            "--directory=" + clusterDirectory.resolve(id),
                             "--security=" + files,
                             "--masters=" + cluster.masters())
                     .redirectErrorStream(true)
-                    .redirectOutput(home.resolve(id + ".log").toFile())
+                    .redirectOutput(clusterDirectory.resolve(id + ".log").toFile())
                     .start());
         }
         return cluster;

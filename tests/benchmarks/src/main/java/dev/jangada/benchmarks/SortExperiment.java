@@ -21,10 +21,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The experiment of section 5 of the MapReduce paper (Dean and Ghemawat, OSDI 2004) scaled to one machine: one sort,
- * undisturbed, with a straggler, with workers killed; and with the coordinator killed, which the paper could not do. Every
- * output is compared with that of the first run, byte for byte. The job is left in peace first and last, after a run that
- * warms the page cache and does not count, so that the two tell how much the machine's own mood is worth.
+ * The sort experiment from section 5 of the MapReduce paper (Dean and Ghemawat, OSDI 2004), scaled to one machine. It
+ * sorts without faults, with a straggler, with killed workers and, unlike the paper, with killed leaders.
+ *
+ * <p>Every output is compared byte for byte with that of a warm-up run. The first and last measured runs have no
+ * faults, so their difference shows the noise of the machine.
  */
 final class SortExperiment {
     private static final Duration TIMEOUT = Duration.ofHours(1);
@@ -34,41 +35,41 @@ final class SortExperiment {
     private static final int BAR_WIDTH = 60;
     private static final int MASTERS = 3;
 
-    private final Path at;
+    private final Path workDirectory;
     private final PrintWriter out;
     private final Setup setup;
     private final List<Result> results = new ArrayList<>();
 
     /**
-     * Holds the size of the experiment.
+     * The size of the experiment.
      *
-     * @param records of 100 bytes each
-     * @param workers processes, of one slot each
-     * @param reducers output parts
+     * @param records the number of 100-byte records
+     * @param workers the number of workers, with one slot each
+     * @param reducers the number of reduce tasks
      */
     record Setup(long records, int workers, int reducers) {}
 
     private record Result(String name, Duration time, JobStatus status, List<String> findings, boolean isSame) {}
 
-    /** Names a fault that is injected into the cluster while the job runs. */
-    private interface Disturbance {
-        /** Called with each change of the job's status. */
-        void look(JobStatus status, BenchmarkCluster cluster, Jangada jangada) throws Exception;
+    /** A fault that is injected while the job runs. */
+    private interface Fault {
+        /** Called on each change of the job's status. */
+        void onStatus(JobStatus status, BenchmarkCluster cluster, Jangada jangada) throws Exception;
 
-        /** The job has ended: what goes on is ended. */
+        /** Ends the fault after the job has ended. */
         default void end() throws InterruptedException {}
     }
 
-    SortExperiment(Path at, PrintWriter out, Setup setup) {
-        this.at = at;
+    SortExperiment(Path workDirectory, PrintWriter out, Setup setup) {
+        this.workDirectory = workDirectory;
         this.out = out;
         this.setup = setup;
     }
 
-    /** Whether all outputs are equal. */
+    /** Runs all scenarios and returns whether their outputs are equal. */
     boolean run() throws Exception {
-        Files.createDirectories(at);
-        Path input = at.resolve("records");
+        Files.createDirectories(workDirectory);
+        Path input = workDirectory.resolve("records");
         out.printf(
                 Locale.ROOT,
                 "%d cores, Java %s, %d masters and %d workers of one slot as processes; %,d records of 100 bytes,"
@@ -82,8 +83,8 @@ final class SortExperiment {
         DataGenerator.records(input, setup.records(), 1);
         measure(WARM_UP, input, true, (status, cluster, jangada) -> {});
         measure(UNDISTURBED, input, true, (status, cluster, jangada) -> {});
-        measure("one worker at 5 %, no backup tasks", input, false, new Straggler());
-        measure("one worker at 5 %, backup tasks", input, true, new Straggler());
+        measure("straggler, without speculation", input, false, new Straggler());
+        measure("straggler, with speculation", input, true, new Straggler());
         measure("a third of the workers killed", input, true, new WorkerKills(setup.workers() / 3));
         measure("the leader killed three times", input, true, new LeaderKills());
         measure(UNDISTURBED, input, true, (status, cluster, jangada) -> {});
@@ -91,10 +92,10 @@ final class SortExperiment {
         return results.stream().allMatch(Result::isSame);
     }
 
-    private void measure(String name, Path input, boolean backups, Disturbance disturbance) throws Exception {
-        Path directory = at.resolve("run-" + results.size());
-        Path output = at.resolve("output-" + results.size());
-        new ProcessBuilder("sync").start().waitFor(); // what came before is not to be written at this run's expense
+    private void measure(String name, Path input, boolean speculation, Fault fault) throws Exception {
+        Path directory = workDirectory.resolve("run-" + results.size());
+        Path output = workDirectory.resolve("output-" + results.size());
+        new ProcessBuilder("sync").start().waitFor(); // Flush earlier writes, so that they do not slow this run.
         List<String> options = List.of("--workers", String.valueOf(setup.workers()), "--slots", "1");
         try (BenchmarkCluster cluster = BenchmarkCluster.start(directory, options);
                 Jangada jangada = Jangada.connect(cluster.masters())) {
@@ -104,9 +105,9 @@ final class SortExperiment {
                     .input(input)
                     .output(output)
                     .reducers(setup.reducers());
-            JobHandle handle = jangada.submit(backups ? job : job.withoutSpeculation());
-            JobStatus status = handle.watch(now -> disturb(disturbance, now, cluster, jangada), TIMEOUT);
-            disturbance.end();
+            JobHandle handle = jangada.submit(speculation ? job : job.withoutSpeculation());
+            JobStatus status = handle.watch(now -> inject(fault, now, cluster, jangada), TIMEOUT);
+            fault.end();
             JobExplanation explanation = handle.explain();
             boolean isSame = status.state() == JobState.SUCCEEDED && isSame(output);
             Result result = new Result(name, status.duration().orElseThrow(), status, explanation.findings(), isSame);
@@ -119,11 +120,11 @@ final class SortExperiment {
         FileTrees.delete(directory);
     }
 
-    private static void disturb(Disturbance disturbance, JobStatus now, BenchmarkCluster cluster, Jangada jangada) {
+    private static void inject(Fault fault, JobStatus now, BenchmarkCluster cluster, Jangada jangada) {
         try {
-            disturbance.look(now, cluster, jangada);
+            fault.onStatus(now, cluster, jangada);
         } catch (Exception e) {
-            throw new IllegalStateException("could not disturb the run: " + e.getMessage(), e);
+            throw new IllegalStateException("could not inject the fault: " + e.getMessage(), e);
         }
     }
 
@@ -138,13 +139,13 @@ final class SortExperiment {
         result.findings().forEach(finding -> out.println("    " + finding));
     }
 
-    /** The figure of the paper, as bars, for {@code docs}. */
+    /** Prints the times as a bar chart. */
     private void report() {
         double longest = results.stream()
                 .mapToDouble(result -> result.time().toMillis())
                 .max()
                 .orElse(1);
-        double calm = results.stream()
+        double baseline = results.stream()
                 .filter(result -> result.name().equals(UNDISTURBED))
                 .mapToDouble(result -> result.time().toMillis())
                 .average()
@@ -157,13 +158,13 @@ final class SortExperiment {
                     "%-36s %7.1f s  %+6.1f %%  %s%n",
                     result.name(),
                     millis / 1e3,
-                    (millis / calm - 1) * 100,
+                    (millis / baseline - 1) * 100,
                     "#".repeat((int) Math.max(1, Math.round(millis / longest * BAR_WIDTH))));
         }
     }
 
     private boolean isSame(Path output) throws IOException {
-        Path first = at.resolve("output-0");
+        Path first = workDirectory.resolve("output-0");
         if (output.equals(first)) {
             return true;
         }
@@ -187,27 +188,27 @@ final class SortExperiment {
         }
     }
 
-    /** Slows the first worker from the start of the job on. */
-    private static final class Straggler implements Disturbance {
-        private @Nullable CpuThrottle slowdown;
+    /** Throttles the first worker for the whole job. */
+    private static final class Straggler implements Fault {
+        private @Nullable CpuThrottle throttle;
 
         @Override
-        public void look(JobStatus status, BenchmarkCluster cluster, Jangada jangada) throws Exception {
-            if (slowdown == null) {
-                slowdown = CpuThrottle.of(cluster.process("w1"), SLOW_PERCENT);
+        public void onStatus(JobStatus status, BenchmarkCluster cluster, Jangada jangada) throws Exception {
+            if (throttle == null) {
+                throttle = CpuThrottle.of(cluster.process("w1"), SLOW_PERCENT);
             }
         }
 
         @Override
         public void end() throws InterruptedException {
-            if (slowdown != null) {
-                slowdown.close();
+            if (throttle != null) {
+                throttle.close();
             }
         }
     }
 
-    /** Kills some workers at once in mid-job, as the paper did; they stay dead. */
-    private static final class WorkerKills implements Disturbance {
+    /** Kills several workers at once during the job, as in the paper. They are not restarted. */
+    private static final class WorkerKills implements Fault {
         private static final double AT = 0.4;
 
         private final int count;
@@ -218,7 +219,7 @@ final class SortExperiment {
         }
 
         @Override
-        public void look(JobStatus status, BenchmarkCluster cluster, Jangada jangada) throws Exception {
+        public void onStatus(JobStatus status, BenchmarkCluster cluster, Jangada jangada) throws Exception {
             if (!isDone && status.progress() >= AT) {
                 isDone = true;
                 for (int i = 1; i <= count; i++) {
@@ -228,15 +229,15 @@ final class SortExperiment {
         }
     }
 
-    /** Kills whoever leads, three times; the victim is started again before the next one dies. */
-    private static final class LeaderKills implements Disturbance {
-        /** The first is early because each victim has to be back before the next may die. */
+    /** Kills the leader three times. Each killed master is restarted before the next kill. */
+    private static final class LeaderKills implements Fault {
+        /** The progress at which to kill. The first kill is early, to leave time for the restarts. */
         private static final double[] AT = {0.1, 0.4, 0.7};
 
         private int kills;
 
         @Override
-        public void look(JobStatus status, BenchmarkCluster cluster, Jangada jangada) throws Exception {
+        public void onStatus(JobStatus status, BenchmarkCluster cluster, Jangada jangada) throws Exception {
             if (kills < AT.length
                     && status.progress() >= AT[kills]
                     && !status.state().isTerminal()) {

@@ -1,4 +1,4 @@
-/** Micro-benchmarks and end-to-end benchmarks. */
+/** The benchmark command line, and the benchmarks for latency, scheduling, failures, security and the console. */
 @NullMarked
 package dev.jangada.benchmarks;
 

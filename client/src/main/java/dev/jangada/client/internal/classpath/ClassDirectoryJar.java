@@ -12,21 +12,21 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Makes a jar of a directory of classes. The same files give the same bytes, whenever and wherever: entries are sorted
- * and carry a fixed time, so the digest of unchanged classes stays what it was and nothing is sent twice.
+ * Packs a directory of classes into a reproducible jar. Entries are sorted and have a fixed timestamp, so unchanged
+ * classes keep their digest and are not uploaded again.
  */
 public final class ClassDirectoryJar {
-    /** The beginning of time in the format of zip files, which has no time zones: {@code setTime} would have. */
+    /** A fixed time near the ZIP epoch. It is a local time because {@code setTime} depends on the time zone. */
     private static final java.time.LocalDateTime FIXED_TIME = java.time.LocalDateTime.of(1980, 2, 1, 0, 0);
 
     private ClassDirectoryJar() {}
 
-    /** The bytes of a jar with all files below a directory. */
+    /** Returns a jar of all files under {@code directory}. */
     public static byte[] of(Path directory) throws IOException {
         return of(directory, file -> true);
     }
 
-    /** The bytes of a jar with some of the files below a directory. */
+    /** Returns a jar of the files under {@code directory} that {@code wanted} accepts. */
     static byte[] of(Path directory, Predicate<Path> wanted) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {

@@ -14,47 +14,52 @@ import java.util.Set;
 import java.util.zip.ZipFile;
 
 /**
- * Finds the locations of a job's classes, as far as a cluster does not have them: the jar or directory of the defining
- * class, and the other class directories on the class path, which are the neighbouring modules of somebody's project.
+ * Finds the jars and directories to upload for a job class. These are the location of the class itself and, if that is
+ * a directory, the other class directories on the class path, which are usually sibling modules. Jangada's own modules
+ * are excluded.
  */
 public final class ClassLocations {
     private static final String FRAMEWORK_PACKAGE = "dev.jangada.";
 
-    /** A place that holds one of these is a module of the framework. */
+    /** A jar or directory that contains one of these classes is a Jangada module. */
     private static final List<String> ANCHORS = List.of(
             "dev/jangada/api/JobDefinition.class",
             "dev/jangada/benchmarks/package-info.class",
             "dev/jangada/cli/JangadaCommand.class",
             "dev/jangada/client/Jangada.class",
             "dev/jangada/core/command/Command.class",
+            "dev/jangada/data/Warehouse.class",
             "dev/jangada/embedded/EmbeddedCluster.class",
             "dev/jangada/engine/MapRunner.class",
             "dev/jangada/examples/WordCount.class",
+            "dev/jangada/formats/package-info.class",
             "dev/jangada/master/Master.class",
+            "dev/jangada/planner/package-info.class",
             "dev/jangada/protocol/Errors.class",
+            "dev/jangada/security/Security.class",
             "dev/jangada/simulator/Simulation.class",
             "dev/jangada/storage/Storage.class",
             "dev/jangada/worker/Worker.class");
 
     private ClassLocations() {}
 
-    /** The jars and directories to ship for a class, its own first. */
+    /** Returns the locations to upload for {@code type}, its own location first. */
     public static List<Path> toShip(Class<?> type) {
-        Set<Path> places = new LinkedHashSet<>();
+        Set<Path> locations = new LinkedHashSet<>();
         Path own = locationOf(type);
-        // Somebody's jar with the framework in it is somebody's jar; the framework's classes are the framework's.
+        // A user's fat jar must be uploaded even though it contains Jangada's classes.
         if (!(type.getName().startsWith(FRAMEWORK_PACKAGE) && isFramework(own))) {
-            places.add(own);
+            locations.add(own);
         }
         if (Files.isDirectory(own)) {
             for (String entry : System.getProperty("java.class.path", "").split(File.pathSeparator)) {
                 Path directory = Path.of(entry).toAbsolutePath().normalize();
                 if (Files.isDirectory(directory) && !isFramework(directory)) {
-                    places.add(directory);
+                    locations.add(directory);
                 }
             }
         }
-        return List.copyOf(places);
+        return List.copyOf(locations);
     }
 
     private static Path locationOf(Class<?> type) {
@@ -80,18 +85,18 @@ public final class ClassLocations {
         return new InvalidJobException(
                 Fault.DEFINITION,
                 "cannot tell which jar or directory " + type.getName()
-                        + " comes from: put it into a jar and name that with Job.jar",
+                        + " comes from: put the class in a jar and use Job.jar",
                 cause);
     }
 
-    static boolean isFramework(Path place) {
-        if (Files.isDirectory(place)) {
-            return ANCHORS.stream().anyMatch(anchor -> Files.exists(place.resolve(anchor)));
+    static boolean isFramework(Path location) {
+        if (Files.isDirectory(location)) {
+            return ANCHORS.stream().anyMatch(anchor -> Files.exists(location.resolve(anchor)));
         }
-        try (ZipFile jar = new ZipFile(place.toFile())) {
+        try (ZipFile jar = new ZipFile(location.toFile())) {
             return ANCHORS.stream().anyMatch(anchor -> jar.getEntry(anchor) != null);
         } catch (java.io.IOException e) {
-            return false; // whatever it is, it is not one of ours; reading it will say what is wrong
+            return false; // Not a Jangada jar. The error is reported when the file is read for upload.
         }
     }
 }

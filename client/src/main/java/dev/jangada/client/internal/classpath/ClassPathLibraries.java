@@ -81,7 +81,7 @@ public final class ClassPathLibraries {
                 }
             }
         } catch (IOException | IllegalArgumentException e) {
-            // A directory has no manifest, and Java ignores what it cannot read.
+            // A directory has no manifest, and the JVM also ignores entries that it cannot read.
         }
         return named;
     }

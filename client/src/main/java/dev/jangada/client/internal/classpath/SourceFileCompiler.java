@@ -17,13 +17,13 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * Compiles programs that are started as {@code java WordCount.java}. Java keeps their classes in memory and shows them to nobody, so a
- * cluster needs others.
+ * Compiles a program that was started as {@code java WordCount.java}. The source launcher keeps its classes in memory
+ * and does not expose their bytes, so they must be compiled again for upload.
  */
 public final class SourceFileCompiler {
     private SourceFileCompiler() {}
 
-    /** The source file that Java has started a class from; empty if it has loaded the class as usual. */
+    /** Returns the source file that {@code type} was launched from, or empty if it was loaded from a class file. */
     public static Optional<Path> of(Class<?> type) {
         CodeSource source = type.getProtectionDomain().getCodeSource();
         if (source == null
@@ -39,16 +39,18 @@ public final class SourceFileCompiler {
     }
 
     /**
-     * Packs the classes of a source file.
+     * Compiles a source file into a jar.
      *
-     * @return a jar that is there until this JVM ends
-     * @throws InvalidJobException when it does not compile, perhaps since it was changed
+     * @return a temporary jar that is deleted when this JVM exits
+     * @throws InvalidJobException if the file does not compile, for example because it changed after launch
      */
     public static Path compile(Path source) {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
             throw new InvalidJobException(
-                    Fault.REQUEST, source + " can't be compiled by a Java without compiler: use a JDK", null);
+                    Fault.REQUEST,
+                    source + " cannot be compiled because this Java runtime has no compiler: use a JDK",
+                    null);
         }
         try {
             Path classes = Files.createTempDirectory("jangada-source");
@@ -62,7 +64,9 @@ public final class SourceFileCompiler {
             }
         } catch (IOException e) {
             throw new InvalidJobException(
-                    Fault.REQUEST, "the classes of " + source + " can't be kept: " + e.getMessage(), e);
+                    Fault.REQUEST,
+                    "cannot write the compiled classes of " + source + " to a temporary file: " + e.getMessage(),
+                    e);
         }
     }
 

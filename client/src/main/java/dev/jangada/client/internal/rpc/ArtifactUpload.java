@@ -19,10 +19,10 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Sends one artifact to the leader, no faster than it takes it. Used once, by one thread. */
+/** Uploads one artifact to the leader, with flow control. Use an instance once, from one thread. */
 final class ArtifactUpload implements ClientResponseObserver<ArtifactChunk, UploadArtifactResponse> {
     private static final int CHUNK_BYTES = 256 * 1024;
-    /** A leader that takes no chunk for so long is given up. */
+    /** The upload fails if the leader accepts no chunk for this long. */
     private static final long STALL_SECONDS = 10;
 
     private final Semaphore ready = new Semaphore(0);
@@ -30,13 +30,13 @@ final class ArtifactUpload implements ClientResponseObserver<ArtifactChunk, Uplo
 
     private ArtifactUpload() {}
 
-    /** Asks the leader which artifacts the masters lack, and sends those; goes on at the next leader if one fails. */
+    /** Uploads the artifacts that the masters do not have yet. Continues with the next leader after a failover. */
     static void uploadMissing(
-            MasterChannels channels, ClusterView view, Map<String, byte[]> artifacts, Duration patience) {
+            MasterChannels channels, ClusterView view, Map<String, byte[]> artifacts, Duration timeout) {
         if (artifacts.isEmpty()) {
             return;
         }
-        LeaderSearch search = new LeaderSearch(view, patience);
+        LeaderSearch search = new LeaderSearch(view, timeout);
         while (true) {
             HostPort master = search.target();
             try {
@@ -57,7 +57,7 @@ final class ArtifactUpload implements ClientResponseObserver<ArtifactChunk, Uplo
                 search.failed(CallFailure.silent());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new InterruptedCallException("the masters to take the classes of the job");
+                throw new InterruptedCallException("the upload of the job's classes");
             }
         }
     }
@@ -65,7 +65,7 @@ final class ArtifactUpload implements ClientResponseObserver<ArtifactChunk, Uplo
     private static List<String> missing(
             MasterChannels channels, ClusterView view, HostPort master, Map<String, byte[]> artifacts) {
         return ClientGrpc.newBlockingStub(channels.to(master))
-                .withDeadlineAfter(MasterClient.ONE_ANSWER.toMillis(), TimeUnit.MILLISECONDS)
+                .withDeadlineAfter(MasterClient.RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .findMissingArtifacts(FindMissingArtifactsRequest.newBuilder()
                         .setHeader(view.header())
                         .addAllDigests(artifacts.keySet())
@@ -96,7 +96,7 @@ final class ArtifactUpload implements ClientResponseObserver<ArtifactChunk, Uplo
             answer.get(STALL_SECONDS, TimeUnit.SECONDS);
         } finally {
             if (!answer.isDone()) {
-                call.cancel("the upload is given up", null);
+                call.cancel("the client abandoned the upload", null);
             }
         }
     }
@@ -105,7 +105,7 @@ final class ArtifactUpload implements ClientResponseObserver<ArtifactChunk, Uplo
             throws InterruptedException, TimeoutException {
         while (!call.isReady() && !answer.isDone()) {
             if (!ready.tryAcquire(STALL_SECONDS, TimeUnit.SECONDS)) {
-                throw new TimeoutException("the master takes no more data");
+                throw new TimeoutException("the master stopped accepting data");
             }
         }
     }
@@ -128,7 +128,7 @@ final class ArtifactUpload implements ClientResponseObserver<ArtifactChunk, Uplo
 
     @Override
     public void onCompleted() {
-        answer.completeExceptionally(new IllegalStateException("the master gave no answer"));
+        answer.completeExceptionally(new IllegalStateException("the master sent no response"));
         ready.release();
     }
 }

@@ -14,38 +14,38 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Classifies a failed call for the search for a leader.
+ * A failed call, classified for {@link LeaderSearch}.
  *
- * @param kind whether and where to go on
- * @param text what the master said, or what happened on the way, for people
- * @param hint the leader that the master named
- * @param refusal what to throw when the kind is final, or when time runs out on an overloaded leader
+ * @param kind whether and where to retry
+ * @param text the master's response or the transport error, for the user
+ * @param hint the leader that the master named, if any
+ * @param refusal the exception to throw if the failure is final, or if the search ends with this failure
  */
 record CallFailure(Kind kind, String text, Optional<HostPort> hint, Optional<JangadaException> refusal) {
 
-    /** Names the next step of the search. */
+    /** How the search continues. */
     enum Kind {
-        /** Another master leads, or this one cannot be reached: ask the others. */
+        /** This master is unreachable or not the leader. Try another one. */
         ELSEWHERE,
-        /** This is the leader, but it cannot do it now. */
+        /** This master is the leader but is overloaded. Retry after a pause. */
         LATER,
-        /** The answer is no. */
+        /** The request was refused. Do not retry. */
         FINAL
     }
 
-    /** Judges a failed call. */
+    /** Classifies the error of a gRPC call. */
     static CallFailure of(Throwable error) {
         return Errors.detailOf(error)
                 .map(detail -> ofDetail(detail, error))
                 .orElseGet(() -> ofStatus(Status.fromThrowable(error)));
     }
 
-    /** Nothing was heard in time. */
+    /** Returns the failure for a master that did not respond in time. */
     static CallFailure silent() {
         return new CallFailure(Kind.ELSEWHERE, "no answer in time", Optional.empty(), Optional.empty());
     }
 
-    /** A stream ended before its purpose was reached, as when a leader steps down. */
+    /** Returns the failure for a stream that ended early, for example because the leader stepped down. */
     static CallFailure ended() {
         return new CallFailure(Kind.ELSEWHERE, "it ended the stream", Optional.empty(), Optional.empty());
     }
@@ -56,7 +56,7 @@ record CallFailure(Kind kind, String text, Optional<HostPort> hint, Optional<Jan
                 : detail.getMessage();
         return switch (detail.getCode()) {
             case NOT_LEADER, NOT_READY -> new CallFailure(Kind.ELSEWHERE, text, hintOf(detail), Optional.empty());
-            case UNAUTHENTICATED -> distrust(text);
+            case UNAUTHENTICATED -> authenticationFailure(text);
             case OVERLOADED ->
                 new CallFailure(Kind.LATER, text, Optional.empty(), refusal(detail.getCode(), text, error));
             default -> new CallFailure(Kind.FINAL, text, Optional.empty(), refusal(detail.getCode(), text, error));
@@ -66,7 +66,7 @@ record CallFailure(Kind kind, String text, Optional<HostPort> hint, Optional<Jan
     private static CallFailure ofStatus(Status status) {
         Optional<String> mismatch = Transport.mismatch(status);
         if (mismatch.isPresent()) {
-            return distrust(mismatch.get());
+            return authenticationFailure(mismatch.get());
         }
         String text = describe(status);
         if (status.getCode() == Status.Code.UNIMPLEMENTED || status.getCode() == Status.Code.RESOURCE_EXHAUSTED) {
@@ -75,8 +75,8 @@ record CallFailure(Kind kind, String text, Optional<HostPort> hint, Optional<Jan
         return new CallFailure(Kind.ELSEWHERE, text, Optional.empty(), Optional.empty());
     }
 
-    /** One master may have the wrong files, so the others are asked before it is final. */
-    private static CallFailure distrust(String text) {
+    /** One master may have the wrong certificates, so an authentication failure is not final by itself. */
+    private static CallFailure authenticationFailure(String text) {
         return new CallFailure(Kind.ELSEWHERE, text, Optional.empty(), refusal(ErrorCode.UNAUTHENTICATED, text, null));
     }
 

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Tracks the masters of a cluster as this client has learned them: its id, how far its log has come, who leads and
- * which masters there are. Knowledge of the log never goes back. Thread-safe.
+ * The client's knowledge of a cluster: its id, its masters, the leader, and the highest log index seen. The index never
+ * decreases. Thread-safe.
  */
 final class ClusterView {
     private final String traceId;
@@ -33,7 +33,7 @@ final class ClusterView {
         return configured.security();
     }
 
-    /** The header of the next request. */
+    /** Returns the header for the next request. */
     synchronized RequestHeader header() {
         return RequestHeader.newBuilder()
                 .setClusterId(clusterId)
@@ -43,7 +43,7 @@ final class ClusterView {
                 .build();
     }
 
-    /** Learns from an answer of the leader. */
+    /** Updates the view from a response of the leader. */
     synchronized void learn(HostPort from, ResponseHeader header) {
         leader = Optional.of(from);
         if (clusterId.isEmpty()) {
@@ -54,17 +54,17 @@ final class ClusterView {
             seenTerm = header.getTerm();
         }
         if (header.getMasterAddressesCount() > 0) {
-            masters = now(header.getMasterAddressesList());
+            masters = withConfigured(header.getMasterAddressesList());
             masters.add(from);
         }
     }
 
-    /** The masters of today before those of the beginning, of which none may be left. */
-    private Set<HostPort> now(List<String> addresses) {
-        Set<HostPort> now = new LinkedHashSet<>();
-        addresses.forEach(address -> HostPort.find(address).ifPresent(now::add));
-        now.addAll(configured.addresses());
-        return now;
+    /** Returns the current members followed by the configured addresses, which may all have been replaced. */
+    private Set<HostPort> withConfigured(List<String> addresses) {
+        Set<HostPort> withConfigured = new LinkedHashSet<>();
+        addresses.forEach(address -> HostPort.find(address).ifPresent(withConfigured::add));
+        withConfigured.addAll(configured.addresses());
+        return withConfigured;
     }
 
     synchronized void recordLeader(HostPort master) {
@@ -72,7 +72,7 @@ final class ClusterView {
         leader = Optional.of(master);
     }
 
-    /** The master that seems not to lead, or not to be there. */
+    /** Forgets the leader if it is {@code master}, which has just failed to respond as one. */
     synchronized void forgetLeader(HostPort master) {
         if (leader.equals(Optional.of(master))) {
             leader = Optional.empty();

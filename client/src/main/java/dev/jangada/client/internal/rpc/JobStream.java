@@ -12,14 +12,17 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One stream of job states from one master, to be taken by one thread. The leader bounds how often it sends. */
+/**
+ * One stream of job updates from one master, consumed by one thread. The queue stays small because the leader limits
+ * its send rate.
+ */
 final class JobStream implements AutoCloseable {
     private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
     private volatile @Nullable ClientCallStreamObserver<GetJobRequest> call;
 
     private JobStream() {}
 
-    /** Exactly one of the two is present. */
+    /** A response or a failure. Exactly one is present. */
     record Event(Optional<JobResponse> response, Optional<CallFailure> failure) {}
 
     static JobStream open(ClientStub stub, GetJobRequest request) {
@@ -28,10 +31,10 @@ final class JobStream implements AutoCloseable {
         return stream;
     }
 
-    /** The next event; empty when there is none in time. */
-    Optional<Event> next(Duration atMost) throws InterruptedException {
+    /** Waits for the next event. Returns empty on timeout. */
+    Optional<Event> next(Duration timeout) throws InterruptedException {
         return Optional.ofNullable(
-                events.poll(Math.max(0, TimeUnit.NANOSECONDS.convert(atMost)), TimeUnit.NANOSECONDS));
+                events.poll(Math.max(0, TimeUnit.NANOSECONDS.convert(timeout)), TimeUnit.NANOSECONDS));
     }
 
     @Override

@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Follows one job to its end, over changes of leader, without ever going back. A stream that breaks or falls silent is
- * opened again at whoever leads then. Used once, by one thread.
+ * Follows one job until it ends, across leader changes, and never reports an older state after a newer one. If the
+ * stream breaks or goes silent, it is reopened at the current leader. Use an instance once, from one thread.
  */
 public final class JobWatch {
-    /** The leader speaks when something changes; a stream silent for longer is checked by opening it again. */
+    /** The leader sends only changes, so a stream that is silent for this long is reopened to check the connection. */
     private static final Duration MAX_SILENCE = Duration.ofSeconds(2);
 
     private static final Duration FIRST_NOTICE = Duration.ofSeconds(3);
@@ -28,7 +28,7 @@ public final class JobWatch {
     private final ClusterView view;
     private final String job;
     private final Optional<Duration> limit;
-    private final Duration patience;
+    private final Duration leaderTimeout;
     private final Consumer<JobInfo> onChange;
     private final Consumer<String> onNotice;
     private final long startNanos = System.nanoTime();
@@ -40,33 +40,33 @@ public final class JobWatch {
     private int restarts;
     private Duration nextNotice = FIRST_NOTICE;
 
-    JobWatch(MasterChannels channels, ClusterView view, String job, Options terms) {
+    JobWatch(MasterChannels channels, ClusterView view, String job, Options options) {
         this.channels = channels;
         this.view = view;
         this.job = job;
-        this.limit = terms.limit();
-        this.patience = terms.patience();
-        this.onChange = terms.onChange();
-        this.onNotice = terms.onNotice();
-        this.search = new LeaderSearch(view, terms.patience());
+        this.limit = options.limit();
+        this.leaderTimeout = options.leaderTimeout();
+        this.onChange = options.onChange();
+        this.onNotice = options.onNotice();
+        this.search = new LeaderSearch(view, options.leaderTimeout());
     }
 
     /**
-     * Holds the deadline and the listener of a wait.
+     * The timeouts and callbacks of a watch.
      *
-     * @param limit how long to wait at most
-     * @param patience how long to look for a leader each time there is none
-     * @param onChange told of the job at first and at each change
-     * @param onNotice told when the wait meets a difficulty
+     * @param limit the maximum time to wait for the job, if any
+     * @param leaderTimeout how long to look for a leader each time the leader is lost
+     * @param onChange receives the initial state and each change
+     * @param onNotice receives notices for the user, such as a missing leader
      */
     public record Options(
-            Optional<Duration> limit, Duration patience, Consumer<JobInfo> onChange, Consumer<String> onNotice) {}
+            Optional<Duration> limit, Duration leaderTimeout, Consumer<JobInfo> onChange, Consumer<String> onNotice) {}
 
     /**
-     * Waits for the end.
+     * Waits until the job ends.
      *
-     * @return the job at its end
-     * @throws WaitTimedOutException when the limit is reached
+     * @return the final state of the job
+     * @throws WaitTimedOutException if the limit is reached
      */
     JobInfo follow() {
         try {
@@ -82,17 +82,18 @@ public final class JobWatch {
         }
     }
 
-    /** One stream, until the job ends or the stream is of no more use. */
+    /** Reads one stream. Returns the final state of the job, or empty if the stream must be reopened. */
     private Optional<JobInfo> followAt(HostPort master) throws InterruptedException {
         GetJobRequest request =
                 GetJobRequest.newBuilder().setHeader(view.header()).setJob(job).build();
-        boolean spoken = false;
+        boolean hasResponded = false;
         try (JobStream stream = JobStream.open(ClientGrpc.newStub(channels.to(master)), request)) {
             while (true) {
-                Optional<JobStream.Event> event = stream.next(within(spoken ? MAX_SILENCE : MasterClient.ONE_ANSWER));
+                Optional<JobStream.Event> event =
+                        stream.next(within(hasResponded ? MAX_SILENCE : MasterClient.RESPONSE_TIMEOUT));
                 checkLimit();
                 if (event.isEmpty()) {
-                    if (!spoken) {
+                    if (!hasResponded) {
                         failed(CallFailure.silent());
                     }
                     return Optional.empty();
@@ -101,8 +102,9 @@ public final class JobWatch {
                     failed(event.get().failure().get());
                     return Optional.empty();
                 }
-                spoken = true;
-                Optional<JobInfo> end = heard(master, event.get().response().orElseThrow());
+                hasResponded = true;
+                Optional<JobInfo> end =
+                        handleResponse(master, event.get().response().orElseThrow());
                 if (end.isPresent()) {
                     return end;
                 }
@@ -110,9 +112,9 @@ public final class JobWatch {
         }
     }
 
-    private Optional<JobInfo> heard(HostPort master, JobResponse response) {
+    private Optional<JobInfo> handleResponse(HostPort master, JobResponse response) {
         if (noticed) {
-            onNotice.accept("a leader answers again, after " + seconds(search.elapsed()));
+            onNotice.accept("a leader is responding again, after " + seconds(search.elapsed()));
         }
         connected = true;
         hasHeard = true;
@@ -129,17 +131,17 @@ public final class JobWatch {
         return isTerminal(response.getJob().getState()) ? Optional.of(response.getJob()) : Optional.empty();
     }
 
-    /** Otherwise its progress would jump back without a word. */
+    /** Reports a restart, which would otherwise look like unexplained loss of progress. */
     private void reportRestart(StepsInfo steps) {
         if (steps.getRestarts() > restarts) {
             restarts = steps.getRestarts();
             String place = steps.getRestartRound() > 0
-                    ? "in round " + steps.getRestartRound()
+                    ? "in iteration " + steps.getRestartRound()
                     : "after step " + steps.getRestartSteps();
             String where = steps.getRestartSteps() > 0
-                    ? "went back to its checkpoint " + place
-                    : "began again from its inputs";
-            onNotice.accept("the job " + where + ", since a result that it still needed was lost"
+                    ? "rolled back to its checkpoint " + place
+                    : "restarted from its inputs";
+            onNotice.accept("the job " + where + " because an intermediate result was lost"
                     + (steps.getRestartCause().isEmpty() ? "" : ": " + steps.getRestartCause()));
         }
     }
@@ -153,9 +155,9 @@ public final class JobWatch {
         if (search.elapsed().compareTo(nextNotice) >= 0) {
             noticed = true;
             nextNotice = search.elapsed().plus(NOTICE_INTERVAL);
-            onNotice.accept("no leader answers for " + seconds(search.elapsed())
-                    + " now; the job does not depend on this command, which looks on for "
-                    + seconds(within(patience.minus(search.elapsed()))));
+            onNotice.accept("no leader has responded for " + seconds(search.elapsed())
+                    + "; the job does not depend on this command, which keeps trying for "
+                    + seconds(within(leaderTimeout.minus(search.elapsed()))));
         }
     }
 
@@ -165,7 +167,7 @@ public final class JobWatch {
         }
     }
 
-    /** The shorter of a time and what is left of the limit, and a little more, so that the limit is then over. */
+    /** Returns {@code time}, capped at the remaining limit plus a millisecond so that the limit has then expired. */
     private Duration within(Duration time) {
         if (limit.isEmpty()) {
             return time;
@@ -174,8 +176,8 @@ public final class JobWatch {
         return left.compareTo(time) < 0 ? left : time;
     }
 
-    private Duration left(Duration most) {
-        return most.minusNanos(System.nanoTime() - startNanos);
+    private Duration left(Duration total) {
+        return total.minusNanos(System.nanoTime() - startNanos);
     }
 
     private static String seconds(Duration time) {

@@ -17,17 +17,17 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The search of one call for the leader: follows what masters say of each other, otherwise asks each in turn, pauses
- * when all were asked, and gives up at its deadline. Used by one thread.
+ * Finds the leader for one call. It follows leader hints, otherwise tries each master in turn, backs off after each
+ * full pass, and gives up at the timeout. Not thread-safe.
  */
 final class LeaderSearch {
     private static final long FIRST_PAUSE_MILLIS = 25;
     private static final long MAX_PAUSE_MILLIS = 200;
 
     private final ClusterView view;
-    private final Map<HostPort, String> said = new LinkedHashMap<>();
+    private final Map<HostPort, String> responses = new LinkedHashMap<>();
     private final Set<HostPort> askedThisRound = new HashSet<>();
-    private final Set<HostPort> distrustful = new HashSet<>();
+    private final Set<HostPort> authenticationFailures = new HashSet<>();
     private final Duration timeout;
     private long startedNanos;
     private long pauseMillis = FIRST_PAUSE_MILLIS;
@@ -40,41 +40,41 @@ final class LeaderSearch {
         this.target = view.leader().orElseGet(() -> view.masters().get(0));
     }
 
-    /** The master to ask now. */
+    /** Returns the master to try next. */
     HostPort target() {
         return target;
     }
 
-    /** What is left of the time; at least a millisecond. */
+    /** Returns the time until the timeout, but at least one millisecond. */
     Duration remaining() {
         return Duration.ofNanos(Math.max(
                 1_000_000, TimeUnit.NANOSECONDS.convert(timeout) - elapsed().toNanos()));
     }
 
-    /** Since when no leader has answered. */
+    /** Returns the time since the search started. */
     Duration elapsed() {
         return Duration.ofNanos(System.nanoTime() - startedNanos);
     }
 
-    /** There was a leader until now: the time allowed starts anew. */
+    /** Restarts the search and its timeout, after a leader has responded. */
     void restart() {
         startedNanos = System.nanoTime();
         pauseMillis = FIRST_PAUSE_MILLIS;
         askedThisRound.clear();
-        said.clear();
-        distrustful.clear();
+        responses.clear();
+        authenticationFailures.clear();
     }
 
     /**
-     * The target has failed; chooses the next, after a pause if that makes sense.
+     * Records a failure of the current target and selects the next one, pausing if necessary.
      *
-     * @throws JangadaException when the answer is final or the time is up
+     * @throws JangadaException if the failure is final or the timeout has expired
      */
     void failed(CallFailure failure) {
         if (failure.kind() == CallFailure.Kind.FINAL) {
             throw failure.refusal().orElseThrow();
         }
-        said.put(target, failure.text());
+        responses.put(target, failure.text());
         if (elapsed().compareTo(timeout) >= 0) {
             throw failure.refusal().orElseGet(this::giveUp);
         }
@@ -83,8 +83,8 @@ final class LeaderSearch {
             return;
         }
         if (failure.refusal().isPresent()
-                && distrustful.add(target)
-                && 2 * distrustful.size() > view.masters().size()) {
+                && authenticationFailures.add(target)
+                && 2 * authenticationFailures.size() > view.masters().size()) {
             throw failure.refusal().get();
         }
         view.forgetLeader(target);
@@ -128,19 +128,19 @@ final class LeaderSearch {
 
     private JangadaException giveUp() {
         try {
-            // Not before, for it takes a command a tenth of a second.
+            // Validate the credentials only now, because it adds a tenth of a second to a command.
             view.security().credentials().ifPresent(Credentials::checked);
         } catch (CredentialsException e) {
             return new RefusedException(
-                    RefusedException.Reason.NOT_ALLOWED, e.getMessage() + ": copy the whole profile anew", e);
+                    RefusedException.Reason.NOT_ALLOWED, e.getMessage() + ": copy the whole profile again", e);
         }
         StringBuilder text = new StringBuilder("no leader could be reached within ")
                 .append(Math.max(1, timeout.toMillis()) / 1000.0)
                 .append(" s:");
-        said.forEach((master, what) ->
+        responses.forEach((master, what) ->
                 text.append(' ').append(master).append(": ").append(what).append(';'));
         text.setLength(text.length() - 1);
-        return new NoLeaderException(text.append(". Check the addresses, and that a majority of the masters runs")
+        return new NoLeaderException(text.append(". Check the addresses, and that a majority of the masters is running")
                 .toString());
     }
 }

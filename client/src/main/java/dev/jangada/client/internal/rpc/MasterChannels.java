@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** One connection to each master that was ever called, made at the first call. Thread-safe. */
+/** Holds one gRPC channel per master, opened on first use. Thread-safe. */
 final class MasterChannels implements AutoCloseable {
     private static final Pattern IP_LITERAL = Pattern.compile("[0-9.]+|[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*");
     private static final int MAX_ANSWER = 64 << 20;
@@ -26,8 +26,8 @@ final class MasterChannels implements AutoCloseable {
 
     private final Map<HostPort, ManagedChannel> channels = new HashMap<>();
     /**
-     * Its own thread, which ends with it: gRPC's shared ones wait in the kernel for a second more, and a JVM that exits waits
-     * 300 ms for threads that are there (VM_Exit::wait_for_threads_in_native_to_block in HotSpot).
+     * A dedicated event loop that stops on close. gRPC's shared threads stay blocked in the kernel for another second,
+     * and an exiting JVM waits 300 ms for such threads (VM_Exit::wait_for_threads_in_native_to_block in HotSpot).
      */
     private final EventLoopGroup network =
             new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("masters", true), NioIoHandler.newFactory());
@@ -39,7 +39,7 @@ final class MasterChannels implements AutoCloseable {
         this.security = security;
     }
 
-    /** The connection to a master; one that failed a while ago is tried anew without waiting. */
+    /** Returns the channel to a master. A channel in connection backoff reconnects immediately. */
     synchronized ManagedChannel to(HostPort master) {
         if (closed) {
             throw new IllegalStateException("this client is closed");
@@ -59,7 +59,7 @@ final class MasterChannels implements AutoCloseable {
                 security);
     }
 
-    /** Addresses in digits go around gRPC's name resolution, which costs a command noticeable time to load. */
+    /** IP literals bypass gRPC's name resolver, which is slow to load. */
     private static NettyChannelBuilder builder(HostPort master) {
         if (IP_LITERAL.matcher(master.host()).matches()) {
             try {

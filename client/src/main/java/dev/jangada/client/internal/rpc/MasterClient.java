@@ -45,12 +45,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * The calls of the client service, each addressed to whoever leads. A call looks for the leader until its patience is
- * over, then throws {@link dev.jangada.client.NoLeaderException}; a refusal is thrown at once. Thread-safe.
+ * Makes the calls of the client gRPC service and routes each to the leader. Thread-safe.
+ *
+ * <p>A call looks for the leader until the timeout and then throws {@link NoLeaderException}. A refusal is thrown
+ * immediately as {@link RefusedException}.
  */
 public final class MasterClient implements AutoCloseable {
-    /** How long one master may take to answer before another is asked: a paused process still accepts connections. */
-    static final Duration ONE_ANSWER = Duration.ofSeconds(4);
+    /** How long to wait for one master before trying another. A paused process still accepts connections. */
+    static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(4);
 
     private static final int UPLOAD_ROUNDS = 3;
 
@@ -60,9 +62,9 @@ public final class MasterClient implements AutoCloseable {
     private final Duration timeout;
 
     /**
-     * Connects to nobody yet.
+     * Creates a client without connecting.
      *
-     * @param masters where to begin
+     * @param masters the masters to try first
      * @param timeout how long each call looks for a leader
      */
     public MasterClient(MasterAddresses masters, Duration timeout) {
@@ -72,15 +74,16 @@ public final class MasterClient implements AutoCloseable {
         this.view = new ClusterView(masters, UUID.randomUUID().toString());
     }
 
-    /** Where this client was told to begin. */
+    /** Returns the addresses that this client was created with. */
     public MasterAddresses masters() {
         return masters;
     }
 
     /**
-     * Submits a job, and brings the artifacts that the masters do not have. Repeating it with the same token submits once.
+     * Uploads any missing artifacts and submits a job. Repeating the call with the same token does not create a second
+     * job.
      *
-     * @param artifacts the bytes of the request's artifacts by digest
+     * @param artifacts the content of the request's artifacts, by digest
      * @return the job's id
      */
     public String submit(String token, JobRequest job, Map<String, byte[]> artifacts) {
@@ -96,7 +99,7 @@ public final class MasterClient implements AutoCloseable {
                                 response -> response.getHeader())
                         .getJob();
             } catch (RefusedException e) {
-                // Artifacts that no job needs are collected, perhaps just before this job needed them.
+                // The masters may have garbage-collected an artifact between the upload and the submission.
                 if (e.reason() != RefusedException.Reason.MISSING_ARTIFACT || round == UPLOAD_ROUNDS) {
                     throw e;
                 }
@@ -104,13 +107,13 @@ public final class MasterClient implements AutoCloseable {
         }
     }
 
-    /** One job. */
+    /** Returns the current state of a job. */
     public JobInfo job(String job) {
         return call((stub, header) -> stub.getJob(getJob(header, job)), response -> response.getHeader())
                 .getJob();
     }
 
-    /** The newest jobs first; a limit of 0 means all. */
+    /** Lists jobs, newest first. A limit of 0 means all jobs. */
     public List<JobInfo> jobs(int limit) {
         List<JobInfo> jobs = new ArrayList<>();
         String before = "";
@@ -123,7 +126,7 @@ public final class MasterClient implements AutoCloseable {
                                     stub.listJobs(next.clone().setHeader(header).build()),
                             response -> response.getHeader())
                     .getJobsList();
-            // A master of the version before knows no pages, and sends the same again.
+            // An older master does not support paging and returns the first page again.
             if (page.isEmpty()
                     || (!jobs.isEmpty()
                             && page.get(0).getId().equals(jobs.get(0).getId()))) {
@@ -135,27 +138,28 @@ public final class MasterClient implements AutoCloseable {
         return jobs;
     }
 
-    /** Any unary call at the leader; the header of {@code request} is filled in. */
+    /** Makes a unary call to the leader, filling in the header of {@code request}. */
     public <Q extends Message, A extends Message> A ask(MethodDescriptor<Q, A> method, Q request) {
         return call(unary(method, request), MessageHeaders::of);
     }
 
     /**
-     * A call that only reads. If nobody leads, the master that knows most answers, and the header says that this is stale.
+     * Makes a read-only call. Without a leader, it returns the most recent response of any master, marked as stale in
+     * its header.
      *
-     * @throws NoLeaderException if no master answers at all
+     * @throws NoLeaderException if no master responds
      */
     public <Q extends Message, A extends Message> A query(MethodDescriptor<Q, A> method, Q request) {
         try {
             return ask(method, request);
         } catch (NoLeaderException e) {
             LastKnown<A> known = lastKnown(unary(method, request), MessageHeaders::of);
-            // A slow start looks like a missing leader, and only a leader's refusal is final.
-            boolean mayBeLed = known.answer()
+            // A slow start can look like a missing leader, and only the leader's refusal is final.
+            boolean mayHaveLeader = known.answer()
                     .map(answer -> !MessageHeaders.of(answer).getLeaderId().isEmpty())
                     .orElse(known.isRefused());
             try {
-                return mayBeLed ? ask(method, request) : known.answer().orElseThrow(() -> e);
+                return mayHaveLeader ? ask(method, request) : known.answer().orElseThrow(() -> e);
             } catch (NoLeaderException again) {
                 return known.answer().orElseThrow(() -> again);
             }
@@ -182,7 +186,7 @@ public final class MasterClient implements AutoCloseable {
                 stub.getChannel(), method, stub.getCallOptions(), MessageHeaders.with(request, header));
     }
 
-    /** The latest of what the masters know that answer, and whether one of them said no. */
+    /** The most recent response of any master, and whether any master refused the call. */
     private record LastKnown<T>(Optional<T> answer, boolean isRefused) {}
 
     private <T> LastKnown<T> lastKnown(Call<T> call, Function<T, ResponseHeader> headerOf) {
@@ -193,15 +197,15 @@ public final class MasterClient implements AutoCloseable {
             try {
                 answers.add(call.on(
                         ClientGrpc.newBlockingStub(channels.to(master))
-                                .withDeadlineAfter(ONE_ANSWER.toMillis(), TimeUnit.MILLISECONDS),
+                                .withDeadlineAfter(RESPONSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS),
                         header));
                 if (!headerOf.apply(answers.get(answers.size() - 1))
                         .getLeaderId()
                         .isEmpty()) {
-                    view.recordLeader(master); // The next search starts here, not at a master that is silent.
+                    view.recordLeader(master); // Start the next search at this master instead of an unresponsive one.
                 }
             } catch (StatusRuntimeException e) {
-                // It does not run, or has not heard of the job yet: another may know.
+                // This master is down or does not know the job yet. Another one may.
                 isRefused |= CallFailure.of(e).refusal().isPresent();
             }
         }
@@ -210,12 +214,12 @@ public final class MasterClient implements AutoCloseable {
         return new LastKnown<>(answers.stream().max(byAge), isRefused);
     }
 
-    /** Asks for a cancel; the answer is the job as it is then. */
+    /** Requests the cancellation of a job and returns its new state. */
     public JobInfo cancel(String job, String reason) {
         return cancel(job, reason, false);
     }
 
-    /** The same; with {@code force}, which only operators may use, the job ends at once and is not cleaned up. */
+    /** Requests a cancellation. With {@code force}, which is for operators only, the job ends without cleanup. */
     public JobInfo cancel(String job, String reason, boolean force) {
         return call(
                         (stub, header) -> stub.cancelJob(CancelJobRequest.newBuilder()
@@ -228,12 +232,12 @@ public final class MasterClient implements AutoCloseable {
                 .getJob();
     }
 
-    /** What happened to a job and why. */
+    /** Returns the history and analysis of a job. */
     public ExplainJobResponse explain(String job) {
         return call((stub, header) -> stub.explainJob(getJob(header, job)), response -> response.getHeader());
     }
 
-    /** All workers. */
+    /** Lists all workers. */
     public List<WorkerInfo> workers() {
         return call(
                         (stub, header) -> stub.listWorkers(ListWorkersRequest.newBuilder()
@@ -243,7 +247,7 @@ public final class MasterClient implements AutoCloseable {
                 .getWorkersList();
     }
 
-    /** Takes no more work to a worker, and lets it go once it is idle. */
+    /** Stops assigning tasks to a worker, which leaves once it is no longer needed. */
     public List<WorkerInfo> drain(String worker) {
         return call(
                         (stub, header) -> stub.drainWorker(DrainWorkerRequest.newBuilder()
@@ -254,7 +258,7 @@ public final class MasterClient implements AutoCloseable {
                 .getWorkersList();
     }
 
-    /** The masters as the first one sees them that answers; needs no leader. */
+    /** Lists the masters, as reported by the first one that responds. Works without a leader. */
     public ListMastersResponse masterList() {
         LeaderSearch search = new LeaderSearch(view, timeout);
         while (true) {
@@ -269,7 +273,7 @@ public final class MasterClient implements AutoCloseable {
         }
     }
 
-    /** Hands leadership to another master; any other if {@code to} is empty. Returns the new leader's id. */
+    /** Transfers leadership to {@code to}, or to any other master if it is empty. Returns the new leader's id. */
     public String transferLeadership(String to) {
         LeaderSearch search = new LeaderSearch(view, timeout);
         while (true) {
@@ -286,12 +290,12 @@ public final class MasterClient implements AutoCloseable {
         }
     }
 
-    /** Begins to add a master to the cluster, or says how far that is; to be asked again until it is done. */
+    /** Starts adding a master, or reports the progress. Repeat the call until the response says that it is done. */
     public ChangeMastersResponse addMaster(NewMaster master) {
         return change(ChangeMastersRequest.newBuilder().setAdd(master));
     }
 
-    /** Begins to remove a master from the cluster, or says how far that is; to be asked again until it is done. */
+    /** Starts removing a master, or reports the progress. Repeat the call until the response says that it is done. */
     public ChangeMastersResponse removeMaster(String id) {
         return change(ChangeMastersRequest.newBuilder().setRemove(id));
     }
@@ -303,9 +307,9 @@ public final class MasterClient implements AutoCloseable {
                 response -> response.getHeader());
     }
 
-    /** Follows a job until it ends, and returns it as it ended. */
-    public JobInfo watch(String job, JobWatch.Options terms) {
-        return new JobWatch(channels, view, job, terms).follow();
+    /** Follows a job until it ends, and returns its final state. */
+    public JobInfo watch(String job, JobWatch.Options options) {
+        return new JobWatch(channels, view, job, options).follow();
     }
 
     private <T> T call(Call<T> call, Function<T, ResponseHeader> headerOf) {
@@ -324,7 +328,7 @@ public final class MasterClient implements AutoCloseable {
     }
 
     private ClientBlockingStub stub(HostPort master, LeaderSearch search) {
-        long millis = Math.min(ONE_ANSWER.toMillis(), search.remaining().toMillis());
+        long millis = Math.min(RESPONSE_TIMEOUT.toMillis(), search.remaining().toMillis());
         return ClientGrpc.newBlockingStub(channels.to(master)).withDeadlineAfter(millis, TimeUnit.MILLISECONDS);
     }
 
@@ -336,39 +340,40 @@ public final class MasterClient implements AutoCloseable {
                 .build();
     }
 
-    /** Ends all connections; a call under way fails. */
+    /** Closes all connections. Calls in progress fail. */
     @Override
     public void close() {
         channels.close();
     }
 
-    /** One try at a call. */
+    /** One attempt of a call. */
     @FunctionalInterface
     private interface Call<T> {
         T on(ClientBlockingStub stub, RequestHeader header);
     }
 
     /**
-     * The home of named data sets that the masters were started with.
+     * Returns the warehouse that the masters are configured with.
      *
-     * @throws InvalidJobException when they have none, or not all the same
+     * @throws InvalidJobException if they have none, or disagree
      */
     public Warehouse warehouse() {
-        List<String> homes = masterList().getMastersList().stream()
+        List<String> locations = masterList().getMastersList().stream()
                 .map(MasterInfo::getHome)
-                .filter(home -> !home.isEmpty())
+                .filter(location -> !location.isEmpty())
                 .distinct()
                 .toList();
-        if (homes.size() != 1) {
+        if (locations.size() != 1) {
             throw new InvalidJobException(
                     InvalidJobException.Fault.REQUEST,
-                    (homes.isEmpty()
-                                    ? "this cluster has no home for named data sets"
-                                    : "the masters have different homes, " + String.join(" and ", homes))
-                            + ": name a place that all workers reach with --home or " + Warehouse.VARIABLE
-                            + ", here or for all masters",
+                    (locations.isEmpty()
+                                    ? "this cluster has no warehouse for named data sets"
+                                    : "the masters have different warehouses, " + String.join(" and ", locations))
+                            + ": specify a location that all workers can reach with --warehouse or "
+                            + Warehouse.VARIABLE
+                            + ", for this command or for all masters",
                     null);
         }
-        return Warehouse.at(homes.get(0));
+        return Warehouse.at(locations.get(0));
     }
 }

@@ -33,14 +33,14 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 
-/** Turns messages into the client's records. */
+/** Converts protobuf responses to the records of the public client API. */
 public final class StatusDecoder {
 
     private static final String CANCELLED = "cancelled";
 
     private StatusDecoder() {}
 
-    /** A reason that is told by itself says "cancelled" first, which the state says already. */
+    /** Returns the reason without its "cancelled" prefix, which would repeat the state. */
     private static String reason(JobInfo info) {
         String reason = info.getReason();
         boolean isCancelled = info.getState() == JobPhase.CANCELLING || info.getState() == JobPhase.CANCELLED;
@@ -51,7 +51,7 @@ public final class StatusDecoder {
         return rest.startsWith(": ") ? rest.substring(2) : rest.isEmpty() ? rest : reason;
     }
 
-    /** A job. */
+    /** Converts a job. */
     public static JobStatus job(JobInfo info) {
         Map<String, String> arguments = new LinkedHashMap<>();
         for (Argument argument : info.getArgumentsList()) {
@@ -94,7 +94,7 @@ public final class StatusDecoder {
                 info.getCall(),
                 info.getRound() == 0
                         ? Optional.empty()
-                        : Optional.of(new JobStatus.Round(info.getRound(), info.getMostRounds())),
+                        : Optional.of(new JobStatus.Iteration(info.getRound(), info.getMostRounds())),
                 info.getRestarts(),
                 info.getRestartCause(),
                 info.getRestartSteps(),
@@ -102,7 +102,7 @@ public final class StatusDecoder {
                 info.getCheckpoints());
     }
 
-    /** What happened to a job. */
+    /** Converts the history and analysis of a job. */
     public static JobExplanation explanation(ExplainJobResponse response) {
         return new JobExplanation(
                 job(response.getJob()),
@@ -118,7 +118,7 @@ public final class StatusDecoder {
                 response.getTasksList().stream().map(StatusDecoder::task).toList());
     }
 
-    /** A worker. */
+    /** Converts a worker. */
     public static WorkerStatus worker(WorkerInfo info) {
         return new WorkerStatus(
                 info.getId(),
@@ -133,7 +133,7 @@ public final class StatusDecoder {
                 info.getReason());
     }
 
-    /** The masters. */
+    /** Converts the list of masters. */
     public static MastersStatus masters(ListMastersResponse response) {
         return new MastersStatus(
                 response.getMastersList().stream().map(StatusDecoder::master).toList(),

@@ -12,7 +12,10 @@ import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The jobs that come with Jangada, as the resource {@code META-INF/jangada/jobs.properties} lists them. */
+/**
+ * Looks up built-in jobs in the resource {@code META-INF/jangada/jobs.properties}. The resource is in
+ * {@code jangada-examples}, which the client does not depend on.
+ */
 public final class BuiltInJobs {
     private static final String RESOURCE = "META-INF/jangada/jobs.properties";
     private static final String CLASS = ".class";
@@ -22,14 +25,14 @@ public final class BuiltInJobs {
     /**
      * A job that can be run by name.
      *
-     * @param name what to call it
-     * @param className the class that defines it
-     * @param description what it does, in one line
-     * @param arguments its arguments as a usage line shows them; empty if it takes none
+     * @param name the name for {@code jangada run}
+     * @param className the class that defines the job
+     * @param description a one-line description
+     * @param arguments the arguments in usage syntax; empty if there are none
      */
     public record BuiltInJob(String name, String className, String description, String arguments) {}
 
-    /** All of them by name; empty where the examples are not on the class path. */
+    /** Returns the built-in jobs by name. The map is empty if {@code jangada-examples} is not on the class path. */
     public static SortedMap<String, BuiltInJob> all() {
         SortedMap<String, BuiltInJob> jobs = new TreeMap<>();
         Properties properties = read();
@@ -41,20 +44,32 @@ public final class BuiltInJobs {
                         new BuiltInJob(
                                 name,
                                 properties.getProperty(key),
-                                properties.getProperty(name + ".about", ""),
+                                properties.getProperty(name + ".description", ""),
                                 properties.getProperty(name + ".arguments", "")));
             }
         }
         return Collections.unmodifiableSortedMap(jobs);
     }
 
-    /** The class of a built-in job. */
+    /** Loads the class of a built-in job, or throws {@link InvalidJobException} if there is none. */
     static Class<?> load(String name) {
-        BuiltInJob job = all().get(name);
+        return load(name, all());
+    }
+
+    static Class<?> load(String name, SortedMap<String, BuiltInJob> jobs) {
+        if (jobs.isEmpty()) {
+            throw new InvalidJobException(
+                    Fault.REQUEST,
+                    "the built-in job '" + name + "' is not on the class path:"
+                            + " add the dependency dev.jangada:jangada-examples",
+                    null);
+        }
+        BuiltInJob job = jobs.get(name);
         if (job == null) {
             throw new InvalidJobException(
                     Fault.REQUEST,
-                    "there is no built-in job '" + name + "': there are " + String.join(", ", all().keySet()),
+                    "there is no built-in job '" + name + "': the built-in jobs are "
+                            + String.join(", ", jobs.keySet()),
                     null);
         }
         try {

@@ -8,33 +8,35 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Keeps the class loaders of the jars that planned jobs last, by their digests. Thread-safe: one job is planned at a time. */
+/**
+ * An LRU cache of class loaders, keyed by the digests of their jars. Thread-safe; only one job is planned at a time.
+ */
 final class ClassLoaderCache {
-    private static final int MOST = 16;
+    private static final int MAX_LOADERS = 16;
 
-    private final Map<List<String>, UserClassLoader> loaders = new LinkedHashMap<>(MOST, 0.75f, true);
+    private final Map<List<String>, UserClassLoader> loaders = new LinkedHashMap<>(MAX_LOADERS, 0.75f, true);
 
-    /** Opens jars. */
-    interface Opening {
+    /** Creates a class loader on a cache miss. */
+    interface LoaderFactory {
         UserClassLoader open() throws IOException;
     }
 
-    /** Has the classes of jars define a job. */
-    interface Planning {
+    /** Plans a job with a class loader. */
+    interface PlanAction {
         PhysicalStep plan(UserClassLoader loader) throws IOException, ClassNotFoundException;
     }
 
-    /** Plans a job with the class loader of these jars, which stays open if that succeeds. */
-    synchronized PhysicalStep use(List<String> digests, Opening opening, Planning planning)
+    /** Plans a job with the class loader for {@code digests}. The loader is cached on success and closed on failure. */
+    synchronized PhysicalStep use(List<String> digests, LoaderFactory factory, PlanAction action)
             throws IOException, ClassNotFoundException {
         UserClassLoader known = loaders.remove(digests);
-        UserClassLoader loader = known == null ? opening.open() : known;
+        UserClassLoader loader = known == null ? factory.open() : known;
         boolean isPlanned = false;
         try {
-            PhysicalStep plan = planning.plan(loader);
+            PhysicalStep plan = action.plan(loader);
             loaders.put(digests, loader);
             isPlanned = true;
-            if (loaders.size() > MOST) {
+            if (loaders.size() > MAX_LOADERS) {
                 Iterator<UserClassLoader> oldest = loaders.values().iterator();
                 oldest.next().close();
                 oldest.remove();

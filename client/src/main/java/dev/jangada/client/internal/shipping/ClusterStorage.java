@@ -21,11 +21,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * Reads the files of named data sets through the leader and a worker, for a client that has no access to the storage. Versions and
- * tables never change, so any worker may continue where another one stopped. Read-only and thread-safe.
+ * Reads the files of named data sets through the leader and a worker, for a client without access to the storage. The
+ * files are immutable, so any worker can continue a read that another one started. Read-only and thread-safe.
  */
 final class ClusterStorage implements Storage, MetadataStore {
-    /** What a worker returns at most. */
+    /** The maximum number of bytes that a worker returns per request. */
     private static final int CHUNK_BYTES = 256 << 10;
 
     private static final int MAX_VERSION_BYTES = 256 << 20;
@@ -37,7 +37,7 @@ final class ClusterStorage implements Storage, MetadataStore {
     private final AtomicInteger current = new AtomicInteger();
     private final Semaphore open = new Semaphore(MAX_OPEN_QUERIES);
 
-    /** Takes the ids of at least one worker. All of them must see the same home. */
+    /** Takes the ids of at least one worker. All of them must see the same warehouse. */
     ClusterStorage(Function<QueryStorageRequest, QueryStorageResponse> leader, List<String> workers) {
         this.leader = leader;
         this.workers = workers;
@@ -94,7 +94,8 @@ final class ClusterStorage implements Storage, MetadataStore {
                 return Optional.of(all.toByteArray());
             }
         }
-        throw StorageException.permanent(path + " is too large for the version of a data set: restore it.");
+        throw StorageException.permanent(
+                path + " is too large to be a version file of a data set: restore it from a backup.");
     }
 
     @Override
@@ -142,7 +143,10 @@ final class ClusterStorage implements Storage, MetadataStore {
                 + ": run the command on a host with access to the storage.");
     }
 
-    /** Reads a table, a whole chunk at a time once the reader has announced a scan. Its lock guards the chunk. */
+    /**
+     * Reads a table file, in whole chunks once the reader has announced a scan. The chunk is guarded by this object's
+     * lock.
+     */
     private final class Table implements ReadableFile {
         private final String path;
         private ByteString chunk = ByteString.EMPTY;
@@ -178,7 +182,7 @@ final class ClusterStorage implements Storage, MetadataStore {
 
         @Override
         public long length() throws StorageException {
-            throw unsupported(path); // The version of the data set has the length.
+            throw unsupported(path); // Callers take the length from the data set's version file.
         }
 
         @Override
@@ -188,7 +192,7 @@ final class ClusterStorage implements Storage, MetadataStore {
 
         @Override
         public void close() {
-            // Workers keep nothing open between two reads.
+            // Workers keep no file open between reads.
         }
     }
 }

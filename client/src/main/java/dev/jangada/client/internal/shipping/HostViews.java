@@ -9,12 +9,13 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
- * Holds what the client and the workers see at one path.
+ * The views of one path from the client and from the workers.
  *
  * @param here the client's view
- * @param workers the views of the workers that answered, by a name such as {@code worker w1 on host alpha}
- * @param isSame whether two views are of the same thing
- * @param isStable whether a second look gave the same views. If not, a difference may only mean that the path changed between looks.
+ * @param workers the views of the workers that responded, keyed by a name such as {@code worker w1 on host alpha}
+ * @param isSame tests whether two views show the same files
+ * @param isStable whether a second sample gave the same views; if not, a difference may only mean that the path changed
+ *     in between
  */
 record HostViews<V>(V here, Map<String, V> workers, BiPredicate<V, V> isSame, boolean isStable) {
     private static final int MAX_NAMED_HOSTS = 4;
@@ -25,7 +26,7 @@ record HostViews<V>(V here, Map<String, V> workers, BiPredicate<V, V> isSame, bo
         return workers.values().stream().allMatch(view -> isSame.test(here, view));
     }
 
-    /** Returns whether the workers see the same among themselves. */
+    /** Returns whether all workers have the same view. */
     boolean workersAgree() {
         return workers.values().stream().allMatch(view -> isSame.test(anyWorker(), view));
     }
@@ -36,12 +37,12 @@ record HostViews<V>(V here, Map<String, V> workers, BiPredicate<V, V> isSame, bo
     }
 
     /**
-     * Says who sees what, with the hosts that agree named together.
+     * Describes the view of each host, grouping hosts that agree.
      *
-     * @param words describes a view
-     * @param other describes a view that has the same words as an earlier one, but is not the same
+     * @param describe describes a view
+     * @param describeOther describes a different view whose description would be identical to an earlier one
      */
-    String describe(boolean withClient, Function<V, String> words, Function<V, String> other) {
+    String describe(boolean withClient, Function<V, String> describe, Function<V, String> describeOther) {
         Map<String, V> all = new LinkedHashMap<>();
         if (withClient) {
             all.put("this client on host " + HostName.local(), here);
@@ -58,8 +59,8 @@ record HostViews<V>(V here, Map<String, V> workers, BiPredicate<V, V> isSame, bo
         List<String> used = new ArrayList<>();
         List<String> clauses = new ArrayList<>();
         groups.forEach((view, hosts) -> {
-            String seen = used.contains(words.apply(view)) ? other.apply(view) : words.apply(view);
-            used.add(words.apply(view));
+            String seen = used.contains(describe.apply(view)) ? describeOther.apply(view) : describe.apply(view);
+            used.add(describe.apply(view));
             clauses.add(first(hosts, MAX_NAMED_HOSTS, ", ") + (hosts.size() == 1 ? " sees " : " see ") + seen);
         });
         return first(clauses, MAX_NAMED_GROUPS, "; ");

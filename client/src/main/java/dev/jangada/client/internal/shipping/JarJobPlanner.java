@@ -19,7 +19,8 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
 /**
- * Plans a job whose class is in a jar, loaded as a worker loads it, and explains in one sentence why that cannot be done.
+ * Plans a job whose class is in a jar. It loads the class as a worker would, and turns loading errors into messages for
+ * the user.
  */
 final class JarJobPlanner {
     private static final Pattern CLASS_FILE_VERSION = Pattern.compile("class file version (\\d+)");
@@ -27,34 +28,34 @@ final class JarJobPlanner {
     private static final int SUGGESTIONS = 3;
     private static final String BOOT_CLASSES = "BOOT-INF/classes/";
     private static final String WAR_CLASSES = "WEB-INF/classes/";
-    private static final ClassLoader OURS = JarJobPlanner.class.getClassLoader();
+    private static final ClassLoader PARENT_LOADER = JarJobPlanner.class.getClassLoader();
 
-    private static final ClassLoaderCache LOADED = new ClassLoaderCache();
+    private static final ClassLoaderCache LOADERS = new ClassLoaderCache();
 
     private JarJobPlanner() {}
 
     /**
-     * Plans a job for a cluster. Classes of the same jars are loaded once for all jobs of this program: some, such as one that
-     * registers a handler for addresses, can't be initialised twice in a JVM.
+     * Plans a job for a remote cluster. Class loaders are reused for identical jars, because some classes, such as
+     * those that register a URL handler, cannot be initialized twice in a JVM.
      *
-     * @param jar where the class is
-     * @param artifacts the jar and the job's libraries by their digests, in class path order
+     * @param jar the jar that contains the job's class
+     * @param artifacts the jar and the job's libraries by digest, in class path order
      */
     static PhysicalStep plan(Path jar, Job job, Arguments arguments, Map<String, byte[]> artifacts) {
         return plan(jar, job.definition(), () -> {
             List<Path> jars = new ArrayList<>(List.of(jar));
             jars.addAll(job.libraries());
-            return LOADED.use(
+            return LOADERS.use(
                     List.copyOf(artifacts.keySet()),
-                    () -> new UserClassLoader(jars, OURS),
+                    () -> new UserClassLoader(jars, PARENT_LOADER),
                     loader -> PhysicalStep.of(loader.loadClass(job.definition()), arguments));
         });
     }
 
-    /** As {@link #plan}, but for a worker in this JVM, which gets the classes that are loaded here. */
+    /** Plans a job for an embedded cluster, and hands the class loader over to the worker in this JVM. */
     static PhysicalStep planHere(Path jar, Job job, Arguments arguments, Map<String, byte[]> artifacts) {
         return plan(jar, job.definition(), () -> {
-            UserClassLoader loader = UserClassLoader.ofCopies(artifacts.values(), OURS);
+            UserClassLoader loader = UserClassLoader.ofCopies(artifacts.values(), PARENT_LOADER);
             boolean isHandedOver = false;
             try {
                 PhysicalStep plan = PhysicalStep.of(loader.loadClass(job.definition()), arguments);
@@ -69,15 +70,15 @@ final class JarJobPlanner {
         });
     }
 
-    /** Loads classes and has them define the job. */
-    private interface Planning {
+    /** Loads the job's class and plans the job. */
+    private interface PlanAction {
         PhysicalStep plan() throws IOException, ClassNotFoundException;
     }
 
-    private static PhysicalStep plan(Path jar, String className, Planning planning) {
-        checkHolds(jar, className);
+    private static PhysicalStep plan(Path jar, String className, PlanAction action) {
+        checkContainsClass(jar, className);
         try {
-            return planning.plan();
+            return action.plan();
         } catch (UnsupportedClassVersionError e) {
             throw tooNew(jar, className, e);
         } catch (ClassNotFoundException e) {
@@ -95,7 +96,7 @@ final class JarJobPlanner {
         }
     }
 
-    private static void checkHolds(Path jar, String className) {
+    private static void checkContainsClass(Path jar, String className) {
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             String entry = className.replace('.', '/') + ".class";
             if (zip.getEntry(entry) == null || entry.startsWith(BOOT_CLASSES) || entry.startsWith(WAR_CLASSES)) {
@@ -109,7 +110,7 @@ final class JarJobPlanner {
         }
     }
 
-    /** Refuses an archive whose classes are in a directory, where a class path does not look for them. */
+    /** Rejects an archive that keeps its classes in a subdirectory, where a class loader does not find them. */
     private static void checkLayout(Path jar, ZipFile zip, String entry) {
         List<String> names = zip.stream().map(ZipEntry::getName).toList();
         if (names.stream().anyMatch(name -> name.startsWith(BOOT_CLASSES))) {
@@ -129,7 +130,9 @@ final class JarJobPlanner {
         }
     }
 
-    /** Classes with the same simple name: usually the package was forgotten, or a dollar sign of a nested class. */
+    /**
+     * Suggests classes with the same simple name. Usually the package or the {@code $} of a nested class is missing.
+     */
     private static String suggestion(ZipFile zip, String className) {
         String simpleName = className.substring(className.lastIndexOf('.') + 1);
         String similar = zip.stream()

@@ -16,25 +16,28 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Resolves the inputs and the output of a job to places that mean the same on every worker. Used by one thread. */
+/**
+ * Resolves a job's inputs and output to absolute paths or data set addresses, and validates them against the job's
+ * definition. Not thread-safe.
+ */
 final class JobPaths {
-    private static final Pattern OF_ONE_PROCESS =
+    private static final Pattern PER_PROCESS_PATH =
             Pattern.compile("(file:)?/+(dev/+(fd|stdin|stdout|stderr)|proc/+(self|thread-self))(/.*)?");
 
     private final Job job;
     private final JobGraph graph;
-    private final Supplier<Warehouse> usualHome;
-    private @Nullable Warehouse home;
+    private final Supplier<Warehouse> defaultWarehouse;
+    private @Nullable Warehouse warehouse;
 
     /**
-     * Checks the inputs.
+     * Validates the input names.
      *
-     * @param usualHome asked only if the job uses a named data set and has no home of its own
+     * @param defaultWarehouse called only if the job uses a named data set and sets no warehouse itself
      */
-    JobPaths(Job job, JobGraph graph, Supplier<Warehouse> usualHome) {
+    JobPaths(Job job, JobGraph graph, Supplier<Warehouse> defaultWarehouse) {
         this.job = job;
         this.graph = graph;
-        this.usualHome = usualHome;
+        this.defaultWarehouse = defaultWarehouse;
         job.inputNames().forEach(name -> graph.inputNames().checkRead(job.name(), name));
         graph.inputNames().check(job.name(), job.inputs());
     }
@@ -49,32 +52,34 @@ final class JobPaths {
     }
 
     void addOutput(JobRequest.Builder request) {
-        Optional<SaveTarget> saving = graph.traits().saveTarget();
+        Optional<SaveTarget> saveTarget = graph.traits().saveTarget();
         Optional<String> given = job.outputPath();
-        if (saving.isPresent()) {
+        if (saveTarget.isPresent()) {
             refuseIf(
                     given.isPresent()
                             || job.appends()
-                            || (job.overwrites() && saving.get().appends()),
-                    (saving.get().appends() ? "adds to" : "replaces") + " the data set '"
-                            + saving.get().name() + "' by itself: leave out --output, --append and --overwrite");
+                            || (job.overwrites() && saveTarget.get().appends()),
+                    (saveTarget.get().appends() ? "adds to" : "replaces") + " the data set '"
+                            + saveTarget.get().name()
+                            + "' in its definition: remove --output, --append and --overwrite");
             request.setOutput(resolve(
-                    DataSetNames.PREFIX + saving.get().name(), saving.get().appends()));
-            request.getOptionsBuilder().setOverwrite(!saving.get().appends());
+                    DataSetNames.PREFIX + saveTarget.get().name(),
+                    saveTarget.get().appends()));
+            request.getOptionsBuilder().setOverwrite(!saveTarget.get().appends());
             return;
         }
-        refuseIf(graph.writes() && given.isEmpty(), "writes output and was given no place: add --output DIR");
+        refuseIf(graph.writes() && given.isEmpty(), "writes output, but no output was given: add --output DIR");
         refuseIf(
                 !graph.writes() && given.isPresent(),
-                "discards its output, so nothing would be written: leave out --output");
+                "discards its output, so nothing would be written: remove --output");
         boolean isDataSet =
                 given.filter(place -> place.startsWith(DataSetNames.PREFIX)).isPresent();
         refuseIf(
                 job.appends() && !isDataSet,
-                "can add only to a named data set: give --output data:NAME, or leave out --append");
+                "can append only to a named data set: use --output data:NAME, or remove --append");
         refuseIf(
                 job.appends() && job.overwrites(),
-                "can't both add to its output and replace it: leave out --append or --overwrite");
+                "cannot both append to its output and replace it: remove --append or --overwrite");
         if (isDataSet) {
             graph.intoDataSet();
         }
@@ -91,14 +96,15 @@ final class JobPaths {
         if (!place.startsWith(DataSetNames.PREFIX)) {
             String absolute = AbsolutePaths.of(place);
             refuseIf(
-                    OF_ONE_PROCESS.matcher(absolute).matches(),
-                    "can't use " + place + ", which is another file in each process: name the file itself, or copy"
-                            + " what a pipe gives into one");
+                    PER_PROCESS_PATH.matcher(absolute).matches(),
+                    "can't use " + place + ", which refers to a different file in each process: give a regular file, or"
+                            + " save the piped data to one");
             return absolute;
         }
-        if (home == null) {
-            home = job.warehouse().orElseGet(usualHome);
+        if (warehouse == null) {
+            warehouse = job.warehouse().orElseGet(defaultWarehouse);
         }
-        return new DataSetAddress(home.location(), place.substring(DataSetNames.PREFIX.length()), appends).toString();
+        return new DataSetAddress(warehouse.location(), place.substring(DataSetNames.PREFIX.length()), appends)
+                .toString();
     }
 }

@@ -31,31 +31,32 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * A job ready to be sent: checked by planning it here, with absolute paths and the classes that the cluster needs.
+ * A job that is ready to submit. It has been validated by planning it locally, its paths are absolute, and its classes
+ * are packed.
  *
- * @param request what to submit
- * @param artifacts jars and uploaded inputs by their digest
- * @param places for each input of the request, its path as the user wrote it
+ * @param request the request to submit
+ * @param artifacts jars and uploaded inputs, by digest
+ * @param places the path of each input of the request, as the user gave it
  */
 public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, List<String> places) {
-    /** Classes are held in memory here and on every master: a jar beyond this is a mistake. */
+    /** Jars are held in memory on the client and on every master. */
     private static final long MAX_JAR = 256L << 20;
-    /** Masters take messages of 4 MiB. */
+    /** Leaves a margin below the masters' message limit of 4 MiB. */
     private static final int MAX_REQUEST = 3 << 20;
 
     /**
-     * Checks and packs a job.
+     * Validates and packs a job.
      *
-     * @param embedded whether it is to run in this JVM, where the class path is at hand
-     * @param home asked only if the job uses a named data set and has no home of its own
-     * @throws InvalidJobException when it cannot be run as described
+     * @param embedded whether the job runs in this JVM, which already has its classes
+     * @param warehouse called only if the job uses a named data set and sets no warehouse itself
+     * @throws InvalidJobException if the job cannot run as described
      */
-    public static JobSubmission of(Job job, boolean embedded, Supplier<Warehouse> home) {
+    public static JobSubmission of(Job job, boolean embedded, Supplier<Warehouse> warehouse) {
         checkFiles(job);
         Map<String, byte[]> artifacts = artifacts(job, embedded);
         PhysicalStep plan = plan(job, artifacts, embedded);
         try {
-            JobRequest request = withPlaces(request(job, artifacts, embedded), job, plan, home, true);
+            JobRequest request = withPlaces(request(job, artifacts, embedded), job, plan, warehouse, true);
             List<String> places = request.getInputsList().stream()
                     .map(input -> plan.graph()
                             .inputNames()
@@ -70,20 +71,20 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, L
     }
 
     /**
-     * Checks a job as {@link #of} does, for those who only look at it: it needs no place for its output. Its classes stay open
-     * until {@link ClassLoaderHandoff#clear}.
+     * Validates a job like {@link #of}, but without requiring an output. The job's class loader stays open until
+     * {@link PlannedClasses#clear}.
      *
-     * @throws InvalidJobException when it is not well defined
+     * @throws InvalidJobException if the job is invalid
      */
-    public static Preview preview(Job job, Supplier<Warehouse> home) {
+    public static Preview preview(Job job, Supplier<Warehouse> warehouse) {
         checkFiles(job);
         Map<String, byte[]> artifacts = artifacts(job, true);
         PhysicalStep plan = plan(job, artifacts, true);
 
-        return new Preview(plan.graph(), withPlaces(request(job, artifacts, true), job, plan, home, false));
+        return new Preview(plan.graph(), withPlaces(request(job, artifacts, true), job, plan, warehouse, false));
     }
 
-    /** Shows what a definition describes, and what would be submitted. */
+    /** The graph of a job and the request that would be submitted. */
     public record Preview(JobGraph graph, JobRequest request) {}
 
     private static void checkFiles(Job job) {
@@ -107,7 +108,7 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, L
                 throw new InvalidJobException(
                         Fault.REQUEST,
                         "the jar " + jar + " is larger than " + (MAX_JAR >> 20)
-                                + " MiB: leave out what belongs into the input",
+                                + " MiB: pass large data files as inputs instead",
                         null);
             }
         } catch (IOException e) {
@@ -126,7 +127,7 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, L
             }
             return PhysicalStep.of(definingClass(job), arguments);
         } catch (JobDefinitionException e) {
-            // A built-in job is well defined: what is wrong with it is how it was called.
+            // Built-in definitions are correct, so the fault is in the arguments.
             Fault fault = job.builtInName().isPresent() ? Fault.REQUEST : Fault.DEFINITION;
             String advice =
                     LinkageAdvice.forFailure(e).map(remedy -> "; " + remedy).orElse("");
@@ -141,7 +142,7 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, L
     private static Map<String, byte[]> artifacts(Job job, boolean embedded) {
         Map<String, byte[]> artifacts = new LinkedHashMap<>();
         if (embedded && job.jar().isEmpty()) {
-            return artifacts; // its classes are those of this JVM, and so are their libraries
+            return artifacts; // The embedded worker uses this JVM's class path.
         }
         job.jar().ifPresent(jar -> put(artifacts, jar));
         if (job.type().isPresent()) {
@@ -171,7 +172,7 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, L
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is required of every JVM", e);
         }
     }
 
@@ -193,9 +194,9 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, L
     }
 
     private static JobRequest withPlaces(
-            JobRequest.Builder request, Job job, PhysicalStep plan, Supplier<Warehouse> home, boolean withOutput) {
+            JobRequest.Builder request, Job job, PhysicalStep plan, Supplier<Warehouse> warehouse, boolean withOutput) {
         try {
-            JobPaths places = new JobPaths(job, plan.graph(), home);
+            JobPaths places = new JobPaths(job, plan.graph(), warehouse);
             places.addInputs(request);
             if (withOutput) {
                 places.addOutput(request);
@@ -208,16 +209,16 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, L
             throw new InvalidJobException(
                     Fault.REQUEST,
                     job.name() + " has " + job.inputs().size()
-                            + " inputs, and their names are too long together: name the"
-                            + " directory, or put the pattern in quotes, so that the cluster looks for the files",
+                            + " inputs, and their names exceed the request size limit: give a"
+                            + " directory, or quote the glob pattern so that the cluster expands it",
                     null);
         }
         return whole;
     }
 
     /**
-     * How often a task is tried; 0 for the masters' default. Classes of this program's own class path can't be loaded anew, so
-     * what a failed attempt has left in their static fields could take records from the next one: that is for the user to ask for.
+     * Returns the attempt limit, or 0 for the masters' default. Embedded jobs on this JVM's class path default to one
+     * attempt: their classes cannot be reloaded, so static state from a failed attempt could corrupt a retry.
      */
     private static int attempts(Job job, boolean embedded) {
         boolean isOfThisProgram =
@@ -232,15 +233,15 @@ public record JobSubmission(JobRequest request, Map<String, byte[]> artifacts, L
                 .setBackups(job.speculates())
                 .setDeadlineMillis(millis(job.deadline()))
                 .setSkippableRecords(job.skippableRecords());
-        job.attemptTimeout().ifPresent(patience -> options.setAttemptTimeoutMillis(millis(patience)));
-        // An embedded cluster ends with its only worker, so nobody would be left to read a checkpoint.
+        job.attemptTimeout().ifPresent(timeout -> options.setAttemptTimeoutMillis(millis(timeout)));
+        // An embedded cluster ends with its only worker, so a checkpoint would never be read.
         job.checkpointEvery()
                 .or(() -> embedded ? Optional.of(Duration.ZERO) : Optional.empty())
                 .ifPresent(interval -> options.setCheckpointMillis(millis(interval)));
         return options;
     }
 
-    /** A time that no long holds is the longest one, which the masters refuse by name. */
+    /** Saturates on overflow. The masters then refuse the value with a clear message. */
     private static long millis(Duration time) {
         return TimeUnit.MILLISECONDS.convert(time);
     }

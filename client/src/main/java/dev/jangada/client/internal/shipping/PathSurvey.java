@@ -23,14 +23,14 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
- * Finds out what the client and the workers see at local paths. Hosts look at different moments, so a difference counts only when
- * a second look at all of them gives the same views again. Used by one thread.
+ * Compares what the client and the workers see at local paths. Hosts inspect a path at different moments, so a
+ * difference counts only if a second sample gives the same views. Not thread-safe.
  */
 final class PathSurvey {
-    /** The leader's limit for one question. */
+    /** The leader's limit on paths per request. */
     private static final int BATCH = 200;
 
-    private static final int MAX_LOOKS = 4;
+    private static final int MAX_SAMPLES = 4;
     private static final int MAX_SILENT_TRIES = 3;
     private static final long SILENT_PAUSE_MILLIS = 200;
 
@@ -50,19 +50,19 @@ final class PathSurvey {
 
     private final Function<QueryStorageRequest, QueryStorageResponse> leader;
 
-    /** The workers that answered last. Only they are asked again, so a silent worker costs one timeout. */
+    /** The workers that responded last. Only they are asked again, so an unresponsive worker costs one timeout. */
     private List<String> responsive = List.of();
 
     private boolean isUnanswered;
 
     @FunctionalInterface
-    private interface Look<V> {
+    private interface Sampler<V> {
         V at(String path) throws StorageException;
     }
 
-    /** How one kind of view is taken, sent and compared. {@code unseen} stands for a look that failed on the client. */
+    /** How one kind of view is taken, decoded and compared. {@code unseen} is used if the client cannot take it. */
     private record Kind<V>(
-            Look<V> look,
+            Sampler<V> sample,
             V unseen,
             Function<byte[], V> decode,
             BiPredicate<V, V> isSame,
@@ -72,7 +72,7 @@ final class PathSurvey {
         this.leader = leader;
     }
 
-    /** Returns the call by which a client asks its leader. */
+    /** Returns a function that sends a storage query to the leader. */
     static Function<QueryStorageRequest, QueryStorageResponse> leaderOf(MasterClient masters) {
         return request -> masters.ask(ClientGrpc.getQueryStorageMethod(), request);
     }
@@ -90,17 +90,17 @@ final class PathSurvey {
         return survey(DIRECTORIES, List.of(path)).get(0);
     }
 
-    /** Returns the ids of the workers that answered the last question. */
+    /** Returns the ids of the workers that responded to the last query. */
     List<String> responsive() {
         return responsive;
     }
 
     private <V> List<HostViews<V>> survey(Kind<V> kind, List<String> paths) {
-        List<HostViews<V>> views = look(kind, paths);
-        for (int looks = 1;
-                looks < MAX_LOOKS && !views.stream().allMatch(each -> each.isStable() || each.allAgree());
-                looks++) {
-            List<HostViews<V>> again = look(kind, paths);
+        List<HostViews<V>> views = sample(kind, paths);
+        for (int samples = 1;
+                samples < MAX_SAMPLES && !views.stream().allMatch(each -> each.isStable() || each.allAgree());
+                samples++) {
+            List<HostViews<V>> again = sample(kind, paths);
             for (int i = 0; i < paths.size(); i++) {
                 HostViews<V> before = views.get(i);
                 HostViews<V> now = again.get(i);
@@ -112,7 +112,7 @@ final class PathSurvey {
         return views;
     }
 
-    private <V> List<HostViews<V>> look(Kind<V> kind, List<String> paths) {
+    private <V> List<HostViews<V>> sample(Kind<V> kind, List<String> paths) {
         PathList asked = PathList.newBuilder().addAllPaths(paths).build();
         List<StorageAnswer> answers =
                 ask(kind.question.apply(StorageQuery.newBuilder(), asked).build(), paths.size());
@@ -131,13 +131,16 @@ final class PathSurvey {
 
     private static <V> V here(Kind<V> kind, String path) {
         try {
-            return kind.look.at(path);
+            return kind.sample.at(path);
         } catch (StorageException e) {
             return kind.unseen; // The client need not have access to the storage.
         }
     }
 
-    /** Returns the complete answers. Workers that give none still compare their paths with the planner's when they run a task. */
+    /**
+     * Returns the complete responses. Workers that do not respond still compare their paths with the planner's when
+     * they run a task.
+     */
     private List<StorageAnswer> ask(StorageQuery query, int paths) {
         QueryStorageRequest request = QueryStorageRequest.newBuilder()
                 .setQuery(query)
@@ -155,7 +158,7 @@ final class PathSurvey {
             if (response.getSilent() == 0 || tries == MAX_SILENT_TRIES) {
                 isUnanswered = true;
             } else {
-                pause(); // Workers may be on their way to a new leader.
+                pause(); // Workers may be reconnecting to a new leader.
             }
         }
         return List.of();
@@ -165,7 +168,7 @@ final class PathSurvey {
         try {
             return leader.apply(request);
         } catch (RefusedException e) {
-            // Older masters do not know the call. Any other refusal is left for the caller's real request to meet.
+            // Older masters do not support this call. Any other refusal will recur on the caller's real request.
             return QueryStorageResponse.getDefaultInstance();
         }
     }

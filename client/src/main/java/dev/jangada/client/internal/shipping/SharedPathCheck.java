@@ -27,9 +27,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes sure that the local paths of one job mean the same on the client and on all workers. Before the job is submitted, it uploads
- * inputs that only the client has, and refuses paths on which hosts disagree. After the job has succeeded, it checks that the output
- * is where the user will look. {@link #prepare} is called once; after that this is thread-safe.
+ * Checks that the local paths of a job refer to the same files on the client and on all workers.
+ *
+ * <p>Before submission, it uploads inputs that only the client has and rejects paths on which hosts disagree. After the
+ * job succeeds, it checks that the output is visible on the client. Call {@link #prepare} once; after that, the object
+ * is thread-safe.
  */
 public final class SharedPathCheck {
     private static final String MOUNT =
@@ -43,13 +45,13 @@ public final class SharedPathCheck {
     private final PathSurvey survey;
     private volatile @Nullable ExpectedOutput expected;
 
-    /** An output that must appear on this host, and what was there before the job. */
+    /** An output that must appear on this host, and its state before the job. */
     private record ExpectedOutput(String path, DirectoryFingerprint before) {}
 
     /**
-     * Asks nobody yet.
+     * Creates a check without contacting the cluster.
      *
-     * @param notices takes sentences for the user, about uploads and about an output that is not on this host
+     * @param notices receives messages for the user about uploads and about outputs that this host will not see
      */
     public SharedPathCheck(MasterClient masters, Job job, Consumer<String> notices) {
         this(PathSurvey.leaderOf(masters), job, notices);
@@ -63,9 +65,9 @@ public final class SharedPathCheck {
     }
 
     /**
-     * Compares a local directory on this host and on all workers that answer.
+     * Compares a local directory on this host and on all workers that respond.
      *
-     * @return a sentence that says which hosts see what; empty if there is no evidence of a difference
+     * @return a description of what each host sees, or empty if no difference was found
      */
     public static Optional<String> checkDirectory(MasterClient masters, String path) {
         HostViews<DirectoryFingerprint> views = new PathSurvey(PathSurvey.leaderOf(masters)).directory(path);
@@ -75,9 +77,10 @@ public final class SharedPathCheck {
     }
 
     /**
-     * Checks an output or a data set before workers remove it. The client need not see it, but must not have another one there.
+     * Checks an output or data set before the workers remove it. The client does not need to see it, but must not have
+     * a different directory at that path.
      *
-     * @param place an absolute path, a URI, or the address of a data set
+     * @param place an absolute path, a URI or a data set address
      * @throws PathMismatchException if the workers might remove something other than what the user means
      */
     public static void checkRemoval(MasterClient masters, String place) {
@@ -100,9 +103,9 @@ public final class SharedPathCheck {
     /**
      * Checks the job's paths.
      *
-     * @return what to submit, with the inputs that are uploaded
+     * @return the submission, extended with any uploaded inputs
      * @throws PathMismatchException if hosts disagree, or an input that only the client has cannot be uploaded
-     * @throws NoLeaderException if no leader was found in time
+     * @throws NoLeaderException if no leader is found in time
      */
     public JobSubmission prepare(JobSubmission submission) {
         JobRequest request = submission.request();
@@ -116,14 +119,14 @@ public final class SharedPathCheck {
             try {
                 checkOutput(request.getOutput());
             } catch (StorageException e) {
-                // This is not a usable path. The planner says why.
+                // The path is unusable. Planning the job reports why.
             }
         }
         List<Integer> uploads = inputsToUpload(request);
         return uploads.isEmpty() ? submission : upload(submission, uploads);
     }
 
-    /** The client need not see a data set, because it can read one through the cluster. But it must not have another one there. */
+    /** The client can read a data set through the cluster, so it need not see it. It must not have a different one. */
     private void checkDataSet(DataSetAddress dataSet) {
         String directory = dataSet.warehouse() + "/" + dataSet.name();
         HostViews<DirectoryFingerprint> views = survey.directory(directory);
@@ -133,9 +136,9 @@ public final class SharedPathCheck {
         boolean hasOwn = views.here().exists() && !job.hasRemotePaths();
         if (hasOwn || !views.workersAgree()) {
             throw new PathMismatchException(
-                    "The home of the data set '" + dataSet.name() + "' is not shared: "
+                    "The warehouse of the data set '" + dataSet.name() + "' is not shared: "
                             + describe(views, hasOwn, directory) + ". "
-                            + (views.workersAgree() ? "Name another home with --home, or " + REMOTE : MOUNT) + ".",
+                            + (views.workersAgree() ? "Choose another --warehouse, or " + REMOTE : MOUNT) + ".",
                     null);
         }
     }
@@ -144,7 +147,7 @@ public final class SharedPathCheck {
         String parent = DirectoryFingerprint.parentOf(output);
         HostViews<DirectoryFingerprint> views = survey.directory(parent);
         String given = job.outputPath().orElse(output);
-        // A relative path can only mean this host. An absolute one may lie on storage that only the workers mount.
+        // A relative path always refers to this host. An absolute path may be on storage that only workers mount.
         boolean isRelative = !given.startsWith("/") && !given.equals(output);
         int missingOnWorkers = views.workers().isEmpty() ? 0 : views.anyWorker().missingLevels();
         boolean isRemote = job.hasRemotePaths()
@@ -168,7 +171,8 @@ public final class SharedPathCheck {
     }
 
     /**
-     * Checks the output of the job, which has succeeded. Workers that joined later, or did not answer, were not compared before.
+     * Checks that the output of a successful job is visible on this host. This catches workers that joined late or did
+     * not respond to the earlier check.
      *
      * @throws PathMismatchException if a worker has the output and this host does not
      */
@@ -177,8 +181,8 @@ public final class SharedPathCheck {
         if (output == null || hasAppeared(output)) {
             return;
         }
-        HostViews<DirectoryFingerprint> views = new PathSurvey(this::askIfLed).directory(output.path);
-        // If all hosts agree, this was a repeated submit, or somebody has removed the output since.
+        HostViews<DirectoryFingerprint> views = new PathSurvey(this::askIfLeaderExists).directory(output.path);
+        // If all hosts agree, the submission was a repeat, or the output has been removed since.
         if (views.workers().isEmpty() ? !views.here().exists() : views.isStable() && !views.allAgree()) {
             throw new PathMismatchException(
                     "The job has published its output, but not on this host: " + describe(views, true, output.path)
@@ -188,8 +192,8 @@ public final class SharedPathCheck {
         }
     }
 
-    /** The job has ended, so a missing leader is no reason to fail. */
-    private QueryStorageResponse askIfLed(QueryStorageRequest request) {
+    /** Ignores a missing leader, because the job has already ended. */
+    private QueryStorageResponse askIfLeaderExists(QueryStorageRequest request) {
         try {
             return leader.apply(request);
         } catch (NoLeaderException e) {

@@ -11,60 +11,66 @@ import dev.jangada.storage.routing.Storages;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Chooses how a client reads named data sets: directly if it shares the storage with the workers, else through the cluster. */
+/**
+ * Chooses how a client reads named data sets: directly if it shares the storage with the workers, and otherwise through
+ * the cluster.
+ */
 public final class WarehouseAccess {
     private final Function<QueryStorageRequest, QueryStorageResponse> leader;
     private final PathSurvey survey;
-    private final Warehouse home;
+    private final Warehouse warehouse;
     private final Optional<String> dataSet;
 
-    private WarehouseAccess(MasterClient masters, Warehouse home, Optional<String> dataSet) {
+    private WarehouseAccess(MasterClient masters, Warehouse warehouse, Optional<String> dataSet) {
         this.leader = PathSurvey.leaderOf(masters);
         this.survey = new PathSurvey(leader);
-        this.home = home;
+        this.warehouse = warehouse;
         this.dataSet = dataSet;
     }
 
     /**
-     * Returns the home to read from. It may be used while {@code masters} is open.
+     * Returns the warehouse to read from. It is usable while {@code masters} is open.
      *
-     * @param dataSet the one that is read; empty to list all
-     * @param isOwnChoice whether the user has named the home. If this host has the data set there, the cluster is not asked.
-     * @throws StorageException if the workers disagree about the home, or neither they nor this host can read it
+     * @param dataSet the data set to read, or empty to list all
+     * @param isExplicit whether the user named the warehouse; if so and this host has the data set, the cluster is not
+     *     asked
+     * @throws StorageException if the workers see different directories, or neither they nor this host can read it
      */
     public static Warehouse forReading(
-            MasterClient masters, Warehouse home, Optional<String> dataSet, boolean isOwnChoice)
+            MasterClient masters, Warehouse warehouse, Optional<String> dataSet, boolean isExplicit)
             throws StorageException {
-        WarehouseAccess access = new WarehouseAccess(masters, home, dataSet);
-        return Storages.isLocal(home.location()) ? access.onFileSystem(isOwnChoice) : access.directIfReadable();
+        WarehouseAccess access = new WarehouseAccess(masters, warehouse, dataSet);
+        return Storages.isLocal(warehouse.location()) ? access.onFileSystem(isExplicit) : access.directIfReadable();
     }
 
-    private Warehouse onFileSystem(boolean isOwnChoice) throws StorageException {
-        String directory = home.location() + dataSet.map(name -> "/" + name).orElse("");
-        if (isOwnChoice && DirectoryFingerprint.of(directory).exists()) {
+    private Warehouse onFileSystem(boolean isExplicit) throws StorageException {
+        String directory =
+                warehouse.location() + dataSet.map(name -> "/" + name).orElse("");
+        if (isExplicit && DirectoryFingerprint.of(directory).exists()) {
             return directIfReadable();
         }
-        boolean hasHome = DirectoryFingerprint.of(home.location()).exists();
+        boolean existsLocally = DirectoryFingerprint.of(warehouse.location()).exists();
         HostViews<DirectoryFingerprint> views;
         try {
             views = survey.directory(directory);
         } catch (NoLeaderException e) {
-            if (hasHome) {
-                return home;
+            if (existsLocally) {
+                return warehouse;
             }
             throw e;
         }
-        if (views.workers().isEmpty() && !hasHome) {
+        if (views.workers().isEmpty() && !existsLocally) {
             throw StorageException.temporary(
-                    "This host has no directory " + home + ", and no worker answers that could read data sets there:"
-                            + " start a worker, or name another home with --home.",
+                    "This host has no directory " + warehouse
+                            + ", and no worker is available to read data sets there: start a worker, or"
+                            + " choose another --warehouse.",
                     null);
         }
         if (views.allAgree()) {
             return directIfReadable();
         }
         if (views.isStable() && !views.workersAgree()) {
-            throw StorageException.permanent("The home " + home + " is not shared: "
+            throw StorageException.permanent("The warehouse " + warehouse + " is not shared: "
                     + SharedPathCheck.describe(views, false, directory)
                     + ". Mount one shared file system there on all workers, or drain the workers that lack it.");
         }
@@ -74,11 +80,11 @@ public final class WarehouseAccess {
     private Warehouse directIfReadable() throws StorageException {
         try {
             if (dataSet.isPresent()) {
-                home.versions(dataSet.get()).latest();
+                warehouse.versions(dataSet.get()).latest();
             } else {
-                home.list();
+                warehouse.list();
             }
-            return home;
+            return warehouse;
         } catch (StorageException e) {
             if (!hasWorker()) {
                 throw e;
@@ -96,6 +102,6 @@ public final class WarehouseAccess {
     }
 
     private Warehouse throughCluster() {
-        return home.withStorage(new ClusterStorage(leader, survey.responsive()));
+        return warehouse.withStorage(new ClusterStorage(leader, survey.responsive()));
     }
 }

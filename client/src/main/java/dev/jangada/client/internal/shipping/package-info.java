@@ -1,4 +1,7 @@
-/** TODO describe this package. */
+/**
+ * Prepares a job for submission: validates it, resolves its paths, compares them with the workers' storage, and
+ * collects its jars and uploaded inputs by digest.
+ */
 @NullMarked
 package dev.jangada.client.internal.shipping;
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class MasterClientTest {
 
-    /** Silent until the client has given up on a leader, as all are to a command that starts on a starved machine. */
+    /** Responds only after the client has stopped looking for a leader, as happens on an overloaded machine. */
     private static final class LateMaster extends ClientGrpc.ClientImplBase {
         private volatile boolean isHeard;
 
@@ -37,8 +37,8 @@ class MasterClientTest {
                 .addService(new LateMaster())
                 .build()
                 .start();
-        try (MasterClient client =
-                new MasterClient(MasterAddresses.parse("127.0.0.1:" + server.getPort()), MasterClient.ONE_ANSWER)) {
+        try (MasterClient client = new MasterClient(
+                MasterAddresses.parse("127.0.0.1:" + server.getPort()), MasterClient.RESPONSE_TIMEOUT)) {
             assertThatThrownBy(() -> client.query(ClientGrpc.getGetJobMethod(), GetJobRequest.getDefaultInstance()))
                     .isInstanceOf(RefusedException.class)
                     .hasMessageContaining("there is no job-7");

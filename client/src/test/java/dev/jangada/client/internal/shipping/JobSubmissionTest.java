@@ -53,7 +53,7 @@ class JobSubmissionTest {
         }
     }
 
-    /** A job that refuses to be that of the client's own class path. */
+    /** A job that fails if it is loaded from the client's class path instead of its jar. */
     public static final class OfItsJar implements JobDefinition {
         @Override
         public void define(JobBuilder job) {
@@ -64,7 +64,7 @@ class JobSubmissionTest {
         }
     }
 
-    /** A job that takes what a JVM has only once. */
+    /** A job that claims a resource that exists once per JVM. */
     public static final class TakesTheOnlyOne implements JobDefinition {
         static {
             if (System.setProperty(TakesTheOnlyOne.class.getName(), "taken") != null) {
@@ -78,7 +78,7 @@ class JobSubmissionTest {
         }
     }
 
-    /** A job that reads one thing by a name. */
+    /** A job with one named input. */
     public static final class ReadsUsers implements JobDefinition {
         @Override
         public void define(JobBuilder job) {
@@ -94,27 +94,29 @@ class JobSubmissionTest {
     }
 
     @Test
-    void inputNamesThatNoMasterTakesAreRefusedWithTheRemedy() {
+    void oversizedInputListIsRefusedWithAdvice() {
         Job job = Job.of(Copy.class).output("/out");
         for (int i = 0; i < 900; i++) {
             job = job.input("/in/" + "n".repeat(2_500) + i);
         }
-        assertInvalid(job, Fault.REQUEST, "900 inputs, and their names are too long together: name the directory");
+        assertInvalid(
+                job, Fault.REQUEST, "900 inputs, and their names exceed the request size limit: give a directory");
     }
 
-    /** An executor read its own fifth file, which was the JDK's, and succeeded. */
+    /** Regression test: an executor once read its own file descriptor 5, a JDK file, and the job succeeded. */
     @Test
-    void placesThatDifferFromProcessToProcessAreRefused() {
+    void perProcessPathsAreRefused() {
         for (String place : List.of("/dev/fd/5", "/dev/stdin", "file:///proc/self/cwd/x", "/proc/./thread-self/fd/3")) {
             assertInvalid(
-                    Job.of(Copy.class).input(place).output("/out"), Fault.REQUEST, "another file in each process");
-            assertInvalid(Job.of(Copy.class).input("/in").output(place), Fault.REQUEST, "another file in each process");
+                    Job.of(Copy.class).input(place).output("/out"), Fault.REQUEST, "a different file in each process");
+            assertInvalid(
+                    Job.of(Copy.class).input("/in").output(place), Fault.REQUEST, "a different file in each process");
         }
     }
 
-    /** The definition is checked here, without the masters, so both have to name the same number. */
+    /** The client checks the limit without asking the masters, so both must use the same number. */
     @Test
-    void asManyTasksAreGeneratedAsMastersTake() {
+    void generatedTaskLimitMatchesTheMasters() {
         Job most = Job.builtIn("noop").arg("tasks", String.valueOf(Limits.TASKS_PER_JOB));
         assertThat(JobSubmission.of(most, true, () -> HOME).request().getDefinition())
                 .isEqualTo("builtin:noop");
@@ -125,7 +127,7 @@ class JobSubmissionTest {
     }
 
     @Test
-    void patienceTravelsWithTheRequest() {
+    void timeoutsAreSentWithTheRequest() {
         JobOptions usual = JobSubmission.of(Job.builtIn("noop"), true, () -> HOME)
                 .request()
                 .getOptions();
@@ -211,7 +213,7 @@ class JobSubmissionTest {
     }
 
     @Test
-    void embeddedAndBuiltInJobsBringNothing() {
+    void embeddedAndBuiltInJobsUploadNothing() {
         assertThat(JobSubmission.of(Job.of(Copy.class).input("a").output("b"), true, () -> HOME)
                         .artifacts())
                 .isEmpty();
@@ -238,7 +240,7 @@ class JobSubmissionTest {
     }
 
     @Test
-    void inputsTravelWithTheirNamesAndOthersStayWhatTheyAre() {
+    void namedInputsKeepTheirNamesAndOthersAreUnchanged() {
         Path here = Path.of("").toAbsolutePath();
         for (Job job : new Job[] {
             Job.of(ReadsUsers.class).input("users", "u.tsv"),
@@ -265,13 +267,13 @@ class JobSubmissionTest {
     }
 
     @Test
-    void whatTheCallLacksIsNamed() {
+    void missingOptionsAreReported() {
         assertInvalid(Job.builtIn("wordcount").output("b"), Fault.REQUEST, "at least one INPUT");
         assertInvalid(Job.builtIn("wordcount").input("a"), Fault.REQUEST, "--output");
         assertInvalid(
                 Job.builtIn("wordcuont").input("a").output("b"),
                 Fault.REQUEST,
-                "there are by-country, crawl, distinct, grep");
+                "jobs are by-country, crawl, distinct, grep");
         assertInvalid(Job.builtIn("grep").input("a").output("b"), Fault.REQUEST, "'pattern' is missing");
         assertInvalid(
                 Job.jar(directory.resolve("no.jar"), "X").input("a").output("b"), Fault.REQUEST, "does not exist");

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The cluster has one worker, which shares the client's files except where a test says otherwise. */
+/** Tests path checks against one fake worker, which shares the client's files unless a test says otherwise. */
 class SharedPathCheckTest {
     @TempDir
     private Path root;

@@ -5,7 +5,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** The benchmarks' programs over tables, written in SQL for DuckDB, which runs in this process on all cores. */
+/** The tabular benchmark jobs in SQL, run by DuckDB in this process on all cores. */
 public final class DuckJobs {
     private static final String LINES = "delim = '\t', header = false, quote = '', escape = ''";
     private static final String WRITTEN = "(format csv, delimiter '\t', header false)";
@@ -13,9 +13,9 @@ public final class DuckJobs {
     private DuckJobs() {}
 
     /**
-     * Runs one of them.
+     * Runs one job.
      *
-     * @param args its name, the directory of the input, the output, and how many rounds there are
+     * @param args the job name, the input directory, the output file and the number of iterations
      */
     public static void main(String[] args) throws SQLException {
         try (Connection database = DriverManager.getConnection("jdbc:duckdb:");

@@ -16,14 +16,17 @@ import org.apache.spark.api.java.JavaRDD;
 import org.apache.spark.api.java.JavaSparkContext;
 import scala.Tuple2;
 
-/** The benchmarks' jobs, written for Spark's RDDs as its guide does, and run in this process on all cores. */
+/**
+ * The benchmark jobs written with Spark's RDD API in the style of its programming guide. They run in local mode on all
+ * cores.
+ */
 public final class SparkJobs {
     private SparkJobs() {}
 
     /**
      * Runs one job.
      *
-     * @param args its name, the input, the directory of the output, and what the job needs
+     * @param args the job name, the input, the output directory and a job-specific argument
      */
     public static void main(String[] args) {
         SparkConf configuration = new SparkConf().setMaster("local[*]").setAppName(args[0]);
@@ -72,7 +75,7 @@ public final class SparkJobs {
         };
     }
 
-    /** The first two columns of lines. */
+    /** Reads the first two columns of each line as a pair. */
     private static JavaPairRDD<String, String> pairs(JavaSparkContext spark, String input) {
         return spark.textFile(input).mapToPair(line -> {
             String[] columns = line.split("\t");

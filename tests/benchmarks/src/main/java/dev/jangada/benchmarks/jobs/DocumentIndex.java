@@ -10,14 +10,15 @@ import dev.jangada.api.text.Utf8Set;
 import dev.jangada.api.type.Type;
 
 /**
- * An inverted index of whole documents: lines of word, tab, and the names of the files that have it, each once, sorted. Written
- * over views. Files are read in the order of their names and values keep the order of the input, so nothing is left to sort.
+ * Builds an inverted index of whole documents with {@link Utf8} views. The output has each word and the sorted,
+ * distinct names of the files that contain it. No sort is needed, because files are read in name order and the shuffle
+ * preserves that order.
  */
 public final class DocumentIndex implements JobDefinition {
 
     @Override
     public void define(JobBuilder job) {
-        Utf8Set seen = new Utf8Set(); // each attempt defines the job anew, so this is its own
+        Utf8Set seen = new Utf8Set(); // Each attempt calls define, so this set is not shared.
         job.readDocuments()
                 .map(Type.TEXT, Type.TEXT, (document, out) -> words(document, seen, out))
                 .reduce(Type.TEXT, Type.STRING, DocumentIndex::list)

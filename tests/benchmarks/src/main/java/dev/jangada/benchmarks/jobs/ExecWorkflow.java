@@ -7,9 +7,12 @@ import dev.jangada.api.text.Utf8;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Three workflows over the data set {@code texts}, all of whose pairs travel. Arguments: {@code workflow} and {@code memory}. */
+/**
+ * Three {@link Exec} workflows on the data set {@code texts} that shuffle all their pairs. The arguments are
+ * {@code workflow} and {@code memory}.
+ */
 public final class ExecWorkflow implements JobDefinition {
-    /** The values of {@code workflow}. */
+    /** The valid values of the argument {@code workflow}. */
     public static final List<String> ALL = List.of("words", "index", "rounds");
 
     @Override

@@ -4,7 +4,7 @@ import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.type.Type;
 
-/** Counts words in plain Java over strings, as somebody would write it who has never heard of views. */
+/** Counts words with plain {@link String} operations instead of {@code Utf8} views. */
 public final class StringWordCount implements JobDefinition {
 
     @Override

@@ -1,4 +1,4 @@
-/** Jobs that are measured and are no examples: written as a user would write them. */
+/** Jobs that exist only for benchmarks. They use the public API, as a user's job would. */
 @NullMarked
 package dev.jangada.benchmarks.jobs;
 

@@ -6,12 +6,12 @@ import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 
-/** Runs the benchmarks of this package, each in a JVM of its own. */
+/** Runs the JMH benchmarks of this package, each in its own JVM. */
 public final class Kernels {
 
     private Kernels() {}
 
-    /** Measures those whose names a regular expression finds, and prints the results. */
+    /** Runs the benchmarks whose names match a regular expression, and prints the results. */
     public static void run(String pattern) throws RunnerException {
         new Runner(new OptionsBuilder()
                         .include(pattern)

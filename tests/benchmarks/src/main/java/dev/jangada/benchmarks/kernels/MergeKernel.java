@@ -19,18 +19,18 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** Measures the first step of a reduce task of a sort: reads the segments of all maps, checks them, and merges them. */
+/** Measures the merge phase of a sort's reduce task: reading, verifying and merging the segments of all map tasks. */
 @State(Scope.Thread)
 public class MergeKernel {
     private static final int RECORDS = 640_000;
 
-    /** How many segments there are. */
+    /** The number of segments to merge. */
     @Param({"8", "16", "64"})
     public int ways;
 
     private final List<byte[]> segments = new ArrayList<>();
 
-    /** Sorts the records and deals them out to the segments. */
+    /** Divides the records into sorted segments. */
     @Setup
     public void prepare() throws IOException {
         byte[] all = Samples.records(RECORDS);
@@ -61,7 +61,7 @@ public class MergeKernel {
         }
     }
 
-    /** Records a second, from segments in memory. */
+    /** Merges in-memory segments. The score is in records per second. */
     @Benchmark
     @OperationsPerInvocation(RECORDS)
     public long merge() throws Exception {

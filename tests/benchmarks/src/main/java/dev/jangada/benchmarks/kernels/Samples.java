@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Small inputs of the kind that whole jobs are measured with. */
+/** Generates small in-memory samples of the benchmark inputs. */
 final class Samples {
     static final int RECORD_BYTES = 100;
     static final int KEY_BYTES = 10;
@@ -14,21 +14,21 @@ final class Samples {
 
     private Samples() {}
 
-    /** Records with random keys, one after the other. */
+    /** Returns consecutive records with random keys. */
     static byte[] records(int count) throws IOException {
-        return made(file -> DataGenerator.records(file, count, SEED));
+        return generate(file -> DataGenerator.records(file, count, SEED));
     }
 
-    /** Lines of words drawn by Zipf's law. */
+    /** Returns lines of Zipf-distributed words. */
     static byte[] text(int bytes) throws IOException {
-        return made(file -> DataGenerator.text(file, bytes, SEED));
+        return generate(file -> DataGenerator.text(file, bytes, SEED));
     }
 
     private interface Generator {
         void write(Path file) throws IOException;
     }
 
-    private static byte[] made(Generator generator) throws IOException {
+    private static byte[] generate(Generator generator) throws IOException {
         Path file = Files.createTempFile("jangada-kernel", ".sample");
         try {
             generator.write(file);

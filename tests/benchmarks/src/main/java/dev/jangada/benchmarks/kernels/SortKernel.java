@@ -27,8 +27,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Measures the work of a map task of a sort on the pairs of a split: partitions, keeps and sorts them, and writes a run
- * file.
+ * Measures the map side of a sort: partitioning, buffering and sorting the pairs of a split, and writing a run file.
  */
 @State(Scope.Thread)
 public class SortKernel {
@@ -43,14 +42,14 @@ public class SortKernel {
     private byte[] records = new byte[0];
     private Path directory = Path.of("");
 
-    /** Makes the records. */
+    /** Generates the records. */
     @Setup
     public void prepare() throws IOException {
         records = Samples.records(RECORDS);
         directory = Files.createTempDirectory("jangada-kernel");
     }
 
-    /** Records a second; the run file goes to the page cache. */
+    /** Sorts the records and writes them to the page cache. The score is in records per second. */
     @Benchmark
     @OperationsPerInvocation(RECORDS)
     public long sort() throws Exception {

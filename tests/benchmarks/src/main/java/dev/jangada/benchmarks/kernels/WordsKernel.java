@@ -25,7 +25,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** Measures the work of a map task of a word count: splits lines into words, and counts these in a table. */
+/** Measures the map side of a word count: splitting lines into words and counting them in a hash table. */
 @State(Scope.Thread)
 public class WordsKernel {
     private static final int MEGABYTES = 32;
@@ -41,7 +41,7 @@ public class WordsKernel {
     private final List<Utf8> lines = new ArrayList<>();
     private Path directory = Path.of("");
 
-    /** Makes lines of text, and their words. */
+    /** Generates the lines of text. */
     @Setup
     public void prepare() throws IOException {
         Utf8 text = Utf8.wrap(Samples.text(MEGABYTES * 1_000_000));
@@ -51,7 +51,7 @@ public class WordsKernel {
         directory = Files.createTempDirectory("jangada-kernel");
     }
 
-    /** Megabytes a second. */
+    /** Splits the lines into words. The score is in megabytes per second. */
     @Benchmark
     @OperationsPerInvocation(MEGABYTES)
     public long split() {
@@ -64,7 +64,7 @@ public class WordsKernel {
         return letters;
     }
 
-    /** Megabytes a second; the distinct words are sorted and written at the end. */
+    /** Counts the words, then sorts and writes the counts. The score is in megabytes per second. */
     @Benchmark
     @OperationsPerInvocation(MEGABYTES)
     public long count() throws Exception {

@@ -1,4 +1,4 @@
-/** What map and reduce tasks spend their time in, measured alone by JMH on the data of the whole jobs. */
+/** JMH microbenchmarks of the inner loops of map and reduce tasks, on the same kinds of data as the end-to-end jobs. */
 @NullMarked
 package dev.jangada.benchmarks.kernels;
 

@@ -19,11 +19,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Simulated workers in this process, each with a session of its own, many sessions over one connection. Thread-safe. */
+/**
+ * A set of simulated workers in this process. Each has its own session, and many sessions share a connection.
+ * Thread-safe.
+ */
 final class Fleet implements AutoCloseable {
-    private static final int SESSIONS_A_CONNECTION = 100;
+    private static final int SESSIONS_PER_CONNECTION = 100;
     private static final int HEARTBEAT_MILLIS = 1_000;
-    /** As long as real workers wait between two rounds of all masters while they miss a leader. */
+    /** The pause that a real worker makes after trying all masters without finding a leader. */
     private static final int ROUND_PAUSE_MILLIS = 50;
 
     private static final int MESSAGE_BYTES = 128 << 20;
@@ -36,7 +39,7 @@ final class Fleet implements AutoCloseable {
     private final LongAdder attempts = new LongAdder();
     private volatile boolean isHolding = true;
 
-    /** A master, by several connections. */
+    /** The connections to one master. */
     static final class Master {
         private final String address;
         private final List<ManagedChannel> connections = new ArrayList<>();
@@ -60,9 +63,9 @@ final class Fleet implements AutoCloseable {
         }
     }
 
-    /** Workers that begin to look for the leader among {@code addresses}. */
+    /** Creates the workers, which immediately look for the leader among {@code addresses}. */
     Fleet(List<String> addresses, int size, int slots) {
-        int connections = (size + SESSIONS_A_CONNECTION - 1) / SESSIONS_A_CONNECTION;
+        int connections = (size + SESSIONS_PER_CONNECTION - 1) / SESSIONS_PER_CONNECTION;
         masters = addresses.stream()
                 .map(address -> new Master(address, connections))
                 .toList();
@@ -88,7 +91,9 @@ final class Fleet implements AutoCloseable {
                 id, id + "-" + ThreadLocalRandom.current().nextLong(Long.MAX_VALUE), details);
     }
 
-    /** Has {@code worker} ask the master at {@code hint} at once, or any master after a while. */
+    /**
+     * Reconnects {@code worker} to the master at {@code hint} immediately, or else to a random master after a pause.
+     */
     void connectAgain(SimulatedWorker worker, String hint) {
         if (clock.isShutdown()) {
             return;
@@ -108,7 +113,7 @@ final class Fleet implements AutoCloseable {
         attached.addAndGet(isNow ? 1 : -1);
     }
 
-    /** How many workers a leader has taken in. */
+    /** Returns the number of workers that are attached to a leader. */
     int attached() {
         return attached.get();
     }
@@ -120,12 +125,12 @@ final class Fleet implements AutoCloseable {
         }
     }
 
-    /** How many attempts workers were given. */
+    /** Returns the number of attempts that have been assigned. */
     long attempts() {
         return attempts.sum();
     }
 
-    /** How many of them were reduces: these run until {@link #finishReduces}. */
+    /** Returns the number of assigned reduce attempts. They keep running until {@link #finishReduces}. */
     int reduces() {
         return reduces.get();
     }

@@ -7,11 +7,11 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Measures the memory and time that another JVM on this machine takes. */
+/** Measures the CPU and heap usage of another JVM on this machine. */
 record JvmProbe(ProcessHandle process) {
     private static final Pattern TOTAL = Pattern.compile("(?m)^Total\\s+\\d+\\s+(\\d+)");
 
-    /** The share of one core that it takes while {@code time} passes. */
+    /** Returns the fraction of one core that the process uses during {@code time}. */
     double coreShare(Duration time) throws InterruptedException {
         long begin = System.nanoTime();
         Duration before = cpu();
@@ -22,10 +22,10 @@ record JvmProbe(ProcessHandle process) {
     private Duration cpu() {
         return process.info()
                 .totalCpuDuration()
-                .orElseThrow(() -> new IllegalStateException("process " + process.pid() + " does not run"));
+                .orElseThrow(() -> new IllegalStateException("process " + process.pid() + " is not running"));
     }
 
-    /** The bytes of all objects that live in it, after a full collection. */
+    /** Returns the size of all live objects after a full collection. */
     long liveHeapBytes() throws IOException, InterruptedException {
         Path java = Path.of(process.info().command().orElseThrow());
         Process jcmd = new ProcessBuilder(
@@ -35,7 +35,7 @@ record JvmProbe(ProcessHandle process) {
         String histogram = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         Matcher total = TOTAL.matcher(histogram);
         if (jcmd.waitFor() != 0 || !total.find()) {
-            throw new IOException("jcmd could not look into process " + process.pid() + ": " + histogram);
+            throw new IOException("jcmd could not inspect process " + process.pid() + ": " + histogram);
         }
         return Long.parseLong(total.group(1));
     }

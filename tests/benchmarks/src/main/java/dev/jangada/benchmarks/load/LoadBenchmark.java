@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Measures the load that a large cluster puts on its leader: idle workers that beat, then one large job, of which the
- * state is at its largest when all maps are done and the reduces run; then that leader dies.
+ * Measures the load that a large cluster puts on its leader: first with heartbeats only, then with a large job, and
+ * finally during a failover. The heap is measured while the reduce tasks run, when the job's state is largest.
  */
 public final class LoadBenchmark {
     private static final Duration IDLE = Duration.ofSeconds(10);
@@ -27,28 +27,28 @@ public final class LoadBenchmark {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final int SLOTS = 2;
 
-    private final Path at;
+    private final Path directory;
     private final PrintWriter out;
     private final Size size;
 
-    /** Holds the size of cluster and job. */
+    /** The size of the cluster and of the job. */
     public record Size(int workers, int maps, int reduces) {}
 
-    /** Runs under {@code at}, and tells {@code out}. */
-    public LoadBenchmark(Path at, PrintWriter out, Size size) {
-        this.at = at;
+    /** Creates a benchmark that works in {@code directory} and prints to {@code out}. */
+    public LoadBenchmark(Path directory, PrintWriter out, Size size) {
+        this.directory = directory;
         this.out = out;
         this.size = size;
     }
 
-    /** Measures it all once. */
+    /** Runs all measurements once. */
     public void run() throws IOException, InterruptedException {
         out.printf(
                 "%d cores, Java %s, 3 masters as processes, %,d simulated workers in one more, under %s%n",
-                Runtime.getRuntime().availableProcessors(), Runtime.version(), size.workers(), at);
+                Runtime.getRuntime().availableProcessors(), Runtime.version(), size.workers(), directory);
         try (BenchmarkCluster cluster = BenchmarkCluster.start(
                         System.getProperty("jangada.launcher", "bin/jangada"),
-                        at,
+                        directory,
                         List.of("--workers", "0", "--security", "none"),
                         Map.of(
                                 "JANGADA_JAVA_OPTS",
@@ -58,15 +58,15 @@ public final class LoadBenchmark {
                 Fleet fleet = new Fleet(List.of(cluster.masters().split(",")), size.workers(), SLOTS)) {
             await("all workers", () -> fleet.attached() == size.workers());
             JvmProbe idle = new JvmProbe(cluster.process(leader(jangada).id()));
-            idle.coreShare(IDLE); // the code is compiled now
-            out.printf("idle workers beat: leader takes %.1f %% of a core%n", 100 * idle.coreShare(IDLE));
+            idle.coreShare(IDLE); // Warms up the JIT compiler.
+            out.printf("heartbeats only: the leader uses %.1f%% of a core%n", 100 * idle.coreShare(IDLE));
             JobHandle job = runMaps(jangada, fleet);
-            JvmProbe laden = new JvmProbe(cluster.process(leader(jangada).id()));
-            out.printf("live heap of the leader: %,d MB%n", laden.liveHeapBytes() >> 20);
+            JvmProbe loaded = new JvmProbe(cluster.process(leader(jangada).id()));
+            out.printf("live heap of the leader: %,d MB%n", loaded.liveHeapBytes() >> 20);
             await("all workers after that pause", () -> fleet.attached() == size.workers());
-            MastersStatus.Master leader = leader(jangada); // the pause may have cost it its office
+            MastersStatus.Master leader = leader(jangada); // The GC pause may have caused an election.
             JvmProbe busy = new JvmProbe(cluster.process(leader.id()));
-            out.printf("the same with that job: leader takes %.1f %% of a core%n", 100 * busy.coreShare(IDLE));
+            out.printf("heartbeats with the job: the leader uses %.1f%% of a core%n", 100 * busy.coreShare(IDLE));
             failOver(jangada, fleet, leader, busy.process());
             finish(job, fleet);
         }
@@ -82,7 +82,7 @@ public final class LoadBenchmark {
                 .withoutSpeculation()
                 .arg("tasks", String.valueOf(size.maps()))
                 .reducers(size.reduces())
-                .output(at.resolve("never-written")));
+                .output(directory.resolve("never-written")));
         await("the reduces", () -> fleet.reduces() >= Math.min(size.reduces(), SLOTS * size.workers()));
         double seconds = (System.nanoTime() - begin) / 1e9;
         out.printf(
@@ -91,7 +91,7 @@ public final class LoadBenchmark {
         return job;
     }
 
-    /** Every reduce has been assigned by then: the next task is that of another job. */
+    /** Submits a second job to measure the next assignment, because all reduce tasks are already assigned. */
     private void failOver(Jangada jangada, Fleet fleet, MastersStatus.Master leader, ProcessHandle process)
             throws InterruptedException {
         Instant killedAt = Instant.now();
@@ -105,7 +105,7 @@ public final class LoadBenchmark {
                                 && found.firstAssignment().isPresent()));
         Duration ready = Duration.between(killedAt, failover.at());
         out.printf(
-                "leader killed: next task assigned after %.2f s, of them %.2f s until a leader was ready%n",
+                "leader killed: next task assigned after %.2f s, including %.2f s until a leader was ready%n",
                 ready.plus(failover.firstAssignment().orElseThrow()).toMillis() / 1e3, ready.toMillis() / 1e3);
         await("all workers again", () -> fleet.attached() == size.workers());
         out.printf(
@@ -118,7 +118,7 @@ public final class LoadBenchmark {
         fleet.finishReduces();
         JobStatus end = job.await();
         out.printf(
-                "%s %s %.1f s after its reduces were let go, with %,d attempts started, %,d lost%n",
+                "%s %s %.1f s after its reduce tasks were released, with %,d attempts started, %,d lost%n",
                 end.id(),
                 end.state(),
                 (System.nanoTime() - begin) / 1e9,
@@ -139,10 +139,10 @@ public final class LoadBenchmark {
                     return found.get();
                 }
             } catch (NoLeaderException e) {
-                // Expected while there is none; the deadline bounds how long.
+                // Expected during an election. The deadline bounds the retries.
             }
             Thread.sleep(POLL.toMillis());
         }
-        throw new IllegalStateException("waited " + TIMEOUT.toSeconds() + " s in vain for " + what);
+        throw new IllegalStateException("timed out after " + TIMEOUT.toSeconds() + " s waiting for " + what);
     }
 }

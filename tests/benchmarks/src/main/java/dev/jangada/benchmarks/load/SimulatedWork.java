@@ -21,24 +21,24 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Generates the results of attempts that nobody ran: as much as those of a job over real data would, out of nothing.
- * The job's argument {@code tasks} says how many maps it has, and its options how many reduces.
+ * Fabricates attempt outcomes that are as large as those of a real job. The job's argument {@code tasks} sets the
+ * number of map tasks, and its options set the number of reduce tasks.
  */
 final class SimulatedWork {
     private static final String TASKS = "tasks";
     private static final long SPLIT_BYTES = 64L << 20;
-    private static final int SPLITS_A_FILE = 16;
-    private static final int SPLITS_A_CHUNK = 2_000;
+    private static final int SPLITS_PER_FILE = 16;
+    private static final int SPLITS_PER_CHUNK = 2_000;
 
     private SimulatedWork() {}
 
-    /** The splits that planning {@code job} finds, in chunks as a worker sends them. */
+    /** Returns the splits of {@code job}, in chunks as a real worker sends them. */
     static List<PlanChunk> splits(AttemptRef plan, JobDescription job) {
         List<PlanChunk> chunks = new ArrayList<>();
         int maps = maps(job);
-        for (int first = 0; first < maps; first += SPLITS_A_CHUNK) {
+        for (int first = 0; first < maps; first += SPLITS_PER_CHUNK) {
             PlanChunk.Builder chunk = PlanChunk.newBuilder().setAttempt(plan).setFirstIndex(first);
-            for (int i = first; i < Math.min(maps, first + SPLITS_A_CHUNK); i++) {
+            for (int i = first; i < Math.min(maps, first + SPLITS_PER_CHUNK); i++) {
                 chunk.addSplits(ByteString.copyFrom(split(i).encode()));
             }
             chunks.add(chunk.build());
@@ -47,13 +47,13 @@ final class SimulatedWork {
     }
 
     private static Split split(int index) {
-        String name = String.format(Locale.ROOT, "year=2026/part-%06d.txt", index / SPLITS_A_FILE);
-        long offset = index % SPLITS_A_FILE * SPLIT_BYTES;
+        String name = String.format(Locale.ROOT, "year=2026/part-%06d.txt", index / SPLITS_PER_FILE);
+        long offset = index % SPLITS_PER_FILE * SPLIT_BYTES;
         return new Split(
                 index, List.of(new FileRange("/data/warehouse/visits/" + name, name, offset, SPLIT_BYTES, 0, 0)));
     }
 
-    /** The result of {@code attempt}, which read the map outputs at {@code version}. */
+    /** Returns the outcome of {@code attempt}, as if it had read the map outputs at {@code version}. */
     static Outcome outcome(AttemptRef attempt, JobDescription job, long version) {
         return Outcome.newBuilder()
                 .setAttempt(attempt)
@@ -71,7 +71,7 @@ final class SimulatedWork {
                             .setReduces(job.getRequest().getOptions().getReducers())
                             .setDeterministic(true)
                             .setPublishes(job.getRequest().hasOutput())
-                            .setInputFiles((maps + SPLITS_A_FILE - 1) / SPLITS_A_FILE)
+                            .setInputFiles((maps + SPLITS_PER_FILE - 1) / SPLITS_PER_FILE)
                             .setInputBytes(maps * SPLIT_BYTES))
                     .build();
         }
@@ -94,7 +94,7 @@ final class SimulatedWork {
         return result.setDone(Nothing.getDefaultInstance()).build();
     }
 
-    /** The counters that a task of this stage has, from one to another. */
+    /** Adds a value for each counter between {@code from} and {@code to}. */
     private static void count(AttemptOutcome.Builder result, int index, Counter from, Counter to) {
         for (Counter counter : Counter.values()) {
             if (counter.compareTo(from) >= 0 && counter.compareTo(to) <= 0 && counter != Counter.RECORDS_SKIPPED) {

@@ -19,13 +19,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A worker with the protocol of a real one and nothing behind it: what it is given to do is done at once, or when the
- * fleet lets it. Thread-safe; called by gRPC's threads and by the fleet's clock.
+ * A worker that speaks the real protocol but executes nothing. Attempts finish immediately, except reduce attempts,
+ * which wait for the {@link Fleet}. Thread-safe; called by gRPC threads and the fleet's timer.
  */
 final class SimulatedWorker {
     private final WorkerCore core;
     private final Fleet fleet;
-    private final Carrier carrier = new Carrier();
+    private final InstructionHandler handler = new InstructionHandler();
     private final Map<String, JobDescription> jobs = new HashMap<>();
     private final Map<String, Long> versions = new HashMap<>();
     private final List<AttemptRef> held = new ArrayList<>();
@@ -37,7 +37,7 @@ final class SimulatedWorker {
         this.fleet = fleet;
     }
 
-    /** Says Hello to a master; what was said to another one before does not count any more. */
+    /** Opens a session with {@code master} and abandons any earlier session. */
     synchronized void connect(Fleet.Master master) {
         leave();
         Stream next = new Stream();
@@ -51,7 +51,7 @@ final class SimulatedWorker {
         core.heartbeat().ifPresent(this::send);
     }
 
-    /** Ends the reduce attempts that were held back. */
+    /** Finishes the reduce attempts that were held back. */
     synchronized void finishHeld() {
         List<AttemptRef> all = List.copyOf(held);
         held.clear();
@@ -78,7 +78,7 @@ final class SimulatedWorker {
 
     private synchronized void received(Stream from, LeaderMessage message) {
         if (from.equals(stream)) {
-            core.receive(message).forEach(instruction -> instruction.accept(carrier));
+            core.receive(message).forEach(instruction -> instruction.accept(handler));
             report();
         }
     }
@@ -110,7 +110,7 @@ final class SimulatedWorker {
     private void finish(AttemptRef attempt) {
         JobDescription job = jobs.get(attempt.getJob());
         if (job == null) {
-            return; // the job is over
+            return; // The job has ended.
         }
         if (attempt.getStage() == TaskStage.PLAN) {
             SimulatedWork.splits(attempt, job).forEach(core::planned);
@@ -119,8 +119,8 @@ final class SimulatedWorker {
                 .forEach(next -> finish(next.getAttempt()));
     }
 
-    /** Does what the core says, without executors. */
-    private final class Carrier implements Instruction.Visitor {
+    /** Carries out the instructions of the worker core, without executors. */
+    private final class InstructionHandler implements Instruction.Visitor {
         @Override
         public void attach(Instruction.Attach attach) {
             setAttached(true);
@@ -179,7 +179,7 @@ final class SimulatedWorker {
         @Override
         public void end(Instruction.End end) {
             throw new IllegalStateException(
-                    "the masters turn a simulated worker away: " + end.why().getMessage());
+                    "the masters rejected a simulated worker: " + end.why().getMessage());
         }
     }
 
@@ -199,7 +199,7 @@ final class SimulatedWorker {
 
         private void cancel() {
             if (requests != null) {
-                requests.cancel("the worker turns elsewhere", null);
+                requests.cancel("the worker is reconnecting", null);
             }
         }
 

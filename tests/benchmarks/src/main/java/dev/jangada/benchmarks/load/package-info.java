@@ -1,5 +1,6 @@
 /**
- * A coordinator under the load of a large cluster: real masters, and workers that speak the real protocol and do no work.
+ * Measures real masters under the load of a large cluster. The workers are simulated: they speak the real protocol but
+ * execute nothing.
  */
 @NullMarked
 package dev.jangada.benchmarks.load;

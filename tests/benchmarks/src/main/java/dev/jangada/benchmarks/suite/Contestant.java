@@ -4,15 +4,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** One way to do the work. */
+/** A system that runs benchmark workloads, such as Jangada or Spark. */
 interface Contestant extends AutoCloseable {
-    /** How tables call it. */
+    /** Returns the name to show in result tables. */
     String name();
 
-    /** Starts what has to stand before the commands of a workload, which is not measured. */
+    /** Starts any services that the workload needs. This time is not measured. */
     default void open(Workload workload) throws Exception {}
 
-    /** What is to be started to do the work once; empty if this one has no way to do it. */
+    /** Returns the command that runs the workload once, or empty if this system does not support it. */
     Optional<List<String>> command(Workload workload, Path input, Path output);
 
     /** Stops what {@link #open} has started. */

@@ -29,33 +29,36 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** Measures named data sets whose home is in S3Proxy: the cache of workers, {@code memory} of {@code Exec}, and one key. Compares all outputs. */
+/**
+ * Measures named data sets with a warehouse in S3Proxy: the workers' cache, the {@code memory} option of {@code Exec},
+ * and single-key lookups. It also checks that repeated jobs give the same output.
+ */
 public final class DataSetBenchmark {
     private static final int OBJECT_BYTES = 1_000;
     private static final int ROUNDS = 3;
     private static final int GETS = 100;
 
-    /** Of all text, the workflows get one part in so many. */
+    /** The workflows read this fraction (1/n) of the text. */
     private static final int WORKFLOW_SHARE = 20;
 
-    private final Path at;
+    private final Path directory;
     private final PrintWriter out;
-    private final Warehouse home = Warehouse.at("s3://" + S3Server.BUCKET + "/home");
+    private final Warehouse warehouse = Warehouse.at("s3://" + S3Server.BUCKET + "/home");
     private final Map<String, OutputDigest> results = new HashMap<>();
     private final Map<String, List<Double>> seconds = new LinkedHashMap<>();
 
-    /** With a directory for all files. */
-    public DataSetBenchmark(Path at, PrintWriter out) {
-        this.at = at.toAbsolutePath();
+    /** Creates a benchmark that works in {@code directory} and prints to {@code out}. */
+    public DataSetBenchmark(Path directory, PrintWriter out) {
+        this.directory = directory.toAbsolutePath();
         this.out = out;
     }
 
-    /** Prints a line for each measurement. */
+    /** Runs the benchmark and prints one line per measurement. */
     public void run(int megabytes, Programs programs) throws Exception {
-        try (S3Server server = S3Server.start(at.resolve("s3"));
+        try (S3Server server = S3Server.start(directory.resolve("s3"));
                 BenchmarkCluster cluster = BenchmarkCluster.start(
                         programs.launcher(),
-                        at.resolve("cluster"),
+                        directory.resolve("cluster"),
                         List.of("--masters", "1", "--slots", "1"),
                         server.environment());
                 Jangada jangada = Jangada.connect(cluster.masters())) {
@@ -65,12 +68,12 @@ public final class DataSetBenchmark {
             get(objects);
             Job count = Job.builtIn("wordcount").input("data:large");
             for (int round = 0; round < ROUNDS; round++) {
-                FileTrees.delete(at.resolve("cluster/nodes/w1/cache"));
-                FileTrees.delete(at.resolve("cluster/nodes/w2/cache"));
+                FileTrees.delete(directory.resolve("cluster/nodes/w1/cache"));
+                FileTrees.delete(directory.resolve("cluster/nodes/w2/cache"));
                 for (String which : List.of("first job", "second job")) {
                     JobStatus job = time(jangada, count, "word count", which);
                     out.printf(
-                            "word count, %s: %d MB from the home%n",
+                            "word count, %s: %d MB read from the warehouse%n",
                             which, job.counters().getOrDefault(Counter.DATA_FETCHED_BYTES.label(), 0L) / 1_000_000);
                 }
                 for (String workflow : ExecWorkflow.ALL) {
@@ -90,10 +93,10 @@ public final class DataSetBenchmark {
         seconds.forEach((what, all) -> out.println(what + ": " + Summary.of(all).in("s")));
     }
 
-    /** Returns how many objects it has made; their keys are numbers. */
+    /** Creates a data set with numeric keys and returns the number of objects. */
     private int put(Jangada jangada, String name, long bytes, int parts) throws IOException {
-        Path text = at.resolve("text");
-        Path lines = at.resolve("objects");
+        Path text = directory.resolve("text");
+        Path lines = directory.resolve("objects");
         DataGenerator.text(text, bytes, Inputs.SEED);
         int count = 0;
         try (InputStream in = new BufferedInputStream(Files.newInputStream(text));
@@ -108,7 +111,7 @@ public final class DataSetBenchmark {
                 .output("data:" + name)
                 .overwrite()
                 .reducers(parts)
-                .warehouse(home));
+                .warehouse(warehouse));
         return count;
     }
 
@@ -118,7 +121,7 @@ public final class DataSetBenchmark {
         List<Double> kilobytes = new ArrayList<>();
         for (int i = 0; i < GETS; i++) {
             long begin = System.nanoTime();
-            Snapshot snapshot = home.versions("large").snapshot();
+            Snapshot snapshot = warehouse.versions("large").snapshot();
             snapshot.requireKeys(List.of(Utf8.of(String.valueOf(random.nextInt(objects)))));
             millis.add((System.nanoTime() - begin) / 1e6);
             kilobytes.add(snapshot.fetchedBytes() / 1e3);
@@ -128,13 +131,13 @@ public final class DataSetBenchmark {
     }
 
     private JobStatus time(Jangada jangada, Job job, String work, String how) throws IOException {
-        Path output = at.resolve("output");
-        JobStatus end = jangada.run(job.warehouse(home).output(output).overwrite());
+        Path output = directory.resolve("output");
+        JobStatus end = jangada.run(job.warehouse(warehouse).output(output).overwrite());
         seconds.computeIfAbsent(work + ", " + how, absent -> new ArrayList<>())
                 .add(end.duration().orElseThrow().toMillis() / 1e3);
         OutputDigest result = OutputDigest.of(output, false);
         if (!results.computeIfAbsent(work, absent -> result).equals(result)) {
-            throw new IOException(work + " with " + how + " differs from what it was before: see " + output);
+            throw new IOException(work + " with " + how + " gave a different output than before: see " + output);
         }
         return end;
     }

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** DuckDB in a process of its own, with the settings that it has by itself: all cores, and most of the memory. */
+/** Runs workloads with DuckDB in a separate process. Its default settings use all cores and most of the memory. */
 final class DuckContestant implements Contestant {
     private final Programs programs;
 

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Hadoop's own example jobs under its local runner, with a thread a core for maps and for reduces. */
+/** Runs Hadoop's example jobs with its local runner, using one map thread and one reduce thread per core. */
 final class HadoopContestant implements Contestant {
     private static final String HEAP = "-Xmx6g";
 

@@ -11,13 +11,15 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Generates the input files: as many megabytes of text in four files, the same size of records of 100 bytes in one, and
- * of documents of a megabyte each; and for each megabyte 10,000 visits, as many links, half as many points, and 40 documents of about
- * 1,000 words.
+ * Generates the input files of the workloads.
+ *
+ * <p>The text (four files), the 100-byte records (one file) and the documents (1 MB each) each have the requested size.
+ * For each requested megabyte, there are also 10,000 visits, 10,000 links, 5,000 points, and 40 articles of about 1,000
+ * words.
  */
 final class Inputs {
     static final long SEED = 1;
-    /** How often loops compute something from what the round before has made. */
+    /** The number of iterations of the iterative workloads. */
     static final int ROUNDS = 10;
 
     private static final int TEXT_FILES = 4;
@@ -30,18 +32,18 @@ final class Inputs {
     private final Path directory;
     private final long megabytes;
 
-    /** Keeps them in a directory. */
+    /** Creates a generator that stores its files in {@code directory}. */
     Inputs(Path directory, long megabytes) {
         this.directory = directory;
         this.megabytes = megabytes;
     }
 
-    /** A word that few lines of the text have. */
+    /** Returns a word that occurs in few lines of the text. */
     static String rareWord() {
         return DataGenerator.rareWord(SEED);
     }
 
-    /** Where they are; makes them if they are not there yet. */
+    /** Returns the directory of an input, generating it on first use. */
     Path path(Workload.Input kind) throws IOException {
         Path path = directory.resolve(kind.name().toLowerCase(Locale.ROOT));
         if (!Files.exists(path)) {
@@ -54,8 +56,8 @@ final class Inputs {
     }
 
     /**
-     * Reads all of it, so that it is in the page cache: kernels drop pages that nobody has touched for a while (DAMON after a minute), and
-     * the next command would pay for what the one before it did not.
+     * Reads an input into the page cache. The kernel may evict idle pages (DAMON does after a minute), which would
+     * penalize whichever command runs next.
      */
     static void warm(Path input) throws IOException {
         try (Stream<Path> files = Files.walk(input)) {

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Jangada's command line: on a cluster of processes that runs already, or, without masters, all in one process. */
+/**
+ * Runs workloads with {@code jangada run}, on a running cluster or, without masters, embedded. The command lines must
+ * also work with older builds; see {@link OtherBuild}.
+ */
 final class JangadaContestant implements Contestant {
     private final String name;
     private final Programs programs;

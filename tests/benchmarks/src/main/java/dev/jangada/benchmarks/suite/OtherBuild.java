@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Runs a cluster of another build of Jangada, such as the last release, if one is given. */
+/**
+ * Runs a cluster of another Jangada build for {@code --against}, or does nothing if none was given. The other build is
+ * driven only through its own launcher script and runs its own benchmark jar, so its API may differ from this one.
+ */
 final class OtherBuild implements AutoCloseable {
     private final Optional<Programs> programs;
     private final Optional<BenchmarkCluster> cluster;

@@ -12,11 +12,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Computes a digest of an output that does not depend on who wrote it and in how many parts.
+ * A digest of a job's output that is independent of the system that wrote it and of the number of parts.
  *
- * @param lines its lines
- * @param bytes its bytes
- * @param digest a sum over the FNV-1a hashes of its lines, each weighted by its place if the order matters
+ * @param lines the number of lines
+ * @param bytes the number of bytes
+ * @param digest the sum of the FNV-1a hashes of all lines, weighted by position if the order matters
  */
 record OutputDigest(long lines, long bytes, long digest) {
     private static final long FNV_START = 0xcbf29ce484222325L;
@@ -25,7 +25,7 @@ record OutputDigest(long lines, long bytes, long digest) {
     private static final double MILLION = 1e6;
     private static final Pattern FRACTION = Pattern.compile("-?[0-9]+(\\.[0-9]+([eE][-+]?[0-9]+)?|[eE][-+]?[0-9]+)");
 
-    /** Of a file, or of the files of a directory whose names begin with {@code part-}, in the order of their names. */
+    /** Digests a file, or the {@code part-*} files of a directory in name order. */
     static OutputDigest of(Path output, boolean isOrdered) throws IOException {
         Sum sum = new Sum(isOrdered);
         for (Path part : parts(output)) {
@@ -36,7 +36,7 @@ record OutputDigest(long lines, long bytes, long digest) {
         return new OutputDigest(sum.lines, sum.bytes, sum.digest);
     }
 
-    /** Of lines of columns; of those that are numbers with a fraction, six decimals count. */
+    /** Digests tab-separated output, rounding floating-point columns to six decimals. */
     static OutputDigest ofFractions(Path output) throws IOException {
         Sum sum = new Sum(false);
         for (Path part : parts(output)) {

@@ -4,14 +4,14 @@ import java.io.File;
 import java.nio.file.Path;
 
 /**
- * Starts the programs that are compared.
+ * The locations of the programs to benchmark.
  *
- * @param launcher Jangada's command line
- * @param jobsJar the jar with the jobs of {@code dev.jangada.benchmarks.jobs}
- * @param peers where the jars of the others are
+ * @param launcher the {@code jangada} launcher script
+ * @param jobsJar the jar that contains {@code dev.jangada.benchmarks.jobs}
+ * @param peers the directory that contains the jars of the other systems
  */
 public record Programs(String launcher, Path jobsJar, Path peers) {
-    /** The Java that runs this, for the others. */
+    /** Returns this JVM's executable, which also runs the other systems. */
     static String java() {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
@@ -21,7 +21,7 @@ public record Programs(String launcher, Path jobsJar, Path peers) {
                 + peers.resolve("jangada-peers-0.1.0-SNAPSHOT.jar");
     }
 
-    /** Of Hadoop's daemons and of all that runs on them: a project of its own beside the one of the others. */
+    /** Returns the class path for the YARN daemons and their jobs, which come from a separate Maven project. */
     String yarnClassPath() {
         return yarn().resolve("target/lib") + File.separator + "*";
     }

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Seconds of each contestant for each workload, as a table of medians, extremes and ratios. */
+/** Collects the times of each system for each workload, and formats them as medians, ranges and ratios. */
 final class Results {
     private final Map<Workload, Map<String, List<Double>>> seconds = new EnumMap<>(Workload.class);
-    private final String measure;
+    private final String baseline;
 
-    /** Ratios are to the contestant {@code measure}. */
-    Results(String measure) {
-        this.measure = measure;
+    /** Creates an empty table whose ratios are relative to the system named {@code baseline}. */
+    Results(String baseline) {
+        this.baseline = baseline;
     }
 
     void add(Workload workload, String contestant, double time) {
@@ -24,16 +24,16 @@ final class Results {
                 .add(time);
     }
 
-    /** A table in Markdown. */
+    /** Returns the results as a Markdown table. */
     String table() {
         StringBuilder table = new StringBuilder();
-        table.append("| job | by | median s | min to max | times as long as ")
-                .append(measure)
+        table.append("| job | system | median s | min to max | ratio to ")
+                .append(baseline)
                 .append(" |\n");
         table.append("|---|---|---|---|---|\n");
         seconds.forEach((workload, byName) -> byName.forEach((name, times) -> {
             Summary summary = Summary.of(times);
-            Summary base = Summary.of(byName.getOrDefault(measure, times));
+            Summary base = Summary.of(byName.getOrDefault(baseline, times));
             table.append(String.format(
                     Locale.ROOT,
                     "| %s | %s | %.2f | %.2f to %.2f | %.2f |%n",

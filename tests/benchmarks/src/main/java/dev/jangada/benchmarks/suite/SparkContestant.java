@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Spark in local mode, with the options that Spark's own launcher gives to Java 17. */
+/** Runs workloads with Spark in local mode, using the JVM options that Spark's launcher sets for Java 17. */
 final class SparkContestant implements Contestant {
     private static final String HEAP = "-Xmx6g";
 

@@ -31,29 +31,32 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/** Measures word counts from S3Proxy, in turns with the same bytes from a directory and with the SDK alone. Compares all outputs. */
+/**
+ * Compares a word count from S3Proxy with the same job from a directory, and with reading through the AWS SDK alone. It
+ * also checks that the outputs are equal.
+ */
 public final class StorageBenchmark {
     private static final int LARGE_OBJECTS = 10;
     private static final int SMALL_BYTES = 10_000;
     private static final int BUFFER_BYTES = 256 << 10;
-    /** About what a store in the same region takes to answer. */
+    /** The approximate request latency of an object store in the same region. */
     private static final long LATENCY_MILLIS = 20;
 
-    private final Path at;
+    private final Path directory;
     private final PrintWriter out;
     private final int rounds;
     private final Map<String, OutputDigest> results = new HashMap<>();
 
-    /** With a directory for all files. */
-    public StorageBenchmark(Path at, PrintWriter out, int rounds) {
-        this.at = at.toAbsolutePath();
+    /** Creates a benchmark that works in {@code directory} and prints to {@code out}. */
+    public StorageBenchmark(Path directory, PrintWriter out, int rounds) {
+        this.directory = directory.toAbsolutePath();
         this.out = out;
         this.rounds = rounds;
     }
 
-    /** Prints a line for each measurement. */
+    /** Runs the benchmark and prints one line per measurement. */
     public void run(int megabytes, int objects) throws Exception {
-        try (S3Server server = S3Server.start(at.resolve("s3"));
+        try (S3Server server = S3Server.start(directory.resolve("s3"));
                 S3Client sdk = client(server.environment())) {
             String large = fill(sdk, LARGE_OBJECTS, megabytes * 1_000_000L / LARGE_OBJECTS);
             String small = fill(sdk, objects, SMALL_BYTES);
@@ -62,7 +65,7 @@ public final class StorageBenchmark {
                     Runtime.getRuntime().availableProcessors(), rounds);
             try (BenchmarkCluster cluster = cluster(server.port());
                     Jangada jangada = Jangada.connect(cluster.masters())) {
-                count(jangada, large, true); // warms up
+                count(jangada, large, true); // warm-up run
                 compare(jangada, sdk, large);
                 compare(jangada, sdk, small);
             }
@@ -76,7 +79,7 @@ public final class StorageBenchmark {
                 JobStatus job = count(jangada, small, true);
                 out.printf(
                         Locale.ROOT,
-                        "%s, once, each request %d ms later: %.1f s, %d requests, %d map tasks%n",
+                        "%s, one run with %d ms added to each request: %.1f s, %d requests, %d map tasks%n",
                         small,
                         LATENCY_MILLIS,
                         seconds(job),
@@ -89,7 +92,7 @@ public final class StorageBenchmark {
     private BenchmarkCluster cluster(int port) throws IOException, InterruptedException {
         return BenchmarkCluster.start(
                 System.getProperty("jangada.launcher", "bin/jangada"),
-                at.resolve("cluster-" + port),
+                directory.resolve("cluster-" + port),
                 List.of("--masters", "1", "--workers", "1"),
                 S3Server.environment(port));
     }
@@ -107,20 +110,23 @@ public final class StorageBenchmark {
                 .build();
     }
 
-    /** Writes the same texts to a directory and to the bucket, unless an earlier run has; returns their name. */
+    /**
+     * Writes the same texts to a directory and to the bucket, unless they exist from an earlier run. Returns their
+     * name.
+     */
     private String fill(S3Client sdk, int files, long bytes) throws IOException {
         String name = files + "-of-" + bytes + "-bytes";
-        Path done = Files.createDirectories(at.resolve(name)).resolve("_SUCCESS");
+        Path done = Files.createDirectories(directory.resolve(name)).resolve("_SUCCESS");
         if (!Files.exists(done)) {
             DataGenerator.Texts texts = new DataGenerator.Texts(1);
             for (int file = 0; file < files; file++) {
-                texts.write(at.resolve(name + "/" + file), bytes, file);
+                texts.write(directory.resolve(name + "/" + file), bytes, file);
             }
             IntStream.range(0, files)
                     .parallel()
                     .mapToObj(file -> name + "/" + file)
                     .forEach(key -> sdk.putObject(
-                            request -> request.bucket(S3Server.BUCKET).key(key), at.resolve(key)));
+                            request -> request.bucket(S3Server.BUCKET).key(key), directory.resolve(key)));
             Files.createFile(done);
         }
         return name;
@@ -129,10 +135,10 @@ public final class StorageBenchmark {
     private void compare(Jangada jangada, S3Client sdk, String name) throws IOException {
         Map<String, List<Double>> seconds = new LinkedHashMap<>();
         for (int round = 0; round < rounds; round++) {
-            for (boolean isStored : List.of(false, true)) {
-                JobStatus job = count(jangada, name, isStored);
+            for (boolean fromS3 : List.of(false, true)) {
+                JobStatus job = count(jangada, name, fromS3);
                 String what =
-                        "word count from " + (isStored ? "S3Proxy" : "a directory") + ", " + maps(job) + " map tasks";
+                        "word count from " + (fromS3 ? "S3Proxy" : "a directory") + ", " + maps(job) + " map tasks";
                 seconds.computeIfAbsent(what, absent -> new ArrayList<>()).add(seconds(job));
             }
             seconds.computeIfAbsent("the SDK alone lists and reads", absent -> new ArrayList<>())
@@ -151,11 +157,11 @@ public final class StorageBenchmark {
         });
     }
 
-    private JobStatus count(Jangada jangada, String name, boolean isStored) throws IOException {
-        Path output = at.resolve("counts");
-        String input = isStored
+    private JobStatus count(Jangada jangada, String name, boolean fromS3) throws IOException {
+        Path output = directory.resolve("counts");
+        String input = fromS3
                 ? "s3://" + S3Server.BUCKET + "/" + name
-                : at.resolve(name).toString();
+                : directory.resolve(name).toString();
         JobStatus job =
                 jangada.run(Job.builtIn("wordcount").input(input).output(output).overwrite());
         OutputDigest result = OutputDigest.of(output, false);
@@ -176,7 +182,7 @@ public final class StorageBenchmark {
                 .sum();
     }
 
-    /** With a thread for each core; returns the seconds. */
+    /** Reads all objects with one thread per core, and returns the time in seconds. */
     private static double readAll(S3Client sdk, String name) {
         long begin = System.nanoTime();
         List<S3Object> all = sdk

@@ -17,15 +17,15 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Runs every workload by every contestant, interleaved, and compares what they write. */
+/** Runs every workload on every system in interleaved rounds, and checks that their outputs are equal. */
 public final class Suite {
     private static final String CLUSTER = "Jangada, cluster";
     private static final String ONE_MASTER = "Jangada, one master";
     private static final int TIMEOUT_MINUTES = 30;
-    /** As many as {@link BenchmarkCluster#start} starts; together they have a slot a core. */
+    /** The default of {@link BenchmarkCluster#start}. Together, the workers have one slot per core. */
     private static final int WORKERS = 2;
 
-    private final Path at;
+    private final Path directory;
     private final PrintWriter out;
     private final Setup setup;
     private final Results results = new Results(CLUSTER);
@@ -33,15 +33,15 @@ public final class Suite {
     private boolean isSame = true;
 
     /**
-     * Holds the options of a run of the suite.
+     * The options of a run.
      *
-     * @param megabytes of each kind of data
-     * @param rounds how often each does each workload, after one time that does not count
-     * @param withPeers whether others than Jangada run as well
-     * @param workloads which workloads, by name; all if empty
-     * @param contestants who runs them, by words in their names; all if empty
-     * @param programs what is started
-     * @param otherBuild another build of Jangada to run beside this one
+     * @param megabytes the size of each input
+     * @param rounds the number of measured rounds, after one warm-up round
+     * @param withPeers whether to include systems other than Jangada
+     * @param workloads the names of the workloads to run; all if empty
+     * @param contestants substrings of the names of the systems to run; all if empty
+     * @param programs the programs of this build
+     * @param otherBuild another Jangada build to compare with
      */
     public record Setup(
             long megabytes,
@@ -57,57 +57,61 @@ public final class Suite {
         }
     }
 
-    /** Everything is kept in a directory, which has to hold some times the data. */
-    public Suite(Path at, PrintWriter out, Setup setup) {
-        this.at = at;
+    /** Creates a suite that works in {@code directory}, which needs room for several times the input size. */
+    public Suite(Path directory, PrintWriter out, Setup setup) {
+        this.directory = directory;
         this.out = out;
         this.setup = setup;
     }
 
-    /** Whether all outputs of each workload were the same. */
+    /** Runs the suite and returns whether all systems gave the same output for each workload. */
     public boolean run() throws Exception {
-        say(
-                "%d cores, Java %s, 3 masters and 2 workers with a slot a core, %d MB of each kind of data with seed %d, %d rounds and one before that does not"
-                        + " count; interleaved, whole commands from start to exit",
+        print(
+                "%d cores, Java %s, 3 masters and 2 workers with one slot per core, %d MB per"
+                        + " input with seed %d, %d interleaved rounds after one warm-up; times cover whole"
+                        + " commands",
                 Runtime.getRuntime().availableProcessors(),
                 Runtime.version(),
                 setup.megabytes(),
                 Inputs.SEED,
                 setup.rounds());
-        Inputs inputs = new Inputs(at.resolve("data"), setup.megabytes());
+        Inputs inputs = new Inputs(directory.resolve("data"), setup.megabytes());
         int cores = Runtime.getRuntime().availableProcessors();
         List<String> slots = List.of("--slots", String.valueOf(Math.max(1, cores / WORKERS)));
         List<String> oneMaster =
                 Stream.concat(slots.stream(), Stream.of("--masters", "1")).toList();
-        try (BenchmarkCluster cluster = BenchmarkCluster.start(at.resolve("cluster"), slots);
-                OtherBuild other = new OtherBuild(setup.otherBuild(), at.resolve("other-build"), slots);
-                // Even at rest a cluster takes from the others.
-                BenchmarkCluster undivided = setup.isWanted(ONE_MASTER)
-                        ? BenchmarkCluster.start(at.resolve("one-master"), oneMaster)
+        try (BenchmarkCluster cluster = BenchmarkCluster.start(directory.resolve("cluster"), slots);
+                OtherBuild other = new OtherBuild(setup.otherBuild(), directory.resolve("other-build"), slots);
+                // Start this cluster only if it is needed, because even an idle one uses CPU.
+                BenchmarkCluster singleMaster = setup.isWanted(ONE_MASTER)
+                        ? BenchmarkCluster.start(directory.resolve("one-master"), oneMaster)
                         : null;
                 WorkerMemory memory = new WorkerMemory(List.of(cluster.process("w1"), cluster.process("w2")));
-                // Being looked at holds a process up: the other build is to pay the same.
-                WorkerMemory ofOther = new WorkerMemory(other.workers())) {
+                // Sampling memory slows a process, so sample the other build too.
+                WorkerMemory otherMemory = new WorkerMemory(other.workers())) {
             List<Contestant> contestants = new ArrayList<>();
             contestants.add(new JangadaContestant(CLUSTER, setup.programs(), Optional.of(cluster.masters())));
-            if (undivided != null) {
-                contestants.add(new JangadaContestant(ONE_MASTER, setup.programs(), Optional.of(undivided.masters())));
+            if (singleMaster != null) {
+                contestants.add(
+                        new JangadaContestant(ONE_MASTER, setup.programs(), Optional.of(singleMaster.masters())));
             }
             contestants.add(new JangadaContestant("Jangada, embedded", setup.programs(), Optional.empty()));
             contestants.addAll(other.contestants());
             if (setup.withPeers()) {
                 contestants.add(new SparkContestant(setup.programs()));
                 contestants.add(new HadoopContestant(setup.programs()));
-                contestants.add(new YarnContestant(setup.programs(), at.resolve("yarn")));
+                contestants.add(new YarnContestant(setup.programs(), directory.resolve("yarn")));
                 contestants.add(new UnixContestant());
                 contestants.add(new DuckContestant(setup.programs()));
             }
             for (Workload workload : Workload.values()) {
                 if (setup.workloads().isEmpty() || setup.workloads().contains(workload.name())) {
                     measure(workload, inputs.path(workload.input()), contestants);
-                    say("%-28s a worker and its JVMs took at most %d MiB", workload.title(), memory.takeMegabytes());
+                    print(
+                            "%-28s peak memory of a worker and its executors: %d MiB",
+                            workload.title(), memory.takeMegabytes());
                     if (setup.otherBuild().isPresent()) {
-                        say("%-28s in the other build %d MiB", workload.title(), ofOther.takeMegabytes());
+                        print("%-28s in the other build %d MiB", workload.title(), otherMemory.takeMegabytes());
                     }
                 }
             }
@@ -132,37 +136,37 @@ public final class Suite {
 
     private void runRounds(Workload workload, Path input, List<Contestant> contestants) throws Exception {
         for (int round = 0; round <= setup.rounds(); round++) {
-            for (Contestant contestant : inTurn(contestants, round)) {
-                Path output = at.resolve("output");
+            for (Contestant contestant : rotated(contestants, round)) {
+                Path output = directory.resolve("output");
                 Optional<List<String>> command = contestant.command(workload, input, output);
                 if (command.isPresent() && setup.isWanted(contestant.name())) {
                     double seconds = time(command.get(), input);
                     check(workload, contestant, output);
-                    say(
+                    print(
                             "%-28s %-26s %s %7.2f s",
                             workload.title(), contestant.name(), round == 0 ? "warm-up" : "round " + round, seconds);
                     if (round > 0) {
                         results.add(workload, contestant.name(), seconds);
                     }
                     FileTrees.delete(output);
-                    FileTrees.delete(at.resolve("hadoop-tmp"));
+                    FileTrees.delete(directory.resolve("hadoop-tmp"));
                 }
             }
         }
     }
 
-    /** Begins with another one each round that counts: who comes after a long command of another finds the machine in another state. */
-    private static List<Contestant> inTurn(List<Contestant> contestants, int round) {
-        List<Contestant> turned = new ArrayList<>(contestants);
-        Collections.rotate(turned, Math.min(0, 1 - round));
-        return turned;
+    /** Rotates the order in each measured round, because a command's time depends on the command before it. */
+    private static List<Contestant> rotated(List<Contestant> contestants, int round) {
+        List<Contestant> order = new ArrayList<>(contestants);
+        Collections.rotate(order, Math.min(0, 1 - round));
+        return order;
     }
 
     private double time(List<String> command, Path input) throws IOException, InterruptedException {
-        Path log = at.resolve("command.log");
-        new ProcessBuilder("sync").start().waitFor(); // what came before is not to be written at this run's expense
+        Path log = directory.resolve("command.log");
+        new ProcessBuilder("sync").start().waitFor(); // Flush earlier writes, so that they do not slow this run.
         if (!IdleWait.await()) {
-            say("the next command begins on a machine that may be busy");
+            print("warning: the machine may be busy during the next command");
         }
         Inputs.warm(input);
         long begin = System.nanoTime();
@@ -185,19 +189,19 @@ public final class Suite {
     }
 
     private void check(Workload workload, Contestant contestant, Path output) throws IOException {
-        OutputDigest is = workload.hasFractions()
+        OutputDigest actual = workload.hasFractions()
                 ? OutputDigest.ofFractions(output)
                 : OutputDigest.of(output, workload.isOrdered());
-        OutputDigest first = expected.putIfAbsent(workload, is);
+        OutputDigest first = expected.putIfAbsent(workload, actual);
         if (first == null) {
-            say("%-28s %s", workload.title(), is);
-        } else if (!first.equals(is)) {
+            print("%-28s %s", workload.title(), actual);
+        } else if (!first.equals(actual)) {
             isSame = false;
-            say("%-28s %s: DIFFERENT OUTPUT: %s", workload.title(), contestant.name(), is);
+            print("%-28s %s: DIFFERENT OUTPUT: %s", workload.title(), contestant.name(), actual);
         }
     }
 
-    private void say(String format, Object... values) {
+    private void print(String format, Object... values) {
         out.println(String.format(Locale.ROOT, format, values));
     }
 }

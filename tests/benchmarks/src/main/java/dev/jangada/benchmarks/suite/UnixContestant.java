@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Runs the workloads with the tools of a shell: mawk, GNU sort and GNU grep. The output is one file. */
+/** Runs workloads with mawk, GNU sort and GNU grep. The output is a single file. */
 final class UnixContestant implements Contestant {
     private final int cores = Runtime.getRuntime().availableProcessors();
 

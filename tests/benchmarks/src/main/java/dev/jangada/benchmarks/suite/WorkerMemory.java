@@ -8,28 +8,28 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The most memory that a worker took with all its child JVMs, of the workers that are watched: Linux's proportional set size
- * (proc_pid_smaps_rollup(5)), looked at twice a second. Memory shared with other processes counts by its share.
+ * Tracks the peak memory of any one worker together with its executors. A background thread samples Linux's
+ * proportional set size twice a second; see proc_pid_smaps_rollup(5).
  */
 final class WorkerMemory implements AutoCloseable {
-    private static final long LOOK_MILLIS = 500;
+    private static final long SAMPLE_MILLIS = 500;
 
     private final List<ProcessHandle> workers;
     private final Thread thread = new Thread(this::watch, "worker-memory");
-    private volatile long mostKilobytes;
+    private volatile long peakKilobytes;
 
-    /** Begins to look. */
+    /** Starts sampling. */
     WorkerMemory(List<ProcessHandle> workers) {
         this.workers = workers;
         thread.setDaemon(true);
         thread.start();
     }
 
-    /** The most so far, since the last call; 0 where there is no {@code /proc}. */
+    /** Returns the peak in MiB since the last call and resets it. Returns 0 on systems without {@code /proc}. */
     long takeMegabytes() {
-        long most = mostKilobytes >> 10;
-        mostKilobytes = 0;
-        return most;
+        long peak = peakKilobytes >> 10;
+        peakKilobytes = 0;
+        return peak;
     }
 
     private void watch() {
@@ -37,16 +37,16 @@ final class WorkerMemory implements AutoCloseable {
             while (true) {
                 for (ProcessHandle worker : workers) {
 
-                    mostKilobytes = Math.max(mostKilobytes, withChildren(worker));
+                    peakKilobytes = Math.max(peakKilobytes, withChildren(worker));
                 }
-                Thread.sleep(LOOK_MILLIS);
+                Thread.sleep(SAMPLE_MILLIS);
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // nobody wants to know any more
+            Thread.currentThread().interrupt(); // Sampling was stopped by close().
         }
     }
 
-    /** What a process and those below it take now, in KiB. */
+    /** Returns the current memory of a process and its descendants, in KiB. */
     static long withChildren(ProcessHandle process) {
         return Stream.concat(Stream.of(process), process.descendants())
                 .mapToLong(WorkerMemory::kilobytes)
@@ -60,7 +60,7 @@ final class WorkerMemory implements AutoCloseable {
                     .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
                     .sum();
         } catch (IOException | UncheckedIOException e) {
-            return 0; // it has just ended
+            return 0; // The process just exited.
         }
     }
 

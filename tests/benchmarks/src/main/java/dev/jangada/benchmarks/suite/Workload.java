@@ -1,6 +1,6 @@
 package dev.jangada.benchmarks.suite;
 
-/** Defines a workload that is measured: the same work, done by each contestant that can. */
+/** The benchmark jobs. Every system that supports a workload must produce the same output. */
 enum Workload {
     WORD_COUNT_STRINGS("word count over String", Input.TEXT, false),
     WORD_COUNT_VIEWS("word count over Utf8 views", Input.TEXT, false),
@@ -8,11 +8,11 @@ enum Workload {
     GREP("grep, rare match", Input.TEXT, false),
     INDEX("inverted index of documents", Input.DOCUMENTS, false),
     VISITS("visits by country", Input.VISITS, false),
-    PAGE_RANK("PageRank, " + Inputs.ROUNDS + " rounds", Input.LINKS, false),
-    K_MEANS("k-means, " + Inputs.ROUNDS + " rounds", Input.POINTS, false),
+    PAGE_RANK("PageRank, " + Inputs.ROUNDS + " iterations", Input.LINKS, false),
+    K_MEANS("k-means, " + Inputs.ROUNDS + " iterations", Input.POINTS, false),
     TF_IDF("TF-IDF", Input.ARTICLES, false);
 
-    /** Names an input of a workload. */
+    /** The kinds of generated input. */
     enum Input {
         TEXT,
         RECORDS,
@@ -41,12 +41,12 @@ enum Workload {
         return input;
     }
 
-    /** Whether the order of the output's lines matters. */
+    /** Returns whether the order of the output lines matters. */
     boolean isOrdered() {
         return isOrdered;
     }
 
-    /** Whether lines have fractions, whose last digits depend on who has computed them. */
+    /** Returns whether the output has floating-point values, whose last digits vary between systems. */
     boolean hasFractions() {
         return this == PAGE_RANK || this == K_MEANS || this == TF_IDF;
     }

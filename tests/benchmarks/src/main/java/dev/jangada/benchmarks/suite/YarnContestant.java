@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Hadoop's own word count on YARN: a resource manager and a node manager that stand before the first command, and a JVM for the
- * job and for each of its tasks, of which as many run at once as there are cores.
+ * Runs Hadoop's word count example on YARN. The resource manager and node manager start before the measurement. The job
+ * and each task get their own JVM, and one task runs per core.
  */
 final class YarnContestant implements Contestant {
     private static final String SERVER = "org.apache.hadoop.yarn.server.";
-    /** Where a resource manager tells how many nodes it has, unless it is told otherwise. */
+    /** The resource manager's default metrics endpoint, which reports the number of nodes. */
     private static final URI METRICS = URI.create("http://localhost:8088/ws/v1/cluster/metrics");
 
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
@@ -29,18 +29,18 @@ final class YarnContestant implements Contestant {
     private static final int JOB_MEGABYTES = 2048;
     private static final int TASK_MEGABYTES = 3072;
     private static final String TASK_JVM = "-Xmx2400m -XX:+UseParallelGC";
-    /** More than a file of the text has, so that each is one task: a JVM for each 32 MB would take longer. */
+    /** Larger than an input file, so that each file is one task. Starting a JVM per 32 MB would be slower. */
     private static final long SPLIT_BYTES = 256L << 20;
 
     private final Programs programs;
-    private final Path at;
+    private final Path directory;
     private final int cores = Runtime.getRuntime().availableProcessors();
     private final List<Process> daemons = new ArrayList<>();
 
-    /** Its daemons keep what they write in a directory. */
-    YarnContestant(Programs programs, Path at) {
+    /** Creates a contestant whose daemons write to {@code directory}. */
+    YarnContestant(Programs programs, Path directory) {
         this.programs = programs;
-        this.at = at.toAbsolutePath();
+        this.directory = directory.toAbsolutePath();
     }
 
     @Override
@@ -53,7 +53,7 @@ final class YarnContestant implements Contestant {
         if (workload != Workload.WORD_COUNT_STRINGS) {
             return;
         }
-        Files.createDirectories(at);
+        Files.createDirectories(directory);
         start(
                 "resourcemanager.ResourceManager",
                 "yarn.scheduler.capacity.root.queues=default",
@@ -62,7 +62,7 @@ final class YarnContestant implements Contestant {
         start(
                 "nodemanager.NodeManager",
                 "yarn.nodemanager.aux-services=mapreduce_shuffle",
-                "yarn.nodemanager.log-dirs=" + at.resolve("containers"),
+                "yarn.nodemanager.log-dirs=" + directory.resolve("containers"),
                 "yarn.nodemanager.resource.memory-mb=" + (JOB_MEGABYTES + cores * TASK_MEGABYTES),
                 "yarn.nodemanager.vmem-check-enabled=false",
                 "yarn.nodemanager.disk-health-checker.max-disk-utilization-per-disk-percentage=100");
@@ -80,7 +80,7 @@ final class YarnContestant implements Contestant {
                 List.of(
                         "mapreduce.framework.name=yarn",
                         "mapreduce.application.classpath=" + programs.yarnClassPath(),
-                        "yarn.app.mapreduce.am.staging-dir=" + at.resolve("staging"),
+                        "yarn.app.mapreduce.am.staging-dir=" + directory.resolve("staging"),
                         "yarn.app.mapreduce.am.resource.mb=" + JOB_MEGABYTES,
                         "mapreduce.job.ubertask.enable=false",
                         "mapreduce.map.memory.mb=" + TASK_MEGABYTES,
@@ -88,7 +88,7 @@ final class YarnContestant implements Contestant {
                         "mapreduce.reduce.memory.mb=" + TASK_MEGABYTES,
                         "mapreduce.reduce.java.opts=" + TASK_JVM,
                         "mapreduce.job.reduces=" + cores,
-                        // A reduce task that waits for maps would take a core from them.
+                        // A reduce task that waits for map tasks would take a core from them.
                         "mapreduce.job.reduce.slowstart.completedmaps=1",
                         "fs.local.block.size=" + SPLIT_BYTES),
                 List.of(input.toString(), output.toString())));
@@ -110,8 +110,8 @@ final class YarnContestant implements Contestant {
     private void start(String daemon, String... settings) throws IOException {
         ProcessBuilder process = new ProcessBuilder(hadoop(SERVER + daemon, List.of(), List.of(settings), List.of()))
                 .redirectErrorStream(true)
-                .redirectOutput(at.resolve(daemon + ".log").toFile());
-        process.environment().put("JAVA_HOME", System.getProperty("java.home")); // also of the tasks
+                .redirectOutput(directory.resolve(daemon + ".log").toFile());
+        process.environment().put("JAVA_HOME", System.getProperty("java.home")); // Tasks inherit this variable.
         daemons.add(process.start());
     }
 
@@ -121,10 +121,10 @@ final class YarnContestant implements Contestant {
         command.add("-Dlog4j.configuration=" + programs.yarnLogging().toUri());
         command.addAll(List.of("-cp", programs.yarnClassPath(), program));
         command.addAll(before);
-        // Where files on this disk are said to be: a node by another name would first be passed over.
+        // Local files are reported to be on localhost. A node with another name would be passed over at first.
         command.addAll(List.of("-D", "yarn.resourcemanager.hostname=localhost"));
         command.addAll(List.of("-D", "yarn.nodemanager.hostname=localhost"));
-        command.addAll(List.of("-D", "hadoop.tmp.dir=" + at));
+        command.addAll(List.of("-D", "hadoop.tmp.dir=" + directory));
         settings.forEach(setting -> command.addAll(List.of("-D", setting)));
         command.addAll(after);
         return command;
@@ -134,7 +134,7 @@ final class YarnContestant implements Contestant {
         long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
         while (!hasNode()) {
             if (System.nanoTime() > deadline || !daemons.stream().allMatch(Process::isAlive)) {
-                throw new IOException("YARN did not start; " + at + " has its logs");
+                throw new IOException("YARN did not start; " + directory + " has its logs");
             }
             Thread.sleep(START_POLL.toMillis());
         }
@@ -148,7 +148,7 @@ final class YarnContestant implements Contestant {
                     .body()
                     .contains("\"activeNodes\":1");
         } catch (IOException e) {
-            return false; // it does not listen yet
+            return false; // The resource manager is not listening yet.
         }
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Jangada beside others on the same machine: each job is run by each of them in turn, as a whole command from start to exit,
- * for some rounds, and their outputs are compared.
+ * End-to-end benchmarks that compare Jangada with other systems or builds on the same machine. The systems take turns
+ * for several rounds, each command is timed from start to exit, and all outputs are compared.
  */
 @NullMarked
 package dev.jangada.benchmarks.suite;

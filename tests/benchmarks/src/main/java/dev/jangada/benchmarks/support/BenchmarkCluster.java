@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** A cluster of processes on this machine, driven through the command line as a user would. */
+/** A local cluster for benchmarks, controlled through the {@code jangada} command. */
 public final class BenchmarkCluster implements AutoCloseable {
     private final String launcher;
     private final Path directory;
@@ -20,19 +20,19 @@ public final class BenchmarkCluster implements AutoCloseable {
         this.masters = masters;
     }
 
-    /** Starts 3 masters and 2 workers, unless the options of {@code cluster start} say otherwise. */
+    /** Starts a cluster with the given {@code cluster start} options. The default size is 3 masters and 2 workers. */
     public static BenchmarkCluster start(Path directory, List<String> options)
             throws IOException, InterruptedException {
         return start(System.getProperty("jangada.launcher", "bin/jangada"), directory, options);
     }
 
-    /** The same with the command of another build. */
+    /** Starts a cluster with a specific launcher script, which may belong to another build. */
     public static BenchmarkCluster start(String launcher, Path directory, List<String> options)
             throws IOException, InterruptedException {
         return start(launcher, directory, options, Map.of());
     }
 
-    /** The same with more variables in the environment of its processes. */
+    /** Starts a cluster with additional environment variables for its processes. */
     public static BenchmarkCluster start(
             String launcher, Path directory, List<String> options, Map<String, String> environment)
             throws IOException, InterruptedException {
@@ -48,20 +48,20 @@ public final class BenchmarkCluster implements AutoCloseable {
                 launcher, directory, run(launcher, arguments, environment).strip());
     }
 
-    /** What {@code --masters} takes. */
+    /** Returns the value for {@code --masters}. */
     public String masters() {
         return masters;
     }
 
-    /** The process of a member, such as {@code m1}. */
+    /** Returns the process with the given name, such as {@code m1}. */
     public ProcessHandle process(String name) throws IOException {
-        // "PID START-TIME", as "jangada cluster start" writes it.
+        // The file contains "PID START-TIME".
         String pid = Files.readString(directory.resolve("pids").resolve(name + ".pid"))
                 .split(" ", 2)[0];
-        return ProcessHandle.of(Long.parseLong(pid)).orElseThrow(() -> new IOException(name + " does not run"));
+        return ProcessHandle.of(Long.parseLong(pid)).orElseThrow(() -> new IOException(name + " is not running"));
     }
 
-    /** Starts a process again that was killed. */
+    /** Restarts a process, for example after it was killed. */
     public void restart(String name) throws IOException, InterruptedException {
         run(launcher, List.of("cluster", "restart", name, "--dir", directory.toString()));
     }

@@ -9,16 +9,16 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/** Makes benchmark inputs that depend on their seed and size only. */
+/** Generates text and sort inputs. The output depends only on the seed and the size. */
 public final class DataGenerator {
-    /** Words in the vocabulary, as in a large natural text. */
+    /** The vocabulary size, comparable to a large natural-language corpus. */
     private static final int VOCABULARY = 200_000;
     /** Exponent of Zipf's law for natural text (Zipf 1949; about 1). */
     private static final double EXPONENT = 1.0;
 
     private static final long PART_STEP = 1_000_003;
     private static final int WORDS_PER_LINE = 12;
-    /** With the space that follows. */
+    /** Includes the trailing space. */
     private static final int LONGEST_WORD = 16;
 
     private static final int RECORD_BYTES = 100;
@@ -27,26 +27,26 @@ public final class DataGenerator {
 
     private DataGenerator() {}
 
-    /** Writes lines of words drawn by Zipf's law, at least {@code bytes} long, ending with a whole line. */
+    /** Writes at least {@code bytes} bytes of complete lines with Zipf-distributed words. */
     public static void text(Path file, long bytes, long seed) throws IOException {
         new Texts(seed).write(file, bytes, 0);
     }
 
-    /** Texts of one vocabulary. Used by one thread. */
+    /** Generates several texts that share one vocabulary. Not thread-safe. */
     public static final class Texts {
         private final long seed;
         private final byte[][] words;
-        private final Draw draw;
+        private final ZipfSampler sampler;
         private final byte[] line = new byte[WORDS_PER_LINE * LONGEST_WORD];
 
-        /** Of the vocabulary of a seed. */
+        /** Creates the vocabulary for {@code seed}. */
         public Texts(long seed) {
             this.seed = seed;
             this.words = vocabulary(new SplittableRandom(seed));
-            this.draw = new Draw(words.length);
+            this.sampler = new ZipfSampler(words.length);
         }
 
-        /** Writes lines of words drawn by Zipf's law, in an order that depends on {@code part}. */
+        /** Writes lines of Zipf-distributed words. Each value of {@code part} gives a different text. */
         public void write(Path file, long bytes, int part) throws IOException {
             SplittableRandom random = new SplittableRandom(seed + part * PART_STEP + 1);
             try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file), BUFFER_BYTES)) {
@@ -61,7 +61,7 @@ public final class DataGenerator {
         private int makeLine(SplittableRandom random) {
             int length = 0;
             for (int i = 0; i < WORDS_PER_LINE; i++) {
-                byte[] word = words[draw.next(random)];
+                byte[] word = words[sampler.next(random)];
                 System.arraycopy(word, 0, line, length, word.length);
                 length += word.length;
                 line[length++] = (byte) (i + 1 < WORDS_PER_LINE ? ' ' : '\n');
@@ -70,7 +70,7 @@ public final class DataGenerator {
         }
     }
 
-    /** Writes {@code count} records of 100 bytes in the manner of TeraSort: a random printable key of 10, filler, LF. */
+    /** Writes {@code count} TeraSort-style records of 100 bytes: a random printable 10-byte key, filler and LF. */
     public static void records(Path file, long count, long seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
         byte[] record = new byte[RECORD_BYTES];
@@ -88,7 +88,7 @@ public final class DataGenerator {
         }
     }
 
-    /** A word of the vocabulary that texts have least of. */
+    /** Returns the least frequent word of the vocabulary. */
     public static String rareWord(long seed) {
         byte[][] words = vocabulary(new SplittableRandom(seed));
         return new String(words[words.length - 1], StandardCharsets.US_ASCII);
@@ -97,7 +97,8 @@ public final class DataGenerator {
     private static byte[][] vocabulary(SplittableRandom random) {
         byte[][] words = new byte[VOCABULARY][];
         for (int i = 0; i < words.length; i++) {
-            // Frequent words are short: two to four letters at first, growing with the logarithm of the rank.
+            // Frequent words are short. The length starts at two to four letters and grows with the logarithm of the
+            // rank.
             int length = 2 + random.nextInt(3) + (int) (Math.log10(i + 1.0) * 1.5);
             byte[] word = new byte[length];
             for (int k = 0; k < length; k++) {
@@ -108,14 +109,14 @@ public final class DataGenerator {
         return words;
     }
 
-    /** Draws ranks by Zipf's law, through a table that says where to look (Chen and Asau, 1974). */
-    private static final class Draw {
+    /** Samples ranks from a Zipf distribution, using a guide table to narrow the search (Chen and Asau, 1974). */
+    private static final class ZipfSampler {
         private static final int GUIDES = 1 << 17;
 
         private final double[] cumulative;
         private final int[] guides = new int[GUIDES + 2];
 
-        Draw(int size) {
+        ZipfSampler(int size) {
             cumulative = new double[size];
             double sum = 0;
             for (int i = 0; i < size; i++) {
@@ -135,7 +136,7 @@ public final class DataGenerator {
             double share = random.nextDouble();
             double at = share * cumulative[cumulative.length - 1];
             int guide = (int) (share * GUIDES);
-            int from = Math.max(0, guides[guide] - 1); // a step of slack each way, for rounding
+            int from = Math.max(0, guides[guide] - 1); // Widen the range to allow for rounding.
             int to = Math.min(cumulative.length, guides[guide + 1] + 2);
             int found = Arrays.binarySearch(cumulative, from, to, at);
             return found >= 0 ? found : Math.min(-found - 1, cumulative.length - 1);

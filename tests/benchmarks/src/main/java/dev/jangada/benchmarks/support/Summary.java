@@ -3,9 +3,9 @@ package dev.jangada.benchmarks.support;
 import java.util.List;
 import java.util.Locale;
 
-/** Median and extremes of some measurements, in their unit. */
+/** The median, minimum and maximum of a series of measurements. */
 public record Summary(double median, double minimum, double maximum) {
-    /** Of at least one. */
+    /** Summarizes at least one value. */
     public static Summary of(List<? extends Number> values) {
         double[] sorted =
                 values.stream().mapToDouble(Number::doubleValue).sorted().toArray();
@@ -17,7 +17,7 @@ public record Summary(double median, double minimum, double maximum) {
         return new Summary(median, sorted[0], sorted[sorted.length - 1]);
     }
 
-    /** Such as {@code 1.20 s (1.10 to 1.45)}. */
+    /** Formats the summary, such as {@code 1.20 s (1.10 to 1.45)}. */
     public String in(String unit) {
         return String.format(Locale.ROOT, "%.2f %s (%.2f to %.2f)", median, unit, minimum, maximum);
     }

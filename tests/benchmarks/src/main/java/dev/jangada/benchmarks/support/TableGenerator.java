@@ -7,27 +7,27 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
 
-/** Makes lines of columns that depend on their seed and number only. */
+/** Generates tab-separated inputs. The output depends only on the seed and the number of rows. */
 public final class TableGenerator {
     private static final int COUNTRIES = 200;
     private static final int URLS = 100_000;
-    /** The seconds in which all visits are, and when these begin. */
+    /** The length of the period that contains all visits, in seconds. */
     private static final int PERIOD = 10_000_000;
 
     private static final long BEGIN = 1_700_000_000;
-    /** How many visits a user makes, and how many links a page has, on average. */
-    private static final int EACH = 10;
+    /** The average number of visits per user, and of links per page. */
+    private static final int FAN_OUT = 10;
 
     private static final int CENTRES = 10;
-    /** How far points may be from each other, about, in each direction. */
+    /** The approximate extent of the points in each dimension. */
     private static final double AREA = 1_000;
 
     private TableGenerator() {}
 
-    /** Writes {@code visits.tsv}, of user, URL and time, and {@code users.tsv}, of name and country. */
+    /** Writes {@code visits.tsv} (user, URL, time) and {@code users.tsv} (name, country). */
     public static void visits(Path directory, long visits, long seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
-        long users = Math.max(1, visits / EACH);
+        long users = Math.max(1, visits / FAN_OUT);
         try (BufferedWriter out = writer(directory.resolve("visits.tsv"))) {
             for (long i = 0; i < visits; i++) {
                 long time = BEGIN + random.nextInt(PERIOD);
@@ -41,10 +41,10 @@ public final class TableGenerator {
         }
     }
 
-    /** Writes {@code links.tsv}, of two pages each. */
+    /** Writes {@code links.tsv} (source page, target page). */
     public static void links(Path directory, long links, long seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
-        long pages = Math.max(1, links / EACH);
+        long pages = Math.max(1, links / FAN_OUT);
         try (BufferedWriter out = writer(directory.resolve("links.tsv"))) {
             for (long i = 0; i < links; i++) {
                 out.write("p" + random.nextLong(pages) + "\tp" + random.nextLong(pages) + "\n");
@@ -52,7 +52,10 @@ public final class TableGenerator {
         }
     }
 
-    /** Writes {@code points.tsv}, of x and y, around as many places as there are centres in {@code centres.tsv}, of name, x and y. */
+    /**
+     * Writes clustered points to {@code points.tsv} (x, y) and random initial centres to {@code centres.tsv} (name, x,
+     * y).
+     */
     public static void points(Path directory, long points, long seed) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);
         double[] x = new double[CENTRES];

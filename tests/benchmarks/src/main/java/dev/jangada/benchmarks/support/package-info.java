@@ -1,4 +1,4 @@
-/** TODO describe this package. */
+/** Shared benchmark infrastructure: a local cluster, input generators and summary statistics. */
 @NullMarked
 package dev.jangada.benchmarks.support;
 

@@ -92,9 +92,9 @@ class ClusterCommandsIT {
     }
 
     @Test
-    void timedOutRunExitsWithFiveAndSaysHowToGoOn() {
+    void timedOutRunExitsWithFiveAndPrintsTheWatchCommand() {
         assertThat(run("run wordcount a --output b --timeout 200ms")).isEqualTo(ExitCode.TIMED_OUT);
-        assertThat(console.err()).contains("it goes on", "jangada jobs watch job-1 --masters " + addresses);
+        assertThat(console.err()).contains("it is still running", "jangada jobs watch job-1 --masters " + addresses);
     }
 
     @Test
@@ -106,7 +106,7 @@ class ClusterCommandsIT {
     }
 
     @Test
-    void jobsAreListedForPeopleAndPrograms() {
+    void jobsAreListedAsTextAndJson() {
         run("run wordcount a --output b --detach");
         assertThat(run("jobs")).isZero();
         assertThat(console.out()).contains("JOB", "job-1  wordcount  SUBMITTED");
@@ -116,7 +116,7 @@ class ClusterCommandsIT {
     }
 
     @Test
-    void unknownJobIsAnErrorButNotOfUsage() {
+    void unknownJobIsNotAUsageError() {
         assertThat(run("jobs status job-9")).isEqualTo(ExitCode.FAILED);
         assertThat(console.err()).isEqualTo("jangada: there is no job job-9\n");
     }

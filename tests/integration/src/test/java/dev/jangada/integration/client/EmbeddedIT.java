@@ -41,7 +41,7 @@ class EmbeddedIT {
     }
 
     @Test
-    void handleTellsWhatTheJobDidAndNothingIsLeftBehind() throws IOException {
+    void handleReportsTheResultAndNoFilesRemain() throws IOException {
         Path text =
                 Files.write(directory.resolve("in.bin"), new byte[] {'a', ' ', (byte) 0xff, (byte) 0xc3, '\n', 'a'});
         Path temporary = Files.createDirectory(directory.resolve("temporary"));

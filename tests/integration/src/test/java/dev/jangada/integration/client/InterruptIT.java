@@ -43,7 +43,7 @@ class InterruptIT {
     }
 
     @Test
-    void jobOnAClusterGoesOnAndTheCommandSaysHowToFollowIt() throws IOException, InterruptedException {
+    void clusterJobKeepsRunningAndTheWatchCommandIsPrinted() throws IOException, InterruptedException {
         try (FakeMasters masters = new FakeMasters(1)) {
             String addresses = masters.addresses().toString();
             Process process = start("run", "wordcount", "a", "--output", "b", "--masters", addresses);
@@ -52,7 +52,7 @@ class InterruptIT {
             assertThat(process.waitFor(10, TimeUnit.SECONDS)).isTrue();
             assertThat(err())
                     .contains(
-                            "job-1 goes on",
+                            "job-1 is still running",
                             "jangada jobs watch job-1 --masters " + addresses,
                             "jangada jobs cancel job-1 --masters " + addresses);
             assertThat(masters.calls()).noneMatch(call -> call.endsWith("CancelJob"));

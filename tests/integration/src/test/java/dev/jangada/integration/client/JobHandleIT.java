@@ -40,7 +40,7 @@ class JobHandleIT {
     private static final Duration SHORT = Duration.ofMillis(400);
 
     private final FakeMasters masters = new FakeMasters(3);
-    private final Jangada jangada = Jangada.over(masters.addresses(), Duration.ofSeconds(10), Duration.ofSeconds(20));
+    private final Jangada jangada = Jangada.connect(masters.addresses(), Duration.ofSeconds(10), Duration.ofSeconds(20));
     private final ExecutorService background = Executors.newCachedThreadPool();
 
     @AfterEach
@@ -94,10 +94,10 @@ class JobHandleIT {
     }
 
     @Test
-    void withoutALeaderACallGivesUpAndSaysWhatEachMasterSaid() {
+    void callWithoutALeaderTimesOutAndReportsEachResponse() {
         masters.lead(0);
         masters.kill(2);
-        try (Jangada hasty = Jangada.over(masters.addresses(), SHORT, SHORT)) {
+        try (Jangada hasty = Jangada.connect(masters.addresses(), SHORT, SHORT)) {
             assertThatExceptionOfType(NoLeaderException.class)
                     .isThrownBy(() -> hasty.submit(wordCount()))
                     .withMessageContaining("no leader is known")
@@ -115,7 +115,7 @@ class JobHandleIT {
     }
 
     @Test
-    void watchGoesOnAtTheNextLeaderAndNeverBack() {
+    void watchResumesAtTheNextLeaderWithoutRegressing() {
         JobHandle job = jangada.submit(wordCount());
         List<JobStatus> seen = Collections.synchronizedList(new ArrayList<>());
         CompletableFuture<JobStatus> end = CompletableFuture.supplyAsync(() -> job.watch(seen::add), background);
@@ -134,7 +134,7 @@ class JobHandleIT {
     }
 
     @Test
-    void watchSaysThatThereIsNoLeaderAndGoesOnWhenThereIs() {
+    void watchReportsAMissingLeaderAndResumes() {
         JobHandle job = jangada.submit(wordCount());
         List<String> notices = Collections.synchronizedList(new ArrayList<>());
         JobListener listener = new JobListener() {
@@ -149,12 +149,12 @@ class JobHandleIT {
         CompletableFuture<JobStatus> end = CompletableFuture.supplyAsync(() -> job.watch(listener), background);
         await().until(() -> masters.watchers() == 1);
         masters.lead(0);
-        await().until(() -> notices.stream().anyMatch(text -> text.startsWith("no leader answers")));
+        await().until(() -> notices.stream().anyMatch(text -> text.startsWith("no leader has responded")));
         masters.lead(2);
         await().until(() -> masters.watchers() == 1);
         masters.change(job.id(), JobPhase.SUCCEEDED, 1);
         assertThat(end.join().state()).isEqualTo(JobState.SUCCEEDED);
-        assertThat(notices).last().asString().startsWith("a leader answers again");
+        assertThat(notices).last().asString().startsWith("a leader is responding again");
     }
 
     @Test
@@ -174,7 +174,7 @@ class JobHandleIT {
         JobHandle job = jangada.submit(wordCount());
         assertThatExceptionOfType(WaitTimedOutException.class)
                 .isThrownBy(() -> job.await(SHORT))
-                .withMessageContaining("goes on");
+                .withMessageContaining("still running");
         assertThat(job.status().isTerminal()).isFalse();
     }
 

@@ -67,10 +67,10 @@ class OperatorViewIT {
             assertThat(get(group, "/readyz").statusCode()).isEqualTo(503);
             TestTerminal list = ask(group, "jobs list");
             assertThat(list.out()).contains("job-1", "SUBMITTED");
-            assertThat(list.err()).contains("no leader answered, so this may be old");
+            assertThat(list.err()).contains("no leader responded, so this information may be stale");
             TestTerminal explained = ask(group, "jobs explain job-1");
             assertThat(explained.out()).contains("The job is SUBMITTED");
-            assertThat(explained.err()).contains("no leader answered, so this may be old");
+            assertThat(explained.err()).contains("no leader responded, so this information may be stale");
         }
     }
 

@@ -55,12 +55,12 @@ class RecoveryIT {
             assertThat(asked.err())
                     .contains(
                             "the log of master m1 of cluster test-cluster ends with entry ",
-                            "is LOST",
-                            "the masters m2, m3 are given up",
+                            "will be LOST",
+                            "the other masters (m2, m3) are removed permanently",
                             "nothing was changed");
             TestTerminal done =
                     run(ExitCode.SUCCEEDED, "masters", "recover", "--directory", home, "--accept-data-loss");
-            assertThat(done.out()).contains("m1 is the only master of cluster test-cluster now, in generation 1");
+            assertThat(done.out()).contains("m1 is now the only master of cluster test-cluster, in generation 1");
             group.start("m1");
             assertThat(group.leader()).isEqualTo("m1");
 

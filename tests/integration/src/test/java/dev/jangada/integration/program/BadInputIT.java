@@ -155,7 +155,7 @@ class BadInputIT {
                 text,
                 "--jar",
                 JobJar.of(directory.resolve("throwing.jar"), ThrowingJob.class).toString());
-        assertThat(console.err()).contains("three", "The end of its log:", "about to parse three");
+        assertThat(console.err()).contains("three", "Last lines of the log:", "about to parse three");
         assertThat(output).doesNotExist();
     }
 }

@@ -135,7 +135,7 @@ class ClusterIT {
 
     @Test
     @Tag("nightly")
-    void lostWorkerCostsOnlyWhatItHeld() throws IOException {
+    void onlyTheOutputsOfALostWorkerAreRecomputed() throws IOException {
         Path text = text("text2.txt");
         Path gate = directory.resolve("gate2");
         try (Jangada jangada = Jangada.connect(masters)) {
@@ -172,7 +172,7 @@ class ClusterIT {
 
     @Test
     @Tag("scenario:code-throws")
-    void failureTellsInputOffsetAndLog() throws IOException {
+    void failureReportsInputOffsetAndLog() throws IOException {
         Path text = Files.writeString(directory.resolve("numbers.txt"), "1\n2\nthree\n");
         try (Jangada jangada = Jangada.connect(masters)) {
             JobHandle job = jangada.submit(Job.of(ThrowingJob.class)
@@ -256,7 +256,7 @@ class ClusterIT {
     void startOfARunningClusterChangesNothing() {
         TestTerminal console = cluster("start");
         assertThat(console.out().strip()).isEqualTo(masters);
-        assertThat(console.err()).contains("runs already");
+        assertThat(console.err()).contains("is already running");
         TestTerminal other = new TestTerminal();
         assertThat(other.run("cluster", "start", "--dir", clusterDirectory(), "--masters", "5"))
                 .isEqualTo(ExitCode.FAILED);

@@ -116,7 +116,7 @@ class EverydayJobsIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void driverIsThereInEachJob(boolean onCluster) throws IOException {
+    void jdbcDriverIsAvailableInEachJob(boolean onCluster) throws IOException {
         Path jar = jar(
                 AsksDatabase.class,
                 Map.of("META-INF/services/java.sql.Driver", AsksDatabase.class.getName() + "$FakeDriver\n"));
@@ -231,7 +231,7 @@ class EverydayJobsIT {
 
     @Test
     @Tag("nightly")
-    void memoryOfFormerJobsIsFree() throws IOException {
+    void memoryOfEarlierJobsIsReleased() throws IOException {
         // Written only once: a different file would be a different jar, with its own JVM.
         Path jar = jar(FillsThreads.class, Map.of());
         for (int i = 0; i < 3; i++) {
@@ -332,7 +332,7 @@ class EverydayJobsIT {
             assertThatThrownBy(() -> jangada.submit(job))
                     .isInstanceOf(RefusedException.class)
                     .hasMessageContaining(
-                            "use a new token, or submit what was submitted then: a jar that was built anew");
+                            "use a new token, or submit exactly the same job again: a rebuilt jar");
         }
     }
 

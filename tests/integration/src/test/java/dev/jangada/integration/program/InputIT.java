@@ -267,7 +267,7 @@ class InputIT {
             assertThat(explain.run("jobs", "explain", id, "--masters", masters)).isEqualTo(ExitCode.FAILED);
             refusals.add(explain.err());
         }
-        assertThat(refusals).allSatisfy(refusal -> assertThat(refusal).doesNotContain("\tat ", "should not have"));
+        assertThat(refusals).allSatisfy(refusal -> assertThat(refusal).doesNotContain("\tat ", "internal error"));
         assertThat(directory.resolve("evil")).doesNotExist();
 
         Path text = Files.writeString(directory.resolve("traversed.txt"), "one\n");

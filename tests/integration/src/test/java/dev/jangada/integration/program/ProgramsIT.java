@@ -165,8 +165,8 @@ class ProgramsIT {
 
     private static int round(JobStatus job) {
         return job.steps()
-                .flatMap(JobStatus.Steps::round)
-                .map(JobStatus.Round::number)
+                .flatMap(JobStatus.Steps::iteration)
+                .map(JobStatus.Iteration::number)
                 .orElse(0);
     }
 

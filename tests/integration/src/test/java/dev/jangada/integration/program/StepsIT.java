@@ -158,7 +158,7 @@ class StepsIT {
     }
 
     @Test
-    void jobsBeginAgainWhenTheirResultsAreLostTogetherWithTheLeader() throws IOException {
+    void jobsRestartWhenTheirResultsAndTheLeaderAreLost() throws IOException {
         LocalCluster cluster = cluster();
         try (Jangada jangada = Jangada.connect(masters)) {
             Gate inRound = gate("ranks-disturbed").number(3).close();
@@ -170,7 +170,7 @@ class StepsIT {
                     .max(Comparator.comparingInt(WorkerStatus::outputs))
                     .orElseThrow();
             assertThat(holder.outputs()).isPositive();
-            assertThat(ranks.status().steps().flatMap(JobStatus.Steps::round)).contains(new JobStatus.Round(3, ROUNDS));
+            assertThat(ranks.status().steps().flatMap(JobStatus.Steps::iteration)).contains(new JobStatus.Iteration(3, ROUNDS));
             String leader = leader(jangada);
             cluster.kill(leader);
             cluster.kill(holder.id());
@@ -261,11 +261,11 @@ class StepsIT {
     }
 
     @Test
-    void jobThatIsNotDeterministicMixesNothingWhenItGoesBack() throws IOException {
+    void nondeterministicJobStaysConsistentAfterARollback() throws IOException {
         try (Jangada jangada = Jangada.connect(masters)) {
             JobExplanation random = disturbedTrade(jangada, "random", files -> {});
 
-            assertThat(random.job().steps().orElseThrow().restartRound()).isEqualTo(2);
+            assertThat(random.job().steps().orElseThrow().restartIteration()).isEqualTo(2);
             long coins = Outputs.counts(directory.resolve("random")).values().stream()
                     .mapToLong(Long::longValue)
                     .sum();

@@ -79,7 +79,7 @@ class CheckpointJobsIT {
             LocalCluster.open(Path.of(cluster), line -> {}).kill(holder.id());
             JobStatus end = job.await(Duration.ofMinutes(4));
 
-            assertThat(end.steps().orElseThrow().restartRound()).isPositive();
+            assertThat(end.steps().orElseThrow().restartIteration()).isPositive();
             assertThat(job.explain().history()).noneMatch(event -> event.kind().equals("CHECKPOINT_ABANDONED"));
             assertThat(end.parts())
                     .isNotEmpty()

@@ -177,7 +177,7 @@ class CorruptionIT {
 
     @Test
     @Tag("scenario:storage-bit-flip-part")
-    void partThatIsDamagedBeforeItIsPublishedIsNotPublishedButNamed() throws IOException {
+    void damagedPartIsReportedInsteadOfPublished() throws IOException {
         Path text = text("text3.txt");
         Path gate = directory.resolve("gate3");
         Path output = directory.resolve("not-published");

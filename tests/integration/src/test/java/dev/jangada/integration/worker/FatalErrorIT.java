@@ -73,7 +73,7 @@ class FatalErrorIT {
             assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
             assertThat(process.exitValue()).isEqualTo(ExitCode.FAILED);
             assertThat(Files.readString(log))
-                    .startsWith("jangada: the system lets this process have no more threads: raise the limit")
+                    .startsWith("jangada: cannot create more threads: raise the limit")
                     .hasLineCount(1);
         } finally {
             process.destroyForcibly();

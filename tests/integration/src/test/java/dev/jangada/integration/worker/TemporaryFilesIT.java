@@ -51,7 +51,7 @@ class TemporaryFilesIT {
             End refused = count(small);
             assertThat(refused.code()).as(refused.said()).isEqualTo(1);
             assertThat(refused.said())
-                    .contains("needs 100 MiB for temporary files, and " + small, "name another place by TMPDIR")
+                    .contains("needs 100 MiB for temporary files, and " + small, "choose another directory with TMPDIR")
                     .doesNotContain("\tat ");
         }
         End counted = count(Files.createDirectory(directory.resolve("large")));

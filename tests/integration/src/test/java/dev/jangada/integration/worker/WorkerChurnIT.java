@@ -86,7 +86,7 @@ class WorkerChurnIT {
                 .pollInterval(Duration.ofMillis(20))
                 .until(job::status, status -> {
                     Optional<Integer> round =
-                            status.steps().flatMap(JobStatus.Steps::round).map(JobStatus.Round::number);
+                            status.steps().flatMap(JobStatus.Steps::iteration).map(JobStatus.Iteration::number);
                     round.ifPresent(number -> lowest[0] = Math.min(lowest[0], number));
                     return status.isTerminal() || round.orElse(0) - lowest[0] >= ROUNDS_BETWEEN_LOSSES;
                 })

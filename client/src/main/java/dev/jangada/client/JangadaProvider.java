@@ -1,0 +1,49 @@
+package dev.jangada.client;
+
+import dev.jangada.client.address.MasterAddresses;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Connects this API to its implementation in {@code dev.jangada.client.internal}, so that the API does not depend on
+ * internal packages. Applications do not use this interface. The implementation is found with
+ * {@link java.util.ServiceLoader} and is thread-safe.
+ */
+public interface JangadaProvider {
+
+    /**
+     * Implements {@link Jangada#connect(MasterAddresses, Duration, Duration)}.
+     *
+     * @param masters the addresses and credentials of the cluster
+     * @param callTimeout how long a call looks for a leader
+     * @param waitTimeout how long a wait for a job looks for a leader
+     * @return a new client
+     */
+    Jangada connect(MasterAddresses masters, Duration callTimeout, Duration waitTimeout);
+
+    /**
+     * Implements {@link Jangada#embedded}.
+     *
+     * @return a client for a new embedded cluster
+     */
+    Jangada embedded();
+
+    /**
+     * Compiles the source file from which a class was launched, as in {@code java WordCount.java}.
+     *
+     * @param type the class
+     * @return a temporary jar, or empty if the class was loaded from a class file
+     * @throws InvalidJobException if the source file cannot be compiled
+     */
+    Optional<Path> compileSourceFile(Class<?> type);
+
+    /**
+     * Finds the libraries that a job needs from this JVM's class path.
+     *
+     * @return the libraries as jars, without Jangada's own
+     * @throws InvalidJobException if a class directory cannot be packed
+     */
+    List<Path> classPathLibraries();
+}

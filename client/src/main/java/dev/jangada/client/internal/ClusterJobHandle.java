@@ -1,0 +1,95 @@
+package dev.jangada.client.internal;
+
+import dev.jangada.client.JobCancelledException;
+import dev.jangada.client.JobExplanation;
+import dev.jangada.client.JobFailedException;
+import dev.jangada.client.JobHandle;
+import dev.jangada.client.JobListener;
+import dev.jangada.client.JobState;
+import dev.jangada.client.JobStatus;
+import dev.jangada.client.internal.rpc.JobWatch;
+import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.client.internal.rpc.StatusDecoder;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Implements {@link JobHandle} with calls to the leader. Thread-safe. */
+final class ClusterJobHandle implements JobHandle {
+    private final MasterClient masters;
+    private final String id;
+    private final Duration waitTimeout;
+
+    /** Throws if the output of the successful job is not visible on this host. */
+    private final Runnable outputCheck;
+
+    ClusterJobHandle(MasterClient masters, String id, Duration waitTimeout, Runnable outputCheck) {
+        this.outputCheck = outputCheck;
+        this.masters = masters;
+        this.id = id;
+        this.waitTimeout = waitTimeout;
+    }
+
+    @Override
+    public String id() {
+        return id;
+    }
+
+    @Override
+    public JobStatus status() {
+        return StatusDecoder.job(masters.job(id));
+    }
+
+    @Override
+    public JobStatus cancel(String reason) {
+        return StatusDecoder.job(masters.cancel(id, reason));
+    }
+
+    @Override
+    public JobExplanation explain() {
+        return StatusDecoder.explanation(masters.explain(id));
+    }
+
+    @Override
+    public JobStatus await() {
+        return successful(watch(status -> {}));
+    }
+
+    @Override
+    public JobStatus await(Duration timeout) {
+        return successful(watch(status -> {}, timeout));
+    }
+
+    @Override
+    public JobStatus watch(JobListener listener) {
+        return watch(listener, Optional.empty());
+    }
+
+    @Override
+    public JobStatus watch(JobListener listener, Duration timeout) {
+        return watch(listener, Optional.of(timeout));
+    }
+
+    private JobStatus watch(JobListener listener, Optional<Duration> timeout) {
+        JobStatus end = StatusDecoder.job(masters.watch(
+                id,
+                new JobWatch.Options(
+                        timeout, waitTimeout, info -> listener.onStatus(StatusDecoder.job(info)), listener::onNotice)));
+        if (end.state() == JobState.SUCCEEDED) {
+            outputCheck.run();
+        }
+        return end;
+    }
+
+    private static JobStatus successful(JobStatus end) {
+        return switch (end.state()) {
+            case FAILED -> throw new JobFailedException(end);
+            case CANCELLED -> throw new JobCancelledException(end);
+            default -> end;
+        };
+    }
+
+    @Override
+    public String toString() {
+        return id;
+    }
+}

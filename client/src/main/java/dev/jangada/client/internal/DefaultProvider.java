@@ -1,0 +1,40 @@
+package dev.jangada.client.internal;
+
+import dev.jangada.client.Jangada;
+import dev.jangada.client.JangadaProvider;
+import dev.jangada.client.address.MasterAddresses;
+import dev.jangada.client.internal.classpath.ClassPathLibraries;
+import dev.jangada.client.internal.classpath.SourceFileCompiler;
+import dev.jangada.client.internal.rpc.MasterClient;
+import dev.jangada.client.spi.EmbeddedClusterProvider;
+import dev.jangada.client.spi.EmbeddedClusterProvider.RunningCluster;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The implementation of {@link JangadaProvider}, registered in {@code META-INF/services}. Stateless. */
+public final class DefaultProvider implements JangadaProvider {
+
+    @Override
+    public Jangada connect(MasterAddresses masters, Duration callTimeout, Duration waitTimeout) {
+        return new ClusterClient(new MasterClient(masters, callTimeout), waitTimeout, null);
+    }
+
+    @Override
+    public Jangada embedded() {
+        RunningCluster cluster = EmbeddedClusterProvider.find().start();
+        MasterClient masters = new MasterClient(cluster.masters(), Jangada.CALL_TIMEOUT);
+        return new ClusterClient(masters, Jangada.WAIT_TIMEOUT, cluster);
+    }
+
+    @Override
+    public Optional<Path> compileSourceFile(Class<?> type) {
+        return SourceFileCompiler.of(type).map(SourceFileCompiler::compile);
+    }
+
+    @Override
+    public List<Path> classPathLibraries() {
+        return ClassPathLibraries.ofThisProgram();
+    }
+}
