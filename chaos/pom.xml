@@ -10,10 +10,10 @@
 
   <artifactId>jangada-chaos</artifactId>
   <name>Jangada Chaos</name>
-  <description>Faults, simulator, live driver, checkers</description>
+  <description>Fault injection for real clusters: a command, a JUnit extension and a multi-host test bed</description>
 
   <properties>
-    <!-- It starts in half the time, as for users. -->
+    <!-- The launcher halves the startup time, and users run it too. -->
     <test.launcher>${maven.multiModuleProjectDirectory}/bin/jangada</test.launcher>
     <test.processes>3</test.processes>
   </properties>
@@ -43,7 +43,7 @@
       <groupId>net.bytebuddy</groupId>
       <artifactId>byte-buddy</artifactId>
     </dependency>
-    <!-- For the extension in dev.jangada.chaos.junit; whoever uses that has JUnit. -->
+    <!-- For the extension in dev.jangada.chaos.junit; its users already depend on JUnit. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>

@@ -10,7 +10,7 @@
 
   <artifactId>jangada-simulator</artifactId>
   <name>Jangada Simulator</name>
-  <description>The core and its shells under simulated faults</description>
+  <description>Deterministic simulation of a whole cluster under faults</description>
 
   <dependencies>
     <dependency>
@@ -41,7 +41,7 @@
   </dependencies>
 
   <profiles>
-    <!-- mvn -Psimulate test -pl simulator -am -Dsim.minutes=30: schedules of the simulator for so long. -->
+    <!-- mvn -Psimulate test -pl simulator -am -Dsim.minutes=30: runs the simulator for 30 minutes. -->
     <profile>
       <id>simulate</id>
       <properties>

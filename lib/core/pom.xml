@@ -11,7 +11,7 @@
 
   <artifactId>jangada-core</artifactId>
   <name>Jangada Core</name>
-  <description>The pure core: commands, decisions, events, state, policy</description>
+  <description>The masters' deterministic state machine and scheduling policies</description>
 
   <dependencies>
     <dependency>
@@ -21,7 +21,7 @@
   </dependencies>
 
   <profiles>
-    <!-- mvn -Ppit test -pl lib/core -am: bugs planted in the byte code of the policies, or of pit.classes, looked for by
+    <!-- mvn -Ppit test -pl lib/core -am: mutates the bytecode of the policies, or of pit.classes, and runs
          pit.tests; see docs/internals/verification.md. -->
     <profile>
       <id>pit</id>
@@ -49,7 +49,7 @@
               <targetTests>
                 <param>${pit.tests}</param>
               </targetTests>
-              <!-- Of the random test, some runs for each bug. -->
+              <!-- Limits the random test to a few runs per mutation. -->
               <jvmArgs>
                 <value>-Dsim.runs=5</value>
               </jvmArgs>

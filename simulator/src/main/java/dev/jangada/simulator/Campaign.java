@@ -95,7 +95,7 @@ public final class Campaign {
     public void report(Consumer<String> line) {
         double seconds = nanos / 1e9;
         line.accept(String.format(
-                "%,d schedules in %.1f s (%.0f/s; %.0f for each second of one core): %,d events, %,d log entries,"
+                "%,d schedules in %.1f s (%.0f/s; %.0f per CPU second): %,d events, %,d log entries,"
                         + " %,d jobs ended",
                 runs,
                 seconds,
@@ -104,7 +104,7 @@ public final class Campaign {
                 events,
                 entries,
                 jobsEnded));
-        line.accept("  trace of all together: " + Long.toHexString(traces));
+        line.accept("  combined trace hash: " + Long.toHexString(traces));
         for (Coverage branch : Coverage.values()) {
             line.accept(String.format("  %-36s %,d", branch, coverage.of(branch)));
         }

@@ -73,7 +73,7 @@ final class Checker {
         ShadowState.require(
                 before == null || before == master,
                 SimCheck.MODEL_LOG_IS_SAFE,
-                "m" + before + " and m" + master + " lead term " + term);
+                "m" + before + " and m" + master + " both lead term " + term);
     }
 
     void leading(SimMaster master, long term) {
@@ -86,7 +86,7 @@ final class Checker {
     }
 
     void truncated(int master, long to, long commit) {
-        ShadowState.require(to >= commit, SimCheck.MODEL_LOG_IS_SAFE, "m" + master + " truncates what is committed");
+        ShadowState.require(to >= commit, SimCheck.MODEL_LOG_IS_SAFE, "m" + master + " truncated committed entries");
         sim.cover(Coverage.UNCOMMITTED_SUFFIX_LOST);
     }
 
@@ -165,7 +165,7 @@ final class Checker {
             ShadowState.require(
                     hashes.get((int) index - 1) == master.core().digest().hash(),
                     SimCheck.REPLICAS_EQUAL,
-                    master.id() + " has another state than others after entry " + index);
+                    master.id() + " has a different state than the other replicas after entry " + index);
         }
     }
 
@@ -176,7 +176,7 @@ final class Checker {
         ShadowState.require(
                 hashes.get((int) index - 1) == hash,
                 SimCheck.SNAPSHOT_EQUALS_REPLAY,
-                master.id() + " has another state than it had when it wrote down the snapshot at " + index);
+                master.id() + " restored a different state from its snapshot at index " + index);
     }
 
     /** Checks a job that has reached a final state. */
@@ -185,7 +185,7 @@ final class Checker {
         switch (account.state()) {
             case SUCCEEDED -> {
                 ShadowState.require(
-                        plan.canSucceed(), SimCheck.OUTCOME_IS_POSSIBLE, id + " succeeded, and is " + plan.kind());
+                        plan.canSucceed(), SimCheck.OUTCOME_IS_POSSIBLE, id + " succeeded although its program is " + plan.kind());
                 if (plan.publishes()) {
                     Optional<Published> output = sim.storage().at("/out/" + plan.number());
                     ShadowState.require(
@@ -194,7 +194,7 @@ final class Checker {
             }
             case CANCELLED -> {
                 ShadowState.require(
-                        plan.cancelAt() > 0, SimCheck.OUTCOME_IS_POSSIBLE, id + " was cancelled, and nobody asked");
+                        plan.cancelAt() > 0, SimCheck.OUTCOME_IS_POSSIBLE, id + " was cancelled without a request");
                 unpublished(id, account);
             }
             default -> unpublished(id, account);
@@ -208,7 +208,7 @@ final class Checker {
         ShadowState.require(
                 !isThere || account.admitsOutput(),
                 SimCheck.NO_EFFECT_BEFORE_COMMIT,
-                id + " did not succeed, and has an output");
+                id + " did not succeed but has an output");
     }
 
     /** Checks that a PLAN attempt does not create a staging directory after the job's cleanup. */
@@ -217,7 +217,7 @@ final class Checker {
         ShadowState.require(
                 !isCleaned || !shadow.isTrusted(worker) || shadow.wasDrained(worker),
                 SimCheck.CLEANED_STAYS_CLEAN,
-                worker + " makes the staging directory of " + job + " after that was cleaned up");
+                worker + " created the staging directory of " + job + " after the cleanup");
     }
 
     /** Checks an output just before it becomes visible. */
@@ -225,7 +225,7 @@ final class Checker {
         JobId id = new JobId(job);
         ShadowState.ShadowJob account = shadow.job(id);
         if (account == null) {
-            throw new Violation(SimCheck.NO_EFFECT_BEFORE_COMMIT, job + " publishes and is unknown");
+            throw new Violation(SimCheck.NO_EFFECT_BEFORE_COMMIT, job + " publishes but is unknown");
         }
         SimJobPlan plan = account.plan();
         boolean isAllowed = switch (account.state()) {
@@ -249,7 +249,7 @@ final class Checker {
                             && won.number() == winner.attempt()
                             && winner.step().equals(last.value()),
                     SimCheck.PUBLISHED_ARE_WINNERS,
-                    job + " publishes " + winner + ", and " + won + " is committed");
+                    job + " publishes " + winner + ", but " + won + " is committed");
         }
         compareWithReference(plan, now);
         Published before = seen.put(output, now);
@@ -273,7 +273,7 @@ final class Checker {
         ShadowState.require(
                 records.equals(right),
                 SimCheck.OUTPUT_IS_RIGHT,
-                plan.name() + " (" + plan.kind() + ") published " + records + " and not " + right);
+                plan.name() + " (" + plan.kind() + ") published " + records + " instead of " + right);
     }
 
     /** Runs the checks that apply only at the end of a run. */
@@ -321,7 +321,7 @@ final class Checker {
             ShadowState.require(
                     counted == DataPlane.records(plan),
                     SimCheck.COUNTERS_ARE_RIGHT,
-                    job + " counted " + counted + " records, and there are " + DataPlane.records(plan));
+                    job + " counted " + counted + " records instead of " + DataPlane.records(plan));
             long read = job.counters().values().getOrDefault("read", 0L);
             ShadowState.require(
                     plan.steps() == 1 || read == DataPlane.reference(plan).read(),
@@ -367,6 +367,6 @@ final class Checker {
         ShadowState.require(
                 fresh.digest().hash() == hashes.get(hashes.size() - 1),
                 SimCheck.SNAPSHOT_EQUALS_REPLAY,
-                "replaying all entries gives another state");
+                "replaying the whole log gives a different state");
     }
 }

@@ -86,7 +86,7 @@ final class CheckpointChecker {
                     checkpointsOf(undone.job()).writer == null
                             || !undone.cause().startsWith("its checkpoint can't be read"),
                     SimCheck.BACK_TO_THE_CHECKPOINT,
-                    undone + " leaves the job its checkpoint");
+                    undone + " did not discard the unreadable checkpoint");
             checkpointsOf(undone.job()).atRiskSince = millis;
             checkpointsOf(undone.job()).wentBackAt = sim.checker().format() >= LogFormat.V8 ? millis : 0;
             checkpointsOf(undone.job()).goesBack = true;
@@ -109,7 +109,7 @@ final class CheckpointChecker {
             boolean isByCopy = checkpoints.live != null
                     && checkpoints.live.writesCheckpoint()
                     && culprit.equals(Optional.of(checkpoints.live.id()));
-            ShadowState.require(!isByCopy, SimCheck.CHECKPOINTS_FAIL_NO_JOB, moved.job() + " fails by " + culprit);
+            ShadowState.require(!isByCopy, SimCheck.CHECKPOINTS_FAIL_NO_JOB, moved.job() + " failed because of the checkpoint task " + culprit);
         }
     }
 
@@ -121,7 +121,7 @@ final class CheckpointChecker {
         ShadowState.require(
                 !sim.schedule().isFaultFree() || checkpointsOf(job).files.containsAll(there),
                 SimCheck.CHECKPOINTS_ARE_PRUNED,
-                job + " still has " + there);
+                job + " still has the superseded checkpoint files " + there);
     }
 
     private void began(Step step, long millis) {
@@ -140,7 +140,7 @@ final class CheckpointChecker {
                     ? step.from().size() == 0 && step.stored().isEmpty()
                     : step.from().equals(writer.from()) && step.stored().equals(results(writer));
             ShadowState.require(
-                    isThere, SimCheck.BACK_TO_THE_CHECKPOINT, step + " follows the checkpoint of " + writer);
+                    isThere, SimCheck.BACK_TO_THE_CHECKPOINT, step + " does not resume from the checkpoint of " + writer);
             if (writer != null) {
                 sim.cover(Coverage.BACK_TO_CHECKPOINT);
             }
@@ -172,7 +172,7 @@ final class CheckpointChecker {
             Set<String> there = sim.storage().checkpoints().names(job.value());
             if (!there.containsAll(checkpoints.files)) {
                 throw new Violation(
-                        SimCheck.CHECKPOINTS_ARE_WHOLE, job + " needs " + checkpoints.files + ", and has " + there);
+                        SimCheck.CHECKPOINTS_ARE_WHOLE, job + " needs the checkpoint files " + checkpoints.files + ", but has " + there);
             }
         });
     }

@@ -57,12 +57,12 @@ final class FaultCostChecker {
             ShadowState.require(
                     !touched.isEmpty(),
                     SimCheck.FINISHED_WORK_IS_KEPT,
-                    "no fault touched a worker, and steps of " + undone.job() + " are undone: " + undone.cause());
+                    "no fault touched a worker, but steps of " + undone.job() + " were rolled back: " + undone.cause());
         }
     }
 
     private void require(WorkerRef worker, SimCheck check, String what) {
         ShadowState.require(
-                touched.contains(worker.worker().value()), check, "no fault touched " + worker + ", and it " + what);
+                touched.contains(worker.worker().value()), check, "no fault touched " + worker + ", but it " + what);
     }
 }

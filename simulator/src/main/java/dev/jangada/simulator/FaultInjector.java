@@ -173,7 +173,7 @@ final class FaultInjector {
                     });
                 }
             }
-            default -> throw new IllegalArgumentException(fault + " is no fault of the network");
+            default -> throw new IllegalArgumentException(fault + " is not a network fault");
         }
     }
 
@@ -193,7 +193,7 @@ final class FaultInjector {
 
     private void cut(int from, int to, long length) {
         sim.network().cut(from, to, true);
-        sim.events().schedule(length, "mend", () -> sim.network().cut(from, to, false));
+        sim.events().schedule(length, "restore link", () -> sim.network().cut(from, to, false));
     }
 
     private void pause(SimProcess process, long length) {

@@ -80,12 +80,12 @@ final class JournalAndUsageChecker {
                 .toList();
         sequence = state.journal().lastSequence();
         if (!told.equals(due)) {
-            throw new Violation(SimCheck.JOURNAL_RECORDS_ONCE, "the journal got " + told + ", and not " + due);
+            throw new Violation(SimCheck.JOURNAL_RECORDS_ONCE, "the journal got " + told + " instead of " + due);
         }
         Map<String, Long> charged = new HashMap<>();
         state.usage().rows().forEach(row -> charged.merge(row.account().submitter(), row.slotMillis(), Long::sum));
         if (!charged.equals(slotMillis)) {
-            throw new Violation(SimCheck.SLOT_TIME_ADDS_UP, charged + " are charged, and not " + slotMillis);
+            throw new Violation(SimCheck.SLOT_TIME_ADDS_UP, charged + " were charged instead of " + slotMillis);
         }
     }
 
@@ -142,7 +142,7 @@ final class JournalAndUsageChecker {
             boolean isSame = joined.incarnation().equals(unfencedProcesses.put(id, joined.incarnation()));
             boolean wasDrained = drained.remove(id);
             ShadowState.require(
-                    !wasDrained || !isSame, SimCheck.DRAINED_STAYS_DRAINED, id + " works again, and was not resumed");
+                    !wasDrained || !isSame, SimCheck.DRAINED_STAYS_DRAINED, id + " is active again without having been resumed");
         } else if (event instanceof Event.WorkerFenced fenced) {
             unfencedProcesses.remove(fenced.worker().worker());
         } else if (event instanceof Event.WorkerRetired gone

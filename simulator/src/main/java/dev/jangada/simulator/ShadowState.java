@@ -230,7 +230,7 @@ final class ShadowState {
     private ShadowJob of(JobId job) {
         ShadowJob account = jobs.get(job);
         if (account == null) {
-            throw new Violation(SimCheck.ACKNOWLEDGED_IS_KEPT, "an event tells of " + job + ", which is unknown");
+            throw new Violation(SimCheck.ACKNOWLEDGED_IS_KEPT, "an event refers to " + job + ", which is unknown");
         }
         return account;
     }
@@ -360,11 +360,11 @@ final class ShadowState {
         private void checkComplete(JobId id, ShadowJob job) {
             for (int i = 0; i < job.plan.reduces(); i++) {
                 TaskId task = new TaskId(id, TaskKind.REDUCE, i);
-                require(job.winners.containsKey(task), SimCheck.SUCCESS_IS_COMPLETE, task + " has no winner");
+                require(job.winners.containsKey(task), SimCheck.SUCCESS_IS_COMPLETE, task + " has no committed attempt");
             }
             for (int i = 0; i < job.plan.maps(); i++) {
                 TaskId task = new TaskId(id, TaskKind.MAP, i);
-                require(job.winners.containsKey(task), SimCheck.SUCCESS_IS_COMPLETE, task + " has no winner");
+                require(job.winners.containsKey(task), SimCheck.SUCCESS_IS_COMPLETE, task + " has no committed attempt");
             }
         }
 
@@ -383,12 +383,12 @@ final class ShadowState {
             require(
                     job.live.remove(event.attempt()) != null,
                     SimCheck.ONE_COMMIT_PER_TASK,
-                    event.attempt() + " is committed, and was not live");
+                    event.attempt() + " committed although it was not live");
             AttemptId before = job.winners.putIfAbsent(task, event.attempt());
             require(
                     before == null,
                     SimCheck.ONE_COMMIT_PER_TASK,
-                    before + " and " + event.attempt() + " are committed");
+                    before + " and " + event.attempt() + " are both committed");
             if (job.backups.contains(event.attempt())) {
                 sim.cover(Coverage.SPECULATION_WON);
             }
@@ -456,7 +456,7 @@ final class ShadowState {
         }
 
         private void jobForgotten(Event.JobForgotten event) {
-            require(of(event.job()).state.isEnded(), SimCheck.ACKNOWLEDGED_IS_KEPT, event.job() + " was forgotten");
+            require(of(event.job()).state.isEnded(), SimCheck.ACKNOWLEDGED_IS_KEPT, event.job() + " was forgotten before it ended");
         }
     }
 }

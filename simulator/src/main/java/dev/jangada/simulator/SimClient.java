@@ -120,7 +120,7 @@ final class SimClient {
                     ShadowState.require(
                             decided.reply() instanceof Reply.Refused,
                             SimCheck.TOKEN_CONFLICT_REFUSED,
-                            plan.token() + " was accepted for another job: " + decided.reply());
+                            plan.token() + " was accepted for a different job: " + decided.reply());
                 }
             });
         }
@@ -135,7 +135,7 @@ final class SimClient {
             sim.events().schedule(PAUSE, "cancel", this::cancel);
             return;
         }
-        call(at -> at.submit(new Command.CancelJob(known, "the client wants it no more")), (decided, error) -> {
+        call(at -> at.submit(new Command.CancelJob(known, "cancelled by the client")), (decided, error) -> {
             boolean isStale = decided != null
                     && decided.reply() instanceof Reply.Refused refused
                     && refused.code() == Refusal.STALE_TERM;
@@ -185,8 +185,8 @@ final class SimClient {
         ShadowState.require(
                 view.index >= seenBefore,
                 SimCheck.READS_GO_FORWARD,
-                plan.name() + " was seen at " + seenBefore + ", and a leader answers from " + view.index);
-        ShadowState.require(view.isKnown, SimCheck.ACKNOWLEDGED_IS_KEPT, known + " was acknowledged, and is unknown");
+                plan.name() + " was read at index " + seenBefore + ", but a later read returned index " + view.index);
+        ShadowState.require(view.isKnown, SimCheck.ACKNOWLEDGED_IS_KEPT, known + " was acknowledged but is unknown");
         JobState before = seen;
         ShadowState.require(
                 before == null || !before.isEnded() || before == view.state,
@@ -213,7 +213,7 @@ final class SimClient {
             asked = to.node();
             then.accept(answer, error);
         });
-        sim.events().schedule(CALL_TIMEOUT, "patience", () -> call.end(null, null));
+        sim.events().schedule(CALL_TIMEOUT, "call timeout", () -> call.end(null, null));
         long number = 1_000L * plan.number() + calls++;
         if (!sim.network().reaches(node, to.node())
                 || sim.random().occurs(RandomFault.DROP_REQUEST, plan.number(), number, 0)) {
@@ -221,7 +221,7 @@ final class SimClient {
         }
         long delay = sim.network().delay(node, to.node(), sim.network().next(node, to.node()));
         if (!to.isAlive()) {
-            sim.events().schedule(delay, "refused", () -> call.end(null, new NotLeadingException("nobody listens")));
+            sim.events().schedule(delay, "refused", () -> call.end(null, new NotLeadingException("connection refused")));
             return;
         }
         sim.events().schedule(delay, to, "request", () -> send(to, number, request, call));

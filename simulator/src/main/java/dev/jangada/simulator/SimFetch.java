@@ -78,9 +78,9 @@ final class SimFetch {
             finish();
         } else if (consumed.size() < maps) {
             long wait = waits;
-            sim.events().schedule(LOCATION_TIMEOUT, executor.worker(), "fetch patience", () -> {
+            sim.events().schedule(LOCATION_TIMEOUT, executor.worker(), "location timeout", () -> {
                 if (wait == waits && !attempt.isOver()) {
-                    executor.end(attempt, attempt.failed(FailureKind.FETCH, "a map output did not come"));
+                    executor.end(attempt, attempt.failed(FailureKind.FETCH, "the location of a map output did not arrive"));
                 }
             });
         }
@@ -121,7 +121,7 @@ final class SimFetch {
         sim.events().schedule(delay, self, "fetch", () -> {
             boolean answers = isUp && holder.isAlive() && holder.generation() == life;
             if (!answers) {
-                fail(map, FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE, "nobody is there");
+                fail(map, FetchErrorKind.FETCH_ERROR_KIND_UNREACHABLE, "connection refused");
             } else if (holder.isPaused()) {
                 sim.events()
                         .schedule(
@@ -133,7 +133,7 @@ final class SimFetch {
                 @Nullable RunFile file = holder.serves(name.epoch()) ? holder.find(name) : null;
                 sim.events().schedule(delay, self, "fetched", () -> {
                     if (file == null) {
-                        fail(map, FetchErrorKind.FETCH_ERROR_KIND_MISSING, "it is not there");
+                        fail(map, FetchErrorKind.FETCH_ERROR_KIND_MISSING, "file not found");
                     } else {
                         supply(map, file);
                     }

@@ -183,7 +183,7 @@ final class SimMaster extends SimProcess {
             ClusterState state = ClusterState.of(StateCodec.decode(SavedState.parseFrom(disk.snapshot())));
             core.restore(state, new AppliedCore.LogPosition(disk.baseTerm(), disk.base()));
         } catch (InvalidProtocolBufferException | MalformedMessageException e) {
-            throw new Violation(SimCheck.SNAPSHOT_EQUALS_REPLAY, id + " can't read its snapshot", e);
+            throw new Violation(SimCheck.SNAPSHOT_EQUALS_REPLAY, id + " cannot read its snapshot", e);
         }
         sim.checker().restored(this, disk.base());
     }
@@ -206,7 +206,7 @@ final class SimMaster extends SimProcess {
                     new AppliedCore.LogPosition(entry.term(), entry.index()),
                     entry.bytes().asReadOnlyByteBuffer());
         } catch (RuntimeException e) {
-            throw new Violation(SimCheck.NO_CRASH, id + " can't apply entry " + entry.index() + ": " + e, e);
+            throw new Violation(SimCheck.NO_CRASH, id + " cannot apply entry " + entry.index() + ": " + e, e);
         }
         sim.checker().applied(this, entry, outcome);
         boolean isSnapshotDue = sim.schedule().snapshotEvery() > 0

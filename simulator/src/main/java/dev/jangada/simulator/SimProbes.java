@@ -26,7 +26,7 @@ final class SimProbes {
                 duration = TIMEOUT;
                 results.addErrors("no answer");
             } else {
-                results.addErrors(other.isAlive() ? "" : "nobody is there");
+                results.addErrors(other.isAlive() ? "" : "connection refused");
             }
         }
         WorkerMessage answer = WorkerMessage.newBuilder()

@@ -116,6 +116,6 @@ final class SimReplicatedCore implements ReplicatedCore {
 
     @Override
     public CompletableFuture<String> transferLeadership(String to) {
-        return CompletableFuture.failedFuture(new NotLeadingException("leadership moves by faults here"));
+        return CompletableFuture.failedFuture(new NotLeadingException("the simulator does not support leadership transfers"));
     }
 }

@@ -143,7 +143,7 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
         ShadowState.require(
                 offered <= free,
                 SimCheck.OFFERED_SLOTS_ARE_FREE,
-                self.id() + " offers " + offered + " slots and has " + free);
+                self.id() + " offers " + offered + " slots but has " + free);
         if (message.getReport().getOutcomesCount() > 0
                 && sim.random().occurs(RandomFault.KILL_AFTER_REPORT, self.node(), events.eventCount(), 0)) {
             events.schedule(EventQueue.MILLI, self, "kill", () -> self.crash(0, false));
@@ -177,7 +177,7 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
         try {
             instructions = decide.get();
         } catch (RuntimeException e) {
-            throw new Violation(SimCheck.NO_CRASH, "worker " + self.id() + " can't take in a message: " + e, e);
+            throw new Violation(SimCheck.NO_CRASH, "worker " + self.id() + " cannot process a message: " + e, e);
         }
         for (Instruction instruction : instructions) {
             if (isRunning) {
@@ -200,8 +200,8 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
         ShadowState.require(
                 isOfEpoch,
                 SimCheck.WORKER_KEEPS_ITS_EPOCH,
-                self.id() + " is in epoch " + epoch + ", says it is in "
-                        + core.token().getEpoch() + " and runs "
+                self.id() + " is in epoch " + epoch + ", but reports epoch "
+                        + core.token().getEpoch() + " and runs attempts of epoch "
                         + executing.token().getEpoch());
         Directive directive = message.getDirective();
         for (AttemptRef unwanted : directive.getStopList()) {
@@ -216,7 +216,7 @@ final class SimSession implements Instruction.Visitor, SimStream.Caller {
         ShadowState.require(
                 !executing.isStillRunning(attempt),
                 SimCheck.UNWANTED_IS_STOPPED,
-                self.id() + " goes on with " + attempt);
+                self.id() + " did not stop " + attempt);
     }
 
     private SimExecutor current() {

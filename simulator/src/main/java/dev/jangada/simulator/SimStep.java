@@ -56,7 +56,7 @@ record SimStep(
         ShadowState.require(
                 before == position - 1,
                 SimCheck.STEPS_KNOW_THE_LAST_COUNTERS,
-                job.getJob() + " is step " + position + ", and is told the counters of step " + before);
+                job.getJob() + " is step " + position + ", but received the counters of step " + before);
         return new SimStep(position, job.getStep().getFirstJob(), results, parts, stored);
     }
 
@@ -79,7 +79,7 @@ record SimStep(
         table.apply(result.getParts());
         for (int i = 0; i < result.getCount(); i++) {
             String missing =
-                    "part " + i + " of the result of " + result.getParts().getJob() + " is nowhere";
+                    "part " + i + " of the result of " + result.getParts().getJob() + " has no location";
             MapOutputTable.Location place =
                     table.location(i).orElseThrow(() -> new Violation(SimCheck.STEPS_READ_WHOLE_RESULTS, missing));
             AttemptRef part =

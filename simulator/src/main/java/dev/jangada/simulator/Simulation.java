@@ -154,7 +154,7 @@ public final class Simulation {
                 ShadowState.require(
                         client.isDone(),
                         SimCheck.EVERY_JOB_ENDS,
-                        "a job of " + clients.size() + " has not ended "
+                        "one of " + clients.size() + " jobs has not ended "
                                 + (events.now() - schedule.healAt()) / 1_000_000 + " s after the last fault: "
                                 + client.job());
             }
@@ -256,7 +256,7 @@ public final class Simulation {
     SimJobPlan plan(String name) {
         SimJobPlan plan = plans.get(name);
         if (plan == null) {
-            throw new Violation(SimCheck.ACKNOWLEDGED_IS_KEPT, "nobody wanted a job " + name);
+            throw new Violation(SimCheck.ACKNOWLEDGED_IS_KEPT, "the schedule has no job named " + name);
         }
         return plan;
     }

@@ -119,15 +119,15 @@ final class CommandFuzzer {
         JobId job = core.state().nextJobId();
         apply(submit(JOBS, false));
         AttemptId plan = new TaskId(job, TaskKind.PLAN, 0).attempt(0);
-        apply(new Command.AssignAttempt(plan.task(), worker, "why not"));
+        apply(new Command.AssignAttempt(plan.task(), worker, "fuzzed"));
         PlanSummary nothing = new PlanSummary(0, 0, true, true, Blob.EMPTY, 0, 0);
         apply(new Command.CommitAttempt(plan, worker, new AttemptResult.Planned(nothing)));
         if (random.nextInt(4) > 0) {
-            apply(new Command.AssignAttempt(new TaskId(job, TaskKind.PUBLISH, 0), worker, "why not"));
+            apply(new Command.AssignAttempt(new TaskId(job, TaskKind.PUBLISH, 0), worker, "fuzzed"));
         }
-        apply(new Command.CancelJob(job, "why not"));
+        apply(new Command.CancelJob(job, "fuzzed"));
         AttemptId abort = new TaskId(job, TaskKind.ABORT, 0).attempt(0);
-        apply(new Command.AssignAttempt(abort.task(), worker, "why not"));
+        apply(new Command.AssignAttempt(abort.task(), worker, "fuzzed"));
         apply(anyOf(
                 new Command.CommitAttempt(abort, worker, new AttemptResult.Cleaned(true)),
                 new Command.CommitAttempt(abort, worker, new AttemptResult.Cleaned(false)),
@@ -138,7 +138,7 @@ final class CommandFuzzer {
     }
 
     private void forceAll() {
-        List.copyOf(core.state().liveJobs()).forEach(job -> apply(new Command.CancelJob(job.id(), "why not", true)));
+        List.copyOf(core.state().liveJobs()).forEach(job -> apply(new Command.CancelJob(job.id(), "fuzzed", true)));
         ShadowState.require(core.state().liveJobs().isEmpty(), SimCheck.FORCE_ENDS_JOB, "a job is still live");
     }
 
@@ -147,7 +147,7 @@ final class CommandFuzzer {
         WorkerId id = new WorkerId("w" + random.nextInt(WORKERS));
         WorkerRef old = ref(id);
         apply(new Command.ForgetWorker(old));
-        apply(new Command.FenceWorker(old, "why not"));
+        apply(new Command.FenceWorker(old, "fuzzed"));
         apply(new Command.ForgetWorker(old));
         restore(core.state().hash());
         apply(new Command.RegisterWorker(id, "again", new WorkerProfile("w:1", "machine", "/d", 1, "1")));
@@ -194,7 +194,7 @@ final class CommandFuzzer {
         long hash = other.digest().hash();
         other.apply(
                 new AppliedCore.LogPosition(term + 1, index + 1), entry(term, time, new Command.BeginTerm("m9", 0)));
-        ShadowState.require(other.digest().hash() == hash, SimCheck.STALE_TERM_REFUSED, "late, and done: " + command);
+        ShadowState.require(other.digest().hash() == hash, SimCheck.STALE_TERM_REFUSED, "a command from an earlier term was applied: " + command);
     }
 
     private static ByteBuffer entry(long term, long time, Command command) {
@@ -211,7 +211,7 @@ final class CommandFuzzer {
                     ClusterState.of(StateCodec.decode(SavedState.parseFrom(saved))),
                     new AppliedCore.LogPosition(term, index));
         } catch (InvalidProtocolBufferException | MalformedMessageException e) {
-            throw new Violation(SimCheck.SNAPSHOT_EQUALS_REPLAY, "a snapshot can't be read", e);
+            throw new Violation(SimCheck.SNAPSHOT_EQUALS_REPLAY, "a snapshot cannot be read", e);
         }
         ShadowState.require(replica.digest().hash() == hash, SimCheck.SNAPSHOT_EQUALS_REPLAY, "a snapshot differs");
     }
@@ -248,7 +248,7 @@ final class CommandFuzzer {
                 term++;
                 apply(new Command.BeginTerm("m" + random.nextInt(3), 100));
             }
-            default -> apply(new Command.CancelJob(id, "why not"));
+            default -> apply(new Command.CancelJob(id, "fuzzed"));
         }
     }
 
@@ -259,7 +259,7 @@ final class CommandFuzzer {
         switch (random.nextInt(8)) {
             case 0 -> apply(new Command.DrainWorker(id));
             case 1, 2 -> apply(new Command.RetireWorker(id));
-            case 3 -> apply(new Command.FenceWorker(random.nextInt(3) == 0 ? new WorkerRef(id, 1) : ref, "why not"));
+            case 3 -> apply(new Command.FenceWorker(random.nextInt(3) == 0 ? new WorkerRef(id, 1) : ref, "fuzzed"));
             default -> apply(register(number, random.nextInt(4)));
         }
     }
@@ -290,7 +290,7 @@ final class CommandFuzzer {
         int at = wantsReady ? stage.nextReady(0) : running(stage);
         boolean isSpeculative = stage.state(at) == TaskState.RUNNING && random.nextInt(5) > 0;
         WorkerRef worker = ref(new WorkerId("w" + random.nextInt(WORKERS)));
-        apply(new Command.AssignAttempt(stage.id(at), worker, "why not", isSpeculative));
+        apply(new Command.AssignAttempt(stage.id(at), worker, "fuzzed", isSpeculative));
     }
 
     /** Returns the index of a running task if there is one, and otherwise a random index. */
@@ -327,7 +327,7 @@ final class CommandFuzzer {
         WorkerRef by = sender(attempt);
         switch (random.nextInt(20)) {
             case 0 -> apply(new Command.StartAttempt(id, by));
-            case 1 -> apply(new Command.ReleaseAttempt(id, by, "why not"));
+            case 1 -> apply(new Command.ReleaseAttempt(id, by, "fuzzed"));
             case 2 -> apply(new Command.TimeOutAttempt(id, by, random.nextInt(2_000), ""));
             case 3 -> apply(new Command.FailAttempt(id, by, new Failure(anyOf(Failure.Kind.values()), "m", "l")));
             case 4, 5, 6, 7 -> report(attempt, by);
@@ -363,7 +363,7 @@ final class CommandFuzzer {
             AttemptId lost = outputs.get(random.nextInt(outputs.size())).id();
             FetchErrorKind errorKind =
                     random.nextInt(4) > 0 ? FetchErrorKind.UNREACHABLE : anyOf(FetchErrorKind.values());
-            apply(new Command.ReportOutputLost(reader.id(), by, lost, errorKind, "why not"));
+            apply(new Command.ReportOutputLost(reader.id(), by, lost, errorKind, "fuzzed"));
             if (random.nextInt(2) == 0) {
                 apply(new Command.FailAttempt(reader.id(), by, new Failure(Failure.Kind.FETCH, "m", "l")));
             }
@@ -380,7 +380,7 @@ final class CommandFuzzer {
             AttemptId lost = parts.get(random.nextInt(parts.size()));
             FetchErrorKind errorKind =
                     random.nextInt(4) > 0 ? FetchErrorKind.UNREACHABLE : anyOf(FetchErrorKind.values());
-            apply(new Command.ReportOutputLost(reader.id(), by, lost, errorKind, "why not"));
+            apply(new Command.ReportOutputLost(reader.id(), by, lost, errorKind, "fuzzed"));
         }
         return !parts.isEmpty();
     }

@@ -100,26 +100,26 @@ public final class CommandRules {
         } catch (RuntimeException e) {
             throw new Violation(SimCheck.INVARIANTS, command + ": " + e.getMessage(), e);
         }
-        require(state.timeMillis() >= before.timeMillis, SimCheck.TIME_IS_MONOTONIC, "time went back at " + command);
+        require(state.timeMillis() >= before.timeMillis, SimCheck.TIME_IS_MONOTONIC, "the time decreased at " + command);
         require(
                 decision.events().isEmpty() || state.timeMillis() >= position.timeMillis(),
                 SimCheck.TIME_IS_MONOTONIC,
-                "time stood still at " + command);
+                "the time did not advance at " + command);
         require(
                 before.isTrusted || decision.events().isEmpty(),
                 SimCheck.STALE_EPOCH_REFUSED,
                 command + " was accepted");
-        require(!before.isLive || decision.events().isEmpty(), SimCheck.ACKNOWLEDGED_IS_KEPT, command + " was done");
+        require(!before.isLive || decision.events().isEmpty(), SimCheck.ACKNOWLEDGED_IS_KEPT, command + " removed a live job");
         require(
                 !before.isSuperseded
                         || (decision.reply() instanceof Reply.Refused refused && refused.code() == Refusal.SUPERSEDED),
                 SimCheck.SUPERSEDED_STAYS_OUT,
-                command + " was accepted, and that process was replaced");
+                command + " was accepted from a replaced process");
         if (command instanceof Command.CommitAttempt commit && before.winner.equals(Optional.of(commit.attempt()))) {
             require(
                     decision.reply() instanceof Reply.Accepted,
                     SimCheck.ACCEPTED_STAYS_ACCEPTED,
-                    commit.attempt() + " has won, and is told " + decision.reply());
+                    commit.attempt() + " was committed, but a resend got " + decision.reply());
         }
         count(before, decision, state);
         before.steps.check(decision, state);
@@ -181,7 +181,7 @@ public final class CommandRules {
                     .flatMap(job -> job.task(task))
                     .filter(known -> known.restrictions().runsAlone())
                     .isPresent();
-            require(isAlone, SimCheck.SUSPECTS_ARE_ALONE, task + " is suspected, and may run among others");
+            require(isAlone, SimCheck.SUSPECTS_ARE_ALONE, task + " is suspected of a crash but may share an executor");
         } else if (event instanceof Event.TaskRequeued requeued) {
             requeued(requeued, state);
         } else if (event instanceof Event.JobStateChanged moved) {
@@ -205,7 +205,7 @@ public final class CommandRules {
         require(
                 !to.isEnded() || to == JobState.SUCCEEDED || !mayHaveLeft || isTried,
                 SimCheck.CLEANUP_IS_TRIED,
-                job + " has ended, and what it left at its output was not removed");
+                job + " has ended without a cleanup");
     }
 
     private static void assigned(Event.AttemptAssigned event, ClusterState state) {
@@ -244,7 +244,7 @@ public final class CommandRules {
         require(
                 planners.isEmpty() || planners.contains(event.worker()),
                 SimCheck.CLEANED_STAYS_CLEAN,
-                event.attempt() + " goes to " + event.worker() + ", and " + planners + " may still plan");
+                event.attempt() + " goes to " + event.worker() + ", although " + planners + " may still plan");
     }
 
     private static List<Attempt> attempts(Job job, TaskKind kind) {
@@ -272,7 +272,7 @@ public final class CommandRules {
             require(
                     missed < 2,
                     SimCheck.BLAME_IS_RIGHT,
-                    reader + " alone misses " + missed + " holders, and is not blamed");
+                    reader + " is the only reader that cannot reach " + missed + " holders, but is not blamed");
         }
     }
 
@@ -292,7 +292,7 @@ public final class CommandRules {
         require(
                 isEnd || (task.failures() < failures && task.losses() < losses),
                 SimCheck.BUDGETS_ARE_KEPT,
-                id + " goes on after " + task.failures() + " failures and " + task.losses() + " losses");
+                id + " is retried after " + task.failures() + " failures and " + task.losses() + " losses");
     }
 
     private static void judge(JobId id, FailureCause failureCause, ClusterState state) {
@@ -305,7 +305,7 @@ public final class CommandRules {
             require(
                     failureCause.count() >= job.spec().options().lossBudget(),
                     SimCheck.BUDGETS_ARE_KEPT,
-                    id + " fails after it was undone " + failureCause.count() + " times");
+                    id + " fails after it was rolled back " + failureCause.count() + " times");
         }
         if (failureCause.kind() == FailureCause.Kind.FAILURE_BUDGET_SPENT) {
             require(
@@ -320,7 +320,7 @@ public final class CommandRules {
         require(
                 deadline > 0 && state.timeMillis() - job.submittedMillis() >= deadline,
                 SimCheck.TIMEOUTS_ARE_RESPECTED,
-                id + " is late, and has " + deadline + " ms");
+                id + " expired although its deadline is " + deadline + " ms");
     }
 
     /**
@@ -344,7 +344,7 @@ public final class CommandRules {
                                 .map(worker -> worker.neededOutputs(event.job()))
                                 .orElse(0)
                         > 0;
-        require(!keeps, SimCheck.LOST_TOGETHER, event.holder() + " is lost, and still keeps outputs of " + event.job());
+        require(!keeps, SimCheck.LOST_TOGETHER, event.holder() + " is lost but still has outputs of " + event.job());
         if (!isCutOff && command instanceof Command.ReportOutputLost report && job.needsMapOutputs()) {
             WorkerId reader = report.worker().worker();
             long witnesses = job.fetchFailures().stream()

@@ -82,7 +82,7 @@ final class ModelChecker {
             if (seen.add(key)) {
                 open.push(visit(world, key));
             } else if (!key.equals(visit.key) && seen.ways(key).isNone()) {
-                throw new IllegalStateException("a small world comes back to where it was: its actions must be fewer");
+                throw new IllegalStateException("the model has a cycle, so its paths cannot be counted");
             }
         }
         ways = seen.ways(start);
@@ -116,7 +116,7 @@ final class ModelChecker {
             }
         }
         ShadowState.require(
-                !sum.isNone(), SimCheck.EVERY_JOB_ENDS, "from a state that was reached the job can never end");
+                !sum.isNone(), SimCheck.EVERY_JOB_ENDS, "the job can never end from a reachable state");
         seen.put(visit.key, sum);
     }
 

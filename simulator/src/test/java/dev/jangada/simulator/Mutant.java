@@ -51,11 +51,11 @@ record Mutant(String name, String breaks, Optional<String> mask, List<Edit> edit
             }
             Matcher matcher = Pattern.compile(pattern.toString()).matcher(source);
             if (!matcher.find()) {
-                throw new IllegalStateException(file + " has no more of this; write the mutant anew: " + old);
+                throw new IllegalStateException(file + " no longer contains this text; update the mutant: " + old);
             }
             String changed = source.substring(0, matcher.start()) + now + source.substring(matcher.end());
             if (matcher.find()) {
-                throw new IllegalStateException(file + " has more than one of this; say more of it: " + old);
+                throw new IllegalStateException(file + " contains this text more than once; add context to the mutant: " + old);
             }
             return changed;
         }

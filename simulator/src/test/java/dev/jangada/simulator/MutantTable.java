@@ -27,7 +27,7 @@ final class MutantTable {
         int end = page.indexOf(END);
         if (begin < 0 || end < begin) {
             throw new IllegalStateException(
-                    "docs/internals/verification.md has no place for mutants: " + BEGIN.strip() + " " + END);
+                    "docs/internals/verification.md lacks the markers for the mutant table: " + BEGIN.strip() + " " + END);
         }
         return page.substring(begin + BEGIN.length(), end);
     }
@@ -101,10 +101,10 @@ final class MutantTable {
     }
 
     private String text() {
-        StringBuilder text = new StringBuilder("| planted | what it breaks | simulator: check, first seed"
-                + " | misled leader: check, first seed |\n|---|---|---|---|\n");
+        StringBuilder text = new StringBuilder("| Mutant | Bug | Simulator: check, first seed"
+                + " | Command fuzzer: check, first seed |\n|---|---|---|---|\n");
         lines.forEach(line -> text.append(line).append('\n'));
-        text.append("\nPairs: ").append(pairs).append(", by the check that sees them first: ");
+        text.append("\nPairs: ").append(pairs).append(", by the first check that catches them: ");
         List<String> sums = new ArrayList<>();
         checks.forEach((check, count) -> sums.add(check + " " + count));
         return text.append(String.join(", ", sums)).append(".\n").toString();

@@ -41,7 +41,7 @@ class MutantsSimTest {
                 .filter(mutant -> !isCaught(mutant))
                 .map(Mutant::name)
                 .toList();
-        assertThat(missed).as("no check sees these").isEmpty();
+        assertThat(missed).as("mutants that no check catches").isEmpty();
     }
 
     private static boolean isCaught(Mutant mutant) {
@@ -71,7 +71,7 @@ class MutantsSimTest {
     void pageListsEveryMutant() throws IOException {
         String table = MutantTable.tableOf(Files.readString(PAGE));
         assertThat(table.lines().filter(line -> line.startsWith("| `")).map(line -> line.split("`")[1]))
-                .as("write the table anew, as the page says: -Dmutants.full=true")
+                .as("regenerate the table with -Dmutants.full=true")
                 .containsExactlyElementsOf(mutants().stream().map(Mutant::name).toList());
     }
 
@@ -97,7 +97,7 @@ class MutantsSimTest {
             }
         }
         Files.writeString(PAGE, table.into(Files.readString(PAGE)), StandardCharsets.UTF_8);
-        assertThat(table.missed()).as("what no check sees").isEmpty();
+        assertThat(table.missed()).as("mutants that no check catches").isEmpty();
     }
 
     /** Returns whether the two mutants change different text. */
@@ -142,7 +142,7 @@ class MutantsSimTest {
                 (isLeftToSimulator ? bySimulator : byLeader).get().or(isLeftToSimulator ? byLeader : bySimulator);
         if (mutants.size() == 1 && except.isEmpty()) {
             late.ifPresent(found -> System.out.printf(
-                    "`%s` is no longer caught by its seeds in %s; it is by: %s, %d%n",
+                    "`%s` is no longer caught by its seeds in %s; it is now caught by: %s, %d%n",
                     mutants.get(0).name(), PAGE.getFileName(), found.check(), found.runs()));
         }
         return late;

@@ -43,12 +43,12 @@ final class StepRules {
                 ShadowState.require(
                         isNothing,
                         SimCheck.UNDONE_COUNTS_NOTHING,
-                        undone.job() + " counts what it did before it was undone");
+                        undone.job() + " still has counters from before its rollback");
             } else if (event instanceof Event.ResultReleased released) {
                 boolean isNeeded =
                         state.workers().stream().anyMatch(worker -> worker.neededOutputs(released.step()) > 0);
                 ShadowState.require(
-                        !isNeeded, SimCheck.RESULTS_ARE_RELEASED, released.step() + " is released, and needed");
+                        !isNeeded, SimCheck.RESULTS_ARE_RELEASED, released.step() + " is released but still needed");
             } else if (event instanceof Event.StepBegan began) {
                 began(began.step(), isUndone);
                 state.job(began.step().first()).ifPresent(StepRules::checkBudget);
@@ -61,7 +61,7 @@ final class StepRules {
         ShadowState.require(
                 undone < first.spec().options().lossBudget(),
                 SimCheck.BUDGETS_ARE_KEPT,
-                first + " goes on after it was undone " + undone + " times");
+                first + " continues after it was rolled back " + undone + " times");
     }
 
     private void began(Step step, boolean isUndone) {
@@ -70,7 +70,7 @@ final class StepRules {
         numbers.put(step.first(), step.number());
         if (isUndone) {
             ShadowState.require(
-                    step.reads().isEmpty(), SimCheck.RESULTS_ARE_OF_ONE_JOB, step + " begins anew, and reads");
+                    step.reads().isEmpty(), SimCheck.RESULTS_ARE_OF_ONE_JOB, step + " restarts the job but has inputs");
             return;
         }
         JobId before = last == 1 ? step.first() : new JobId(step.first() + "-" + last);
@@ -80,6 +80,6 @@ final class StepRules {
         ShadowState.require(
                 next != null && wanted.equals(new HashSet<>(step.reads())),
                 SimCheck.STEPS_READ_WHOLE_RESULTS,
-                step + " may not read what the plan before it has kept: " + next);
+                step + " does not read the results that the previous plan kept: " + next);
     }
 }

@@ -72,7 +72,7 @@ record Trial(List<Mutant> mutants, Path root) {
             String[] words = found.split(" ");
             return Optional.of(new Detection(words[0], Long.parseLong(words[1])));
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("a trial can't be loaded", e);
+            throw new IllegalStateException("cannot load the detector", e);
         }
     }
 

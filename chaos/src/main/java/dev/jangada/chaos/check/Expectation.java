@@ -49,6 +49,6 @@ public record Expectation(Set<JobState> ends, Optional<OutputCheck> output) {
     Optional<String> problemWithEnd(JobStatus end) {
         return ends.contains(end.state())
                 ? Optional.empty()
-                : Optional.of("it is " + end.state() + " where only " + ends + " is right: " + end.reason());
+                : Optional.of("it is " + end.state() + ", but was expected to be one of " + ends + ": " + end.reason());
     }
 }

@@ -106,7 +106,7 @@ public final class HealthProbe {
                     .filter(master -> !ACTIVE_ROLES.contains(roles.getOrDefault(master, "UNKNOWN")))
                     .forEach(master -> missing.add(master + " is " + roles.getOrDefault(master, "UNKNOWN")));
             if (!roles.containsValue("LEADER")) {
-                missing.add("nobody leads");
+                missing.add("there is no leader");
             }
             Set<String> attached = client.workers().stream()
                     .filter(worker -> worker.attached() && worker.state().equals("ACTIVE"))
@@ -114,7 +114,7 @@ public final class HealthProbe {
                     .collect(Collectors.toSet());
             workers.stream()
                     .filter(worker -> !attached.contains(worker))
-                    .forEach(worker -> missing.add(worker + " is not with the leader"));
+                    .forEach(worker -> missing.add(worker + " is not connected to the leader"));
         } catch (JangadaException e) {
             missing.add(String.valueOf(e.getMessage()));
         }

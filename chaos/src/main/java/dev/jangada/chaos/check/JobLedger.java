@@ -85,14 +85,14 @@ public final class JobLedger {
     public synchronized void acknowledged(String token, String id) {
         Entry entry = byToken.get(token);
         if (entry == null) {
-            throw new IllegalArgumentException("nobody said that " + token + " would be submitted");
+            throw new IllegalArgumentException("the token " + token + " was not registered with expect()");
         }
         findings.performed(Check.ONE_JOB_PER_TOKEN);
         if (entry.id.isEmpty()) {
             entry.id = id;
             byId.put(id, entry);
         } else if (!entry.id.equals(id)) {
-            findings.violated(Check.ONE_JOB_PER_TOKEN, "the token " + token + " is " + entry.id + " and " + id);
+            findings.violated(Check.ONE_JOB_PER_TOKEN, "the token " + token + " created both " + entry.id + " and " + id);
         }
     }
 
@@ -137,13 +137,13 @@ public final class JobLedger {
             String first = ids.putIfAbsent(job.name(), job.id());
             if (first != null && isKnown(job.name())) {
                 findings.violated(
-                        Check.ONE_JOB_PER_TOKEN, "the token " + job.name() + " is " + first + " and " + job.id());
+                        Check.ONE_JOB_PER_TOKEN, "the token " + job.name() + " created both " + first + " and " + job.id());
             }
         }
         for (String id : before.acknowledged()) {
             findings.performed(Check.JOBS_KEPT);
             if (!ids.containsValue(id)) {
-                findings.violated(Check.JOBS_KEPT, id + " was acknowledged and is not there any more");
+                findings.violated(Check.JOBS_KEPT, id + " was acknowledged but no longer exists");
             }
         }
         listed.forEach(job -> observe(before, job));
@@ -190,7 +190,7 @@ public final class JobLedger {
                 if (entry.ending.get().contradicts(ending)) {
                     findings.violated(
                             Check.RESULTS_ARE_FINAL,
-                            entry + " ended as " + entry.ending.get() + " and now is " + ending);
+                            entry + " ended as " + entry.ending.get() + " but is now " + ending);
                 }
                 entry.ending = Optional.of(entry.ending.get().or(ending));
                 return;
@@ -205,7 +205,7 @@ public final class JobLedger {
         if (entry != null && entry.ending.isPresent()) {
             findings.violated(
                     Check.RESULTS_ARE_FINAL,
-                    entry + " ended as " + entry.ending.get().state() + " and now is " + job.state());
+                    entry + " ended as " + entry.ending.get().state() + " but is now " + job.state());
         }
     }
 

@@ -3,5 +3,5 @@ package dev.jangada.chaos.cli;
 import picocli.CommandLine.Command;
 
 /** The {@code jangada chaos} command. {@link ChaosExtension} adds its subcommands. */
-@Command(name = "chaos", description = "Break a cluster on purpose, and check that nothing is lost.")
+@Command(name = "chaos", description = "Inject faults into a test cluster and check that no job or data is lost.")
 final class ChaosCommand {}

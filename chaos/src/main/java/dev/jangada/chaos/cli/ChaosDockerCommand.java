@@ -25,31 +25,31 @@ import picocli.CommandLine.Option;
 @Command(
         name = "docker",
         description =
-                "Start a cluster of containers, run jobs, break it by a seeded schedule, and check that nothing is"
-                        + " lost. Called by docker/chaos-test, which builds the image and lets this process find containers by"
-                        + " name.")
+                "Run jobs on a new cluster of containers, inject faults, and check that no job or data is"
+                        + " lost. Run it through docker/chaos-test, which builds the image and sets up host name"
+                        + " resolution.")
 final class ChaosDockerCommand implements Callable<Integer> {
     private static final int CLIENTS = 2;
     private static final Duration BOUND = Duration.ofSeconds(90);
 
     private final Terminal console;
 
-    @Option(names = "--seed", paramLabel = "N", description = "determines jobs and faults (default: drawn and shown)")
+    @Option(names = "--seed", paramLabel = "N", description = "Seed for the jobs and faults (default: random).")
     private @Nullable Long seed;
 
-    @Option(names = "--minutes", paramLabel = "M", description = "how long faults go on (default: ${DEFAULT-VALUE})")
+    @Option(names = "--minutes", paramLabel = "M", description = "How long to inject faults (default: ${DEFAULT-VALUE}).")
     private double minutes = 3;
 
-    @Option(names = "--every-way", description = "go on until every way to break the cluster was used once")
+    @Option(names = "--every-way", description = "Continue until every variant of every fault has been injected.")
     private boolean usesEveryWay;
 
-    @Option(names = "--image", paramLabel = "NAME", description = "the image (default: ${DEFAULT-VALUE})")
+    @Option(names = "--image", paramLabel = "NAME", description = "The Docker image (default: ${DEFAULT-VALUE}).")
     private String image = "jangada";
 
-    @Option(names = "--report", paramLabel = "DIR", description = "where the report and the logs go")
+    @Option(names = "--report", paramLabel = "DIR", description = "Directory for the report and the logs.")
     private Path report = Path.of(System.getProperty("jangada.home", ".")).resolve("target/chaos-docker");
 
-    @Option(names = "--keep", description = "leave containers, network and files behind")
+    @Option(names = "--keep", description = "Keep the containers, the network and the files afterwards.")
     private boolean isKept;
 
     ChaosDockerCommand(Terminal console) {
@@ -70,7 +70,7 @@ final class ChaosDockerCommand implements Callable<Integer> {
             return ExitCode.USAGE;
         }
         if (isKept) {
-            console.printMessage("containers, network and files will be left behind");
+            console.printMessage("the containers, the network and the files will be kept");
             return run(target, chosen);
         }
         try (target;
@@ -101,7 +101,7 @@ final class ChaosDockerCommand implements Callable<Integer> {
         Map<String, Integer> scenarios = target.scenarios();
         ScenarioFile.write(report, chosen, result.passed(), scenarios);
         console.out().println(written.markdown());
-        console.out().println("scenarios played: " + scenarios);
+        console.out().println("scenarios covered: " + scenarios);
         console.out().println("report and logs: " + report.toAbsolutePath());
         console.out().flush();
         return result.passed() ? ExitCode.SUCCEEDED : ExitCode.FAILED;

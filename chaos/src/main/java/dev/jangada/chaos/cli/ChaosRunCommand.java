@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "run",
         description =
-                "Start a cluster of processes, run jobs, break it by a seeded schedule, and check that nothing is lost.",
+                "Run jobs on a new local cluster, inject faults, and check that no job or data is lost.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  jangada chaos run --seed 1 --minutes 10 --report /tmp/chaos-report",
@@ -41,60 +41,63 @@ import picocli.CommandLine.Option;
 final class ChaosRunCommand implements Callable<Integer> {
     private final Terminal console;
 
-    @Option(names = "--masters", paramLabel = "N", description = "number of masters (default: ${DEFAULT-VALUE})")
+    @Option(names = "--masters", paramLabel = "N", description = "Number of masters (default: ${DEFAULT-VALUE}).")
     private int masters = 3;
 
-    @Option(names = "--workers", paramLabel = "N", description = "number of workers (default: ${DEFAULT-VALUE})")
+    @Option(names = "--workers", paramLabel = "N", description = "Number of workers (default: ${DEFAULT-VALUE}).")
     private int workers = 4;
 
-    @Option(names = "--seed", paramLabel = "N", description = "determines jobs and faults (default: drawn and shown)")
+    @Option(names = "--seed", paramLabel = "N", description = "Seed for the jobs and faults (default: random).")
     private @Nullable Long seed;
 
     @Option(
             names = "--minutes",
             paramLabel = "M",
-            description = "how long faults go on, such as 0.5 (default: ${DEFAULT-VALUE})")
+            description = "How long to inject faults, such as 0.5 (default: ${DEFAULT-VALUE}).")
     private double minutes = 5;
 
     @Option(
             names = "--faults",
             paramLabel = "KIND,...",
             description =
-                    "kill, transfer, pause, partition, delay, slow, disk-full, fsync-error, io-error, clock, corrupt, power-cut (default: all)")
+                    "Kinds of fault: kill, transfer, pause, partition, delay, slow, disk-full, fsync-error,"
++ " io-error, clock, corrupt, power-cut (default: all).")
     private @Nullable String faults;
 
     @Option(
             names = "--executor",
             paramLabel = "process|in-process",
-            description = "where the code of jobs runs (default: ${DEFAULT-VALUE})")
+            description = "Run user code in child JVMs or in the workers' own JVMs (default: ${DEFAULT-VALUE}).")
     private String executor = "process";
 
     @Option(
             names = "--hosts",
             description =
-                    "give each node its own network and files, in Linux namespaces; needs root, iproute2 and nftables")
+                    "Give each node its own network and files, in Linux namespaces."
++ " Requires root, iproute2 and nftables.")
     private boolean usesHosts;
 
     @Option(
             names = "--clients",
             paramLabel = "N",
-            description = "how many clients submit jobs at once (default: ${DEFAULT-VALUE})")
+            description = "Number of clients that submit jobs concurrently (default: ${DEFAULT-VALUE}).")
     private int clients = 2;
 
     @Option(
             names = "--bound",
             paramLabel = "SECONDS",
             description =
-                    "how long recovery, and a job, may take after a fault, and a job may stall during one (default: ${DEFAULT-VALUE})")
+                    "Time limit for recovering from a fault, for a small job after it, and for a stall during it"
++ " (default: ${DEFAULT-VALUE}).")
     private int boundSeconds = 90;
 
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description = "an empty directory for the cluster (default: a new temporary one, removed if all is well)")
+            description = "An empty directory for the cluster (default: a temporary one, removed if all checks pass).")
     private @Nullable Path directory;
 
-    @Option(names = "--report", paramLabel = "DIR", description = "where to write report.md and report.html")
+    @Option(names = "--report", paramLabel = "DIR", description = "Directory for report.md and report.html.")
     private @Nullable Path report;
 
     @Option(

@@ -26,9 +26,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "sim",
         description = {
-            "Run seeded schedules of faults on a whole cluster in one thread, on a virtual clock, and check after every"
-                    + " event that nothing is lost and nothing is wrong.",
-            "The same seed gives the same run. Exit code 0 only if every check held."
+            "Simulate a whole cluster under random faults, in one thread and on a virtual clock, and check"
+                    + " its correctness after every event.",
+            "The same seed gives the same run. The exit code is 0 only if all checks pass."
         })
 final class ChaosSimCommand implements Callable<Integer> {
     private static final int SHRINK_RUNS = 3_000;
@@ -36,7 +36,7 @@ final class ChaosSimCommand implements Callable<Integer> {
 
     private final Terminal console;
 
-    @Option(names = "--schedules", paramLabel = "N", description = "How many schedules (default: 1000; 1 with --seed).")
+    @Option(names = "--schedules", paramLabel = "N", description = "Number of schedules (default: 1000; 1 with --seed).")
     private long schedules;
 
     @Option(names = "--seed", paramLabel = "N", description = "The first seed (default: 1).")
@@ -46,25 +46,25 @@ final class ChaosSimCommand implements Callable<Integer> {
             names = "--mode",
             paramLabel = "MODE",
             description =
-                    "SAFETY: faults never stop. LIVENESS: they stop, and every job must end. Default: both in turn.")
+                    "SAFETY: faults never stop. LIVENESS: faults stop, and every job must end. Default: alternate.")
     private Schedule.@Nullable Mode mode;
 
-    @Option(names = "--minutes", paramLabel = "M", description = "Go on for so long instead of counting schedules.")
+    @Option(names = "--minutes", paramLabel = "M", description = "Run for this long instead of a fixed number of schedules.")
     private double minutes;
 
-    @Option(names = "--shrink", description = "Make the schedule of a failure as small as it gets.")
+    @Option(names = "--shrink", description = "Minimize a failing schedule.")
     private boolean isShrinking;
 
-    @Option(names = "--save", paramLabel = "FILE", description = "Write the schedule of a failure to this file.")
+    @Option(names = "--save", paramLabel = "FILE", description = "Write a failing schedule to this file.")
     private @Nullable Path save;
 
-    @Option(names = "--trace", description = "Print what happened in the schedule of a failure, or of a single seed.")
+    @Option(names = "--trace", description = "Print the events of a failing schedule, or of a single seed.")
     private boolean isTracing;
 
-    @Option(names = "--repeat-every", paramLabel = "N", description = "Run one in N schedules twice (default: 10).")
+    @Option(names = "--repeat-every", paramLabel = "N", description = "Run one in N schedules twice to check determinism (default: 10).")
     private int repeatEvery = 10;
 
-    @Parameters(arity = "0..1", paramLabel = "FILE", description = "A saved schedule to run instead.")
+    @Parameters(arity = "0..1", paramLabel = "FILE", description = "A saved schedule to run instead of generated ones.")
     private @Nullable Path file;
 
     ChaosSimCommand(Terminal console) {

@@ -23,7 +23,7 @@ final class ShutdownHook implements AutoCloseable {
         try {
             target.close();
         } catch (Exception e) {
-            System.err.println("not everything could be ended: " + e);
+            System.err.println("cannot stop the whole cluster: " + e);
         }
     }
 

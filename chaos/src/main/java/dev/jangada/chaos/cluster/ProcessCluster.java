@@ -179,7 +179,7 @@ public final class ProcessCluster implements AutoCloseable {
     /** Returns the proxies, which control the links between the nodes. */
     public Proxies links() {
         if (!isProxied) {
-            throw new IllegalStateException("this cluster was planned without proxies, so its links cannot be changed");
+            throw new IllegalStateException("this cluster has no proxies, so its links cannot be changed");
         }
         return proxies;
     }
@@ -290,7 +290,7 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     private long running(String node) {
-        return pid(node).orElseThrow(() -> new IllegalStateException(node + " does not run: start it first"));
+        return pid(node).orElseThrow(() -> new IllegalStateException(node + " is not running: start it first"));
     }
 
     /** Cuts a node off from all other nodes, but not from clients. */

@@ -32,10 +32,10 @@ public final class Signals {
                     .start();
             if (!kill.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) || kill.exitValue() != 0) {
                 throw new IllegalStateException("process " + pid + " cannot be sent SIG" + signal
-                        + ": it has ended, or belongs to somebody else");
+                        + ": it has exited or belongs to another user");
             }
         } catch (IOException e) {
-            throw new IllegalStateException("there is no command 'kill' here to send SIG" + signal, e);
+            throw new IllegalStateException("cannot run the command 'kill' to send SIG" + signal, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while sending SIG" + signal + " to " + pid, e);

@@ -174,7 +174,7 @@ final class ContainerCluster implements AutoCloseable {
         refreshHosts();
         List<String> missing = health().awaitHealthy(START_TIMEOUT);
         if (!missing.isEmpty()) {
-            throw new IOException("the cluster is not whole " + START_TIMEOUT.toSeconds() + " s after its start ("
+            throw new IOException("the cluster is not healthy " + START_TIMEOUT.toSeconds() + " s after its start ("
                     + String.join("; ", missing) + "): see the logs of its containers");
         }
     }

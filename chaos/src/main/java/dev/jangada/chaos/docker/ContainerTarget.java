@@ -108,7 +108,7 @@ public final class ContainerTarget implements ChaosTarget {
         Map<FaultKind, String> reasons = new EnumMap<>(FaultKind.class);
         for (FaultKind kind : FaultKind.values()) {
             if (!variantsByKind.containsKey(kind)) {
-                reasons.put(kind, "not done to containers: see jangada chaos run");
+                reasons.put(kind, "not supported for containers: use jangada chaos run");
             }
         }
         return reasons;

@@ -27,7 +27,7 @@ final class HostsFile {
         String name = System.getProperty(PROPERTY, "");
         if (name.isEmpty()) {
             throw new UnknownHostException(
-                    "this JVM cannot find containers by name: start it by docker/chaos-test, which sets " + PROPERTY);
+                    "this JVM cannot resolve container names: start it with docker/chaos-test, which sets " + PROPERTY);
         }
         return new HostsFile(Path.of(name));
     }

@@ -95,7 +95,7 @@ final class NetworkFaults {
         FlappingFault flapping =
                 FlappingFault.start(() -> cut(leader, others(leader)), () -> firewall.clear(node(leader)));
         return FaultVariant.begun(
-                "the links of leader " + leader + " to the masters go and come",
+                "the links of leader " + leader + " to the masters are flapping",
                 Impact.slowing(List.of(leader)),
                 flapping::stop);
     }

@@ -13,7 +13,7 @@ final class ShuffledCycle<T> {
     /** Shuffles the items. There must be at least one. */
     ShuffledCycle(List<T> items, Random random) {
         if (items.isEmpty()) {
-            throw new IllegalArgumentException("a deck needs at least one card");
+            throw new IllegalArgumentException("the list of items must not be empty");
         }
         this.items = new ArrayList<>(items);
         Collections.shuffle(this.items, random);

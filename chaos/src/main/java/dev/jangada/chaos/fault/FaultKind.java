@@ -11,13 +11,13 @@ public enum FaultKind {
     /** SIGKILL of a leader, a follower, a worker, an executor, or several of them. */
     KILL("processes are killed"),
     /** A transfer of leadership to another master, as before maintenance. */
-    TRANSFER("leadership is handed over"),
+    TRANSFER("the leadership is transferred"),
     /** SIGSTOP, followed by SIGCONT when the fault ends. */
-    PAUSE("processes stand still, then go on"),
+    PAUSE("processes are paused and resumed"),
     /** Links that are cut in one or both directions, discard data or are reset. */
-    PARTITION("nodes cannot talk to each other"),
+    PARTITION("nodes cannot reach each other"),
     /** Links with high latency or low bandwidth. */
-    DELAY("messages come late"),
+    DELAY("links have high latency or low bandwidth"),
     /** A node gets only a small fraction of a CPU. */
     SLOW("a node is slow"),
     /** A node's disk is full. */
@@ -25,13 +25,13 @@ public enum FaultKind {
     /** A sync of a master's log fails once, or every sync is slow. */
     FSYNC_ERROR("a sync to disk fails"),
     /** The system calls that write or sync a master's log fail. */
-    IO_ERROR("the kernel fails writes and syncs"),
+    IO_ERROR("write or sync system calls fail"),
     /** A node's wall clock is off by an hour. */
     CLOCK("a clock is wrong"),
     /** A flipped bit in a map output or in the log of a stopped master. */
     CORRUPT("a bit is flipped on a disk"),
     /** A node is killed and loses all data that it had not synced. */
-    POWER_CUT("a machine loses its power");
+    POWER_CUT("a machine loses power");
 
     private final String description;
 
@@ -57,7 +57,7 @@ public enum FaultKind {
                     .filter(kind -> kind.option().equals(word.strip()))
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException("'" + word.strip()
-                            + "' is no kind of fault: choose of "
+                            + "' is not a kind of fault: choose from "
                             + Arrays.stream(values()).map(FaultKind::option).collect(Collectors.joining(", ")))));
         }
         return kinds;

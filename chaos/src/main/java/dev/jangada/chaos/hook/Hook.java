@@ -86,7 +86,7 @@ public record Hook(String className, String method, Position position, int time,
         try {
             String[] point = words.remove(0).split("#", -1);
             if (point.length != 2 || point[0].isEmpty() || point[1].isEmpty()) {
-                throw new IllegalArgumentException("CLASS#METHOD comes first");
+                throw new IllegalArgumentException("it must start with CLASS#METHOD");
             }
             Position position = Position.valueOf(upper(words.remove(0)));
             int time = words.get(0).startsWith("@")
@@ -96,12 +96,12 @@ public record Hook(String className, String method, Position position, int time,
             boolean needsArgument = action == Action.DELAY || action == Action.THROW;
             String argument = needsArgument ? words.remove(0) : "";
             if (time < 0 || !words.isEmpty() || (action == Action.DELAY && Long.parseLong(argument) < 0)) {
-                throw new IllegalArgumentException("a number is negative, or there are words left over");
+                throw new IllegalArgumentException("it has a negative number or extra words");
             }
             return new Hook(point[0], point[1], position, time, action, argument);
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new IllegalArgumentException(
-                    "'" + line.strip() + "' is no hook (" + e.getMessage() + "): write CLASS#METHOD entry|exit [@N] "
+                    "'" + line.strip() + "' is not a valid hook (" + e.getMessage() + "): write CLASS#METHOD entry|exit [@N] "
                             + "halt | pause | note | delay MILLIS | throw CLASS",
                     e);
         }

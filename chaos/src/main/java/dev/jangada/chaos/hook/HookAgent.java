@@ -68,7 +68,7 @@ public final class HookAgent {
         }
         String name = System.getProperty(HookFile.PROPERTY, "");
         if (name.isEmpty()) {
-            complain("the system property " + HookFile.PROPERTY + " names no file");
+            complain("the system property " + HookFile.PROPERTY + " is not set");
             return false;
         }
         HookAgent agent = new HookAgent(instrumentation, Path.of(name).toAbsolutePath());

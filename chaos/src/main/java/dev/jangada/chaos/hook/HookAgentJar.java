@@ -54,7 +54,7 @@ public final class HookAgentJar {
         try {
             return type.getProtectionDomain().getCodeSource().getLocation().toURI();
         } catch (URISyntaxException e) {
-            throw new IllegalStateException("the class path has an entry that is no address", e);
+            throw new IllegalStateException("a class path entry is not a valid URI", e);
         }
     }
 

@@ -98,7 +98,7 @@ public final class HookPoints {
 
     private static Throwable exception(Hook hook) throws ReflectiveOperationException {
         Class<?> type = Class.forName(hook.argument());
-        String message = "made by the hook " + hook;
+        String message = "thrown by the hook " + hook;
         try {
             return (Throwable) type.getConstructor(String.class).newInstance(message);
         } catch (NoSuchMethodException e) {

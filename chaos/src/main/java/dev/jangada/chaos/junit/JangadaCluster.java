@@ -177,7 +177,7 @@ public final class JangadaCluster
 
     private RunningCluster running() {
         return running.orElseThrow(() -> new IllegalStateException(
-                "the cluster does not run: it has to be a field with @RegisterExtension, and runs during tests"));
+                "the cluster is not running: declare it as a field with @RegisterExtension, and use it in a test"));
     }
 
     private ProcessCluster processes() {
@@ -232,7 +232,7 @@ public final class JangadaCluster
     /** Returns the id of the leader, waiting for an election if necessary. */
     public String leader() {
         return running()
-                .await("a master leads", () -> processes().health().roles().leader(), TIMEOUT);
+                .await("a leader is elected", () -> processes().health().roles().leader(), TIMEOUT);
     }
 
     /** Returns the ids of the masters other than the leader. */
@@ -296,7 +296,7 @@ public final class JangadaCluster
     public void hook(String node, Hook hook) {
         processes().hooks(node).add(hook);
         if (processes().pid(node).isPresent()) {
-            awaitThat(node + " knows the hook " + hook, () -> processes().isArmed(node));
+            awaitThat(node + " installs the hook " + hook, () -> processes().isArmed(node));
         }
     }
 
@@ -320,7 +320,7 @@ public final class JangadaCluster
     public void awaitHealthy() {
         List<String> missing = processes().health().awaitHealthy(TIMEOUT);
         if (!missing.isEmpty()) {
-            throw new AssertionError("the cluster is not whole after " + TIMEOUT.toSeconds() + " s: "
+            throw new AssertionError("the cluster is not healthy after " + TIMEOUT.toSeconds() + " s: "
                     + String.join("; ", missing) + ". " + running().logLocation());
         }
     }

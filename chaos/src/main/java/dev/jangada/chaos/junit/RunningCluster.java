@@ -140,14 +140,14 @@ final class RunningCluster implements AutoCloseable {
         List<String> missing = processes.health().awaitHealthy(BOUND);
         findings.performed(Check.RECOVERS_IN_TIME);
         if (!missing.isEmpty()) {
-            findings.violated(Check.RECOVERS_IN_TIME, "the cluster is not whole after the test: " + missing);
+            findings.violated(Check.RECOVERS_IN_TIME, "the cluster is not healthy after the test: " + missing);
         }
     }
 
     private void check() throws IOException {
         long deadline = System.nanoTime() + BOUND.toNanos();
         ReplicaHashCheck hashes = new ReplicaHashCheck(findings);
-        List<String> left = List.of("not looked yet");
+        List<String> left = List.of("not checked yet");
         boolean isQuiet = false;
         while (!isQuiet && System.nanoTime() < deadline && findings.violations().isEmpty()) {
             ledger.compare(ledger.snapshot(), client.jobs(0));
@@ -158,20 +158,20 @@ final class RunningCluster implements AutoCloseable {
             }
         }
         if (!isQuiet && findings.violations().isEmpty()) {
-            ledger.open().forEach(job -> findings.violated(Check.JOBS_KEPT, job + " does not come to an end"));
+            ledger.open().forEach(job -> findings.violated(Check.JOBS_KEPT, job + " did not end"));
             left.forEach(what -> findings.violated(Check.NOTHING_LEAKS, what + " is left after the test"));
             if (findings.violations().isEmpty()) {
                 processes.printStacksOfMasters();
                 findings.violated(
                         Check.REPLICAS_AGREE,
-                        "the masters do not come to the same index: " + ReplicaHashCheck.indices(client.masters()));
+                        "the masters did not reach the same log index: " + ReplicaHashCheck.indices(client.masters()));
             }
         }
         List<Violation> violations = findings.violations();
         if (!violations.isEmpty()) {
             throw new AssertionError(violations.stream()
                             .map(Violation::toString)
-                            .collect(Collectors.joining("\n  ", "after the test, checks do not hold:\n  ", "\n"))
+                            .collect(Collectors.joining("\n  ", "checks failed after the test:\n  ", "\n"))
                     + logLocation()
                     + faults.map(BackgroundFaults::toString).orElse(""));
         }
@@ -190,7 +190,7 @@ final class RunningCluster implements AutoCloseable {
         while (found.isEmpty()) {
             if (System.nanoTime() > deadline) {
                 throw new AssertionError(
-                        "waited " + timeout.toSeconds() + " s in vain that " + what + ". " + logLocation());
+                        "timed out after " + timeout.toSeconds() + " s waiting until " + what + ". " + logLocation());
             }
             sleep();
             found = source.get();

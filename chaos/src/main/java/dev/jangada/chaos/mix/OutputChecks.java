@@ -26,7 +26,7 @@ final class OutputChecks {
                 int tab = line.lastIndexOf('\t');
                 String key = line.substring(0, Math.max(0, tab));
                 if (found.put(key, Long.parseLong(line.substring(tab + 1))) != null) {
-                    return Optional.of("the key '" + key + "' is there twice");
+                    return Optional.of("the key '" + key + "' occurs twice");
                 }
             }
             return found.equals(expected) ? Optional.empty() : Optional.of(difference(expected, found));
@@ -40,7 +40,7 @@ final class OutputChecks {
         all.keySet().stream()
                 .filter(key -> !expected.getOrDefault(key, 0L).equals(found.getOrDefault(key, 0L)))
                 .forEach(key -> wrong.add(
-                        key + " is " + found.getOrDefault(key, 0L) + " and not " + expected.getOrDefault(key, 0L)));
+                        key + " is " + found.getOrDefault(key, 0L) + " instead of " + expected.getOrDefault(key, 0L)));
         return wrong.size() + " of " + expected.size() + " counts are wrong, such as: "
                 + String.join(", ", wrong.subList(0, Math.min(3, wrong.size())));
     }
@@ -53,7 +53,7 @@ final class OutputChecks {
                 int tab = line.lastIndexOf('\t');
                 Double right = missing.remove(line.substring(0, tab));
                 if (right == null) {
-                    return Optional.of("the key of the line '" + line + "' is unknown or is there twice");
+                    return Optional.of("the key of the line '" + line + "' is unknown or occurs twice");
                 }
                 boolean isClose = Math.abs(Double.parseDouble(line.substring(tab + 1)) - right) <= ROUNDING;
                 if (!isClose) {
@@ -75,7 +75,7 @@ final class OutputChecks {
                     .sum();
             return found == expected
                     ? Optional.empty()
-                    : Optional.of("the counts add up to " + found + " and not to " + expected);
+                    : Optional.of("the counts add up to " + found + " instead of " + expected);
         });
     }
 
@@ -85,8 +85,8 @@ final class OutputChecks {
             String found = all(output);
             return found.equals(expected)
                     ? Optional.empty()
-                    : Optional.of("it has " + found.length() + " bytes where " + expected.length()
-                            + " are right, and differs first at byte " + mismatch(expected, found));
+                    : Optional.of("it has " + found.length() + " bytes instead of " + expected.length()
+                            + ", and first differs at byte " + mismatch(expected, found));
         });
     }
 

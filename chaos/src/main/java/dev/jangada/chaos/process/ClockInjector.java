@@ -43,7 +43,7 @@ final class ClockInjector implements FaultInjector {
         cluster.kill(node);
         cluster.launch(node);
         return Optional.of(new ActiveFault(
-                node + " is started with its clock at " + offset.toSeconds() + " s", Impact.on(node), () -> {
+                node + " is restarted with a clock offset of " + offset.toSeconds() + " s", Impact.on(node), () -> {
                     cluster.resetOptions(node);
                     cluster.kill(node);
                     cluster.launch(node);

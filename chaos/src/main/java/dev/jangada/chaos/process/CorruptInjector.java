@@ -79,7 +79,7 @@ final class CorruptInjector implements FaultInjector {
                         })
                 .withReactionCheck(() -> cluster.awaitEnd(master, TIMEOUT)
                         ? Optional.empty()
-                        : Optional.of(master + " runs although a bit of its log is flipped: it has to refuse")));
+                        : Optional.of(master + " started although its log is corrupt: it must refuse to start")));
     }
 
     /** Flips one bit. Returns false if the file has been deleted in the meantime. */

@@ -57,6 +57,6 @@ final class FsyncInjector implements FaultInjector {
         if (hooks.timesReached(hook) == 0 || cluster.awaitEnd(master, TIMEOUT)) {
             return Optional.empty();
         }
-        return Optional.of(master + " goes on although a sync of its log has failed: it has to end");
+        return Optional.of(master + " kept running after a sync of its log failed: it must exit");
     }
 }

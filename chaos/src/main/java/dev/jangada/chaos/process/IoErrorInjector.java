@@ -46,7 +46,7 @@ final class IoErrorInjector implements FaultInjector {
             SystemCommands.run("strace", "-f", "-qq", "-e", "trace=none", "true");
             return Optional.empty();
         } catch (IOException e) {
-            return Optional.of("strace may not trace here");
+            return Optional.of("strace has no permission to trace processes");
         }
     }
 
@@ -54,9 +54,9 @@ final class IoErrorInjector implements FaultInjector {
 
     private static SyscallError draw(Random random) {
         return random.nextBoolean()
-                ? new SyscallError("fsync,fdatasync", "EIO", "the kernel answers EIO to every sync of the log of ")
+                ? new SyscallError("fsync,fdatasync", "EIO", "the kernel returns EIO for every sync of the log of ")
                 : new SyscallError(
-                        "write,pwrite64,writev", "ENOSPC", "the kernel answers ENOSPC to every write to the log of ");
+                        "write,pwrite64,writev", "ENOSPC", "the kernel returns ENOSPC for every write to the log of ");
     }
 
     @Override
@@ -135,8 +135,8 @@ final class IoErrorInjector implements FaultInjector {
         if (!hit(trace) || cluster.awaitEnd(master, TIMEOUT)) {
             return Optional.empty();
         }
-        return Optional.of(master + " goes on although the kernel answered " + refusal.error()
-                + " for its log: it has to end (see " + trace + ")");
+        return Optional.of(master + " kept running after the error " + refusal.error()
+                + " on its log: it must exit (see " + trace + ")");
     }
 
     private static boolean hit(Path trace) {

@@ -82,7 +82,7 @@ public final class LoopDisk implements AutoCloseable {
             }
         }
         if (usableBytes() > 0) {
-            throw new IOException("the disk at " + mountPoint + " has still room for " + usableBytes() + " bytes");
+            throw new IOException("the disk at " + mountPoint + " still has " + usableBytes() + " free bytes");
         }
     }
 

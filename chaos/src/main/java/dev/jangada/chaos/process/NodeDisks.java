@@ -41,7 +41,7 @@ public final class NodeDisks implements AutoCloseable {
             }
         } catch (IOException e) {
             close();
-            unavailableReason = Optional.of("no file system can be made and mounted: " + e.getMessage());
+            unavailableReason = Optional.of("cannot create and mount a file system: " + e.getMessage());
         }
     }
 
@@ -63,7 +63,7 @@ public final class NodeDisks implements AutoCloseable {
     public LoopDisk of(String node) {
         return Optional.ofNullable(disks.get(node))
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "'" + node + "' has no disk of its own: name one of " + disks.keySet()
+                        "'" + node + "' has no disk of its own: choose from " + disks.keySet()
                                 + unavailableReason.map(why -> "; " + why).orElse("")));
     }
 

@@ -34,7 +34,7 @@ final class PartitionInjector implements FaultInjector {
             case 2 -> Optional.of(oneWay(random, master));
             case 3 -> worker.map(node -> apart("worker cut off from all: ", List.of(node), allBut(node)));
             case 4 -> worker.map(node -> apart("worker cut off from the workers: ", List.of(node), otherWorkers(node)));
-            case 5 -> worker.map(node -> swallowed("replies swallowed", new Link(master, node), node));
+            case 5 -> worker.map(node -> swallowed("replies discarded", new Link(master, node), node));
             case 6 -> Optional.of(reset(roles.master(random)));
             default ->
                 halfOpenLink(cluster.masters(), master, random).map(link -> swallowed("half-open", link, link.from()));

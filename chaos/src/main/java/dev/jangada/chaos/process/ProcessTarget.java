@@ -94,7 +94,7 @@ public final class ProcessTarget implements ChaosTarget {
         for (FaultKind kind : FaultKind.values()) {
             FaultInjector injector = injectors.get(kind);
             Optional<String> obstacle = injector == null
-                    ? Optional.of("processes cannot be broken this way")
+                    ? Optional.of("not supported for local processes")
                     : injector.unavailableReason();
             obstacle.ifPresent(why -> reasons.put(kind, why));
         }

@@ -35,7 +35,7 @@ final class SlowInjector implements FaultInjector {
         Thread braking = new Thread(() -> brake(process, over), "chaos-slow");
         braking.setDaemon(true);
         braking.start();
-        return new ActiveFault(worker + " gets a twentieth of the time", Impact.slowing(List.of(worker)), () -> {
+        return new ActiveFault(worker + " runs only 5% of the time", Impact.slowing(List.of(worker)), () -> {
             over.countDown();
             braking.join();
         });

@@ -25,14 +25,14 @@ final class SystemCommands {
         try {
             if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new IOException(List.of(command) + " does not end");
+                throw new IOException(List.of(command) + " timed out");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted in " + List.of(command), e);
         }
         if (process.exitValue() != 0) {
-            throw new IOException(List.of(command) + " ended with " + process.exitValue() + ": " + said);
+            throw new IOException(List.of(command) + " exited with code " + process.exitValue() + ": " + said);
         }
     }
 
@@ -42,7 +42,7 @@ final class SystemCommands {
                 Arrays.stream(names).filter(name -> !isThere(name)).toList();
         return missing.isEmpty()
                 ? Optional.empty()
-                : Optional.of("there is no command " + String.join(", ", missing) + " here");
+                : Optional.of("not installed: " + String.join(", ", missing));
     }
 
     private static boolean isThere(String name) {
@@ -55,6 +55,6 @@ final class SystemCommands {
     static Optional<String> notRoot() {
         return "root".equals(System.getProperty("user.name"))
                 ? Optional.empty()
-                : Optional.of("it needs root, to mount file systems");
+                : Optional.of("mounting file systems requires root");
     }
 }

@@ -29,12 +29,12 @@ final class TransferInjector implements FaultInjector {
             return Optional.empty();
         }
         String to = followers.get(fault.random().nextInt(followers.size()));
-        String what = "leadership handed from " + roles.leader().get() + " to " + to;
+        String what = "leadership transfer from " + roles.leader().get() + " to " + to;
         try (MasterClient client = new MasterClient(MasterAddresses.parse(addresses), TIMEOUT)) {
             String leader = client.transferLeadership(to);
-            return Optional.of(new ActiveFault(what + "; " + leader + " leads", Impact.NONE, () -> {}));
+            return Optional.of(new ActiveFault(what + "; " + leader + " is the leader", Impact.NONE, () -> {}));
         } catch (JangadaException e) {
-            return Optional.of(new ActiveFault(what + ", in vain: " + e.getMessage(), Impact.NONE, () -> {}));
+            return Optional.of(new ActiveFault(what + " failed: " + e.getMessage(), Impact.NONE, () -> {}));
         }
     }
 }

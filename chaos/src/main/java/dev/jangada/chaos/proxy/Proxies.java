@@ -93,7 +93,7 @@ public final class Proxies implements AutoCloseable {
                 .bind(at)
                 .awaitUninterruptibly();
         if (!bound.isSuccess()) {
-            throw new IllegalStateException("no proxy of " + node + " can listen at " + at, bound.cause());
+            throw new IllegalStateException("the proxy of " + node + " cannot listen at " + at, bound.cause());
         }
         servers.add(bound.channel());
         return ((InetSocketAddress) bound.channel().localAddress()).getPort();

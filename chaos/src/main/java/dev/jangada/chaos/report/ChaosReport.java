@@ -42,7 +42,7 @@ public final class ChaosReport {
     }
 
     private String title() {
-        return "Chaos run, seed " + result.plan().seed() + ": " + (result.passed() ? "every check held" : "FAILED");
+        return "Chaos run, seed " + result.plan().seed() + ": " + (result.passed() ? "all checks passed" : "FAILED");
     }
 
     /** Returns the report as Markdown. */
@@ -63,7 +63,7 @@ public final class ChaosReport {
             }
             text.append('\n');
         }
-        text.append("## Time line\n\n```\n");
+        text.append("## Timeline\n\n```\n");
         result.timeline().entries().forEach(entry -> text.append(entry).append('\n'));
         return text.append("```\n").toString();
     }
@@ -83,7 +83,7 @@ public final class ChaosReport {
                         List.of("cluster", result.target()),
                         List.of("seed", String.valueOf(result.plan().seed())),
                         List.of("commit", commit),
-                        List.of("faults for", result.plan().duration().toSeconds() + " s"),
+                        List.of("duration", result.plan().duration().toSeconds() + " s"),
                         List.of("replay", replay)));
     }
 
@@ -97,9 +97,9 @@ public final class ChaosReport {
                     String.valueOf(check.letter()),
                     check.description(),
                     String.valueOf(result.findings().timesPerformed(check)),
-                    broken == 0 ? "held" : broken + " broken"));
+                    broken == 0 ? "passed" : broken + " failed"));
         }
-        return new Section("Checks", List.of("", "has to hold", "times", "result"), rows);
+        return new Section("Checks", List.of("", "property", "count", "result"), rows);
     }
 
     private Section violations() {
@@ -108,7 +108,7 @@ public final class ChaosReport {
             rows.add(List.of(String.valueOf(violation.check().letter()), violation.message()));
         }
         return new Section(
-                "What did not hold", List.of("", ""), rows.isEmpty() ? List.of(List.of("", "nothing")) : rows);
+                "Violations", List.of("", ""), rows.isEmpty() ? List.of(List.of("", "nothing")) : rows);
     }
 
     private Section faults() {
@@ -120,9 +120,9 @@ public final class ChaosReport {
             rows.add(List.of(
                     kind.option(),
                     kind.description(),
-                    result.plan().faults().contains(kind) ? count : "not asked for"));
+                    result.plan().faults().contains(kind) ? count : "not requested"));
         }
-        return new Section("Faults", List.of("kind", "what", "times"), rows);
+        return new Section("Faults", List.of("kind", "description", "count"), rows);
     }
 
     private Section costs() {
@@ -137,7 +137,7 @@ public final class ChaosReport {
         }
         return new Section(
                 "Cost of each fault",
-                List.of("fault", "workers touched", "fences", "single tasks run again", "rollbacks of whole steps"),
+                List.of("fault", "workers touched", "fences", "tasks rerun", "rollbacks"),
                 rows);
     }
 
@@ -145,23 +145,23 @@ public final class ChaosReport {
         List<Failover> failovers = result.faults().failovers();
         return new Section(
                 "Times in ms",
-                List.of("", "times", "p50", "p95", "max"),
+                List.of("", "count", "p50", "p95", "max"),
                 List.of(
                         row(
-                                "election: from the last sign of the old leader until the new one is ready",
+                                "election: from the last contact with the old leader until the new one is ready",
                                 failovers.stream()
                                         .map(Failover::outage)
                                         .filter(outage -> !outage.isZero())
                                         .toList()),
                         row(
-                                "from then until the next task is assigned",
+                                "from the election until the next task is assigned",
                                 failovers.stream()
                                         .flatMap(failover -> failover.firstAssignment().stream())
                                         .toList()),
                         row(
-                                "from the end of a fault until the cluster is whole",
+                                "from healing a fault until the cluster is healthy",
                                 result.faults().recoveries()),
-                        row("from then until a new job is done", result.faults().resumed())));
+                        row("from recovery until a new job has finished", result.faults().resumed())));
     }
 
     private static List<String> row(String what, List<Duration> times) {
@@ -177,7 +177,7 @@ public final class ChaosReport {
     private Section jobs() {
         List<List<String>> rows = new ArrayList<>();
         result.ends().forEach((end, count) -> rows.add(List.of(end.toLowerCase(Locale.ROOT), String.valueOf(count))));
-        rows.add(List.of("in all", String.valueOf(result.jobs())));
-        return new Section("Jobs", List.of("ended as", "jobs"), rows);
+        rows.add(List.of("total", String.valueOf(result.jobs())));
+        return new Section("Jobs", List.of("final state", "jobs"), rows);
     }
 }

@@ -59,7 +59,7 @@ final class HtmlPage {
             section.rows().forEach(row -> row(page, "td", row));
             page.append("</table>\n");
         }
-        page.append("<h2>Time line</h2>\n<pre>");
+        page.append("<h2>Timeline</h2>\n<pre>");
         result.timeline()
                 .entries()
                 .forEach(entry -> page.append(escape(entry.toString())).append('\n'));

@@ -99,11 +99,11 @@ public final class ChaosRun {
                 work.begin(seeds.nextLong());
             }
             FaultLoop faults = injectFaults(seeds.nextLong(), mix, work, checks);
-            timeline.add(Kind.NOTE, "no more faults; waiting for the jobs that run");
+            timeline.add(Kind.NOTE, "no more faults; waiting for the running jobs");
             boolean isEnded = work.awaitStopped(jobTimeout.plus(plan.bound()));
             monitor.stop();
             if (!isEnded) {
-                findings.violated(Check.RECOVERS_IN_TIME, "clients still wait for jobs at the end of the run");
+                findings.violated(Check.RECOVERS_IN_TIME, "clients are still waiting for jobs at the end of the run");
             }
             runFinalChecks(work.client(), hashes);
             checks.readCosts();
@@ -161,12 +161,12 @@ public final class ChaosRun {
         if (!isDone || took.compareTo(bound) > 0) {
             findings.violated(
                     Check.RECOVERS_IN_TIME,
-                    "after fault " + after + " a small job took " + took.toMillis() + " ms, the bound is "
+                    "after fault " + after + " a small job took " + took.toMillis() + " ms, but the limit is "
                             + bound.toSeconds() + " s");
             return isDone;
         }
         resumed.add(took);
-        timeline.add(Kind.WORK_RESUMED, after + ": a new job is done after " + took.toMillis() + " ms");
+        timeline.add(Kind.WORK_RESUMED, after + ": a new job finished after " + took.toMillis() + " ms");
         return true;
     }
 
@@ -174,7 +174,7 @@ public final class ChaosRun {
     private void runFinalChecks(Jangada client, ReplicaHashCheck hashes) throws InterruptedException, IOException {
         long deadline = System.nanoTime() + plan.bound().toNanos();
         boolean areEqual = false;
-        List<String> left = List.of("nothing could be looked at");
+        List<String> left = List.of("the cluster could not be checked");
         while ((!areEqual || !left.isEmpty() || !ledger.open().isEmpty()) && System.nanoTime() < deadline) {
             try {
                 ledger.compare(ledger.snapshot(), client.jobs(0));
@@ -190,15 +190,15 @@ public final class ChaosRun {
             ledger.observe(client.job(id).status()); // Includes the output parts, which the listing omits.
         }
         findings.performed(Check.NOTHING_LEAKS);
-        left.forEach(what -> findings.violated(Check.NOTHING_LEAKS, what + " is left when all jobs have ended"));
-        ledger.open().forEach(job -> findings.violated(Check.JOBS_KEPT, job + " was acknowledged and has not ended"));
+        left.forEach(what -> findings.violated(Check.NOTHING_LEAKS, what + " remains after all jobs have ended"));
+        ledger.open().forEach(job -> findings.violated(Check.JOBS_KEPT, job + " was acknowledged but has not ended"));
         if (!areEqual) {
             target.printStacksOfMasters();
             findings.violated(
                     Check.REPLICAS_AGREE,
-                    "the masters do not come to the same index when all is quiet: "
+                    "the masters did not reach the same log index after all jobs had ended: "
                             + ReplicaHashCheck.indices(client.masters())
-                            + "; their logs show what their threads did");
+                            + "; their logs contain thread dumps");
         }
     }
 }

@@ -106,7 +106,7 @@ public final class FaultLoop {
         Optional<Injection> begun = target.inject(fault, health.roles());
         if (begun.isEmpty()) {
             String why = target.unavailable()
-                    .getOrDefault(fault.kind(), "nothing to hit at this moment, or the machine refused");
+                    .getOrDefault(fault.kind(), "no suitable target at this moment, or the system refused");
             timeline.add(Kind.SKIPPED, fault + ": " + why);
             return true;
         }
@@ -139,12 +139,12 @@ public final class FaultLoop {
         if (!missing.isEmpty()) {
             findings.violated(
                     Check.RECOVERS_IN_TIME,
-                    "after fault " + fault + " the cluster is not whole within " + bound.toSeconds() + " s: "
+                    "after fault " + fault + " the cluster was not healthy within " + bound.toSeconds() + " s: "
                             + String.join("; ", missing));
             return false;
         }
         recoveries.add(took);
-        timeline.add(Kind.HEALTHY, fault + ": whole after " + took.toMillis() + " ms");
+        timeline.add(Kind.HEALTHY, fault + ": healthy after " + took.toMillis() + " ms");
         return probe.worksWithin(bound, fault.toString());
     }
 

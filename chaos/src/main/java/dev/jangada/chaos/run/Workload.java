@@ -116,13 +116,13 @@ final class Workload implements AutoCloseable {
                 return Optional.of(handle);
             } catch (JangadaException e) {
                 if (!e.retryable()) {
-                    findings.violated(refused(e), "the submit of " + job.token() + " is refused: " + e.getMessage());
+                    findings.violated(refused(e), "the submission of " + job.token() + " was refused: " + e.getMessage());
                     return Optional.empty();
                 }
             }
         }
         findings.violated(
-                Check.RECOVERS_IN_TIME, job.token() + " is not acknowledged within " + jobTimeout.toSeconds() + " s");
+                Check.RECOVERS_IN_TIME, job.token() + " was not acknowledged within " + jobTimeout.toSeconds() + " s");
         return Optional.empty();
     }
 
@@ -156,14 +156,14 @@ final class Workload implements AutoCloseable {
                 if (!e.retryable()) {
                     findings.violated(
                             e instanceof RefusedException ? Check.JOBS_KEPT : Check.OTHERS_UNHARMED,
-                            "watching " + handle + " (" + job.token() + ") ends with: " + e.getMessage());
+                            "watching " + handle + " (" + job.token() + ") failed: " + e.getMessage());
                     return false;
                 }
             }
         }
         findings.violated(
                 Check.RECOVERS_IN_TIME,
-                handle + " (" + job.token() + ") does not end within " + jobTimeout.toSeconds() + " s");
+                handle + " (" + job.token() + ") did not end within " + jobTimeout.toSeconds() + " s");
         return false;
     }
 

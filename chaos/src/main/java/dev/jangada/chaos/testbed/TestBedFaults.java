@@ -44,7 +44,7 @@ final class TestBedFaults {
             bed.cutOneWay(node, other);
         }
         return new ActiveFault(
-                "nothing gets from " + node + " to " + String.join(", ", others), ofCut(node, others), bed::heal);
+                "packets are dropped from " + node + " to " + String.join(", ", others), ofCut(node, others), bed::heal);
     }
 
     /** Drops the packets that the others send to a node. */
@@ -53,7 +53,7 @@ final class TestBedFaults {
             bed.cutOneWay(other, node);
         }
         return new ActiveFault(
-                "nothing gets from " + String.join(", ", others) + " to " + node, ofCut(node, others), bed::heal);
+                "packets are dropped from " + String.join(", ", others) + " to " + node, ofCut(node, others), bed::heal);
     }
 
     /** A worker that is cut from a master is of no use while that master leads. */
@@ -68,7 +68,7 @@ final class TestBedFaults {
     Injection slowLink(String node, int kilobitsPerSecond) throws IOException {
         bed.slowLink(node, kilobitsPerSecond);
         return new ActiveFault(
-                "the link of " + node + " carries " + kilobitsPerSecond + " kbit/s",
+                "the link of " + node + " is limited to " + kilobitsPerSecond + " kbit/s",
                 Impact.slowing(List.of(node)),
                 bed::heal);
     }

@@ -72,7 +72,7 @@ public final class TestBedTarget implements ChaosTarget {
     public Map<FaultKind, String> unavailable() {
         Map<FaultKind, String> reasons = new EnumMap<>(FaultKind.class);
         EnumSet.complementOf(EnumSet.copyOf(KINDS))
-                .forEach(kind -> reasons.put(kind, "not done on the test bed: run without --hosts"));
+                .forEach(kind -> reasons.put(kind, "not supported on the test bed: run without --hosts"));
         return reasons;
     }
 

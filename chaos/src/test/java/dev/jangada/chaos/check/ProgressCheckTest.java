@@ -40,9 +40,9 @@ class ProgressCheckTest {
     void clusterWithoutALeaderMakesNoProgress() throws InterruptedException {
         List<String> stalled = ProgressCheck.await(
                 () -> {
-                    throw new NoLeaderException("nobody leads");
+                    throw new NoLeaderException("there is no leader");
                 },
                 Duration.ZERO);
-        assertThat(stalled).containsExactly("nobody leads");
+        assertThat(stalled).containsExactly("there is no leader");
     }
 }

@@ -45,7 +45,7 @@ class FaultScheduleTest {
     void kindsAreReadByTheirNames() {
         assertThat(FaultKind.parse("kill, disk-full")).containsExactly(FaultKind.KILL, FaultKind.DISK_FULL);
         assertThatThrownBy(() -> FaultKind.parse("kill,fire"))
-                .hasMessageContaining("'fire' is no kind of fault")
+                .hasMessageContaining("'fire' is not a kind of fault")
                 .hasMessageContaining("power-cut");
     }
 }

@@ -51,7 +51,7 @@ class HookTest {
     void whatIsNoHookIsNamed(String line) {
         assertThatThrownBy(() -> Hook.parse(line))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("'" + line + "' is no hook")
+                .hasMessageContaining("'" + line + "' is not a valid hook")
                 .hasMessageContaining("CLASS#METHOD");
     }
 }

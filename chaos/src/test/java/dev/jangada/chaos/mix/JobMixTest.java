@@ -50,9 +50,9 @@ class JobMixTest {
         OutputCheck check = OutputChecks.counts(Map.of("a", 2L, "b", 1L));
         assertThat(check.problem(output("b\t1\n", "a\t2\n"))).isEmpty();
         assertThat(check.problem(output("a\t2\n")))
-                .hasValueSatisfying(problem -> assertThat(problem).contains("1 of 2 counts", "b is 0 and not 1"));
+                .hasValueSatisfying(problem -> assertThat(problem).contains("1 of 2 counts", "b is 0 instead of 1"));
         assertThat(check.problem(output("a\t2\nb\t1\n", "a\t2\n")))
-                .hasValueSatisfying(problem -> assertThat(problem).contains("'a' is there twice"));
+                .hasValueSatisfying(problem -> assertThat(problem).contains("'a' occurs twice"));
         assertThat(check.problem(output("no count\n"))).isPresent();
         assertThat(check.problem(directory.resolve("missing"))).isPresent();
     }

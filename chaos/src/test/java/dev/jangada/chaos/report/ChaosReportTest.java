@@ -60,19 +60,19 @@ class ChaosReportTest {
     void passedRunIsReportedWithItsFigures() {
         findings.performed(Check.JOBS_KEPT);
         assertThat(report().markdown())
-                .contains("seed 42: every check held", "abc123", "jangada chaos run --seed 42")
+                .contains("seed 42: all checks passed", "abc123", "jangada chaos run --seed 42")
                 .contains("| kill | processes are killed | 5 |")
                 .contains("SKIPPED: libfaketime is not installed")
-                .contains("| pause | processes stand still, then go on | not asked for |")
-                .contains("| from the end of a fault until the cluster is whole | 20 | 10 | 19 | 20 |")
+                .contains("| pause | processes are paused and resumed | not requested |")
+                .contains("| from healing a fault until the cluster is healthy | 20 | 10 | 19 | 20 |")
                 .contains("| #1 kill: SIGKILL of w1 | w1 | 1 | 4 | 0 |")
-                .contains("| in all | 9 |");
+                .contains("| total | 9 |");
     }
 
     @Test
     void aViolationIsInTheTitleAndInTheTable() {
         findings.violated(Check.OUTPUT_CORRECT, "job-1: one | too many");
-        assertThat(report().markdown()).contains("FAILED", "| B | job-1: one \\| too many |", "1 broken");
+        assertThat(report().markdown()).contains("FAILED", "| B | job-1: one \\| too many |", "1 failed");
     }
 
     @Test

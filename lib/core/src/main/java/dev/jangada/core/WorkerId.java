@@ -4,7 +4,7 @@ package dev.jangada.core;
 public record WorkerId(String value) implements Comparable<WorkerId> {
     public WorkerId {
         if (value.isEmpty() || value.length() > 100) {
-            throw new IllegalArgumentException("a worker id has 1 to 100 characters, this one " + value.length());
+            throw new IllegalArgumentException("a worker id must have 1 to 100 characters, but has " + value.length());
         }
     }
 

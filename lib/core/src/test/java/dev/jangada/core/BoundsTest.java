@@ -53,7 +53,7 @@ class BoundsTest {
         assertThat(attempts).hasSize(Limits.ATTEMPTS_REMEMBERED);
         assertThat(attempts.get(0).number()).isEqualTo(300 - Limits.ATTEMPTS_REMEMBERED);
         assertThat(apply("map job-1/map/0/0 w1@1"))
-                .hasToString("Refused[code=NOT_LIVE, message=" + "job-1/map/0/0 ended long ago]");
+                .hasToString("Refused[code=NOT_LIVE, message=" + "job-1/map/0/0 has ended and is no longer retained]");
         checkImage();
     }
 

@@ -93,7 +93,7 @@ class ResultBoundsTest {
         planning("");
         int maps = Limits.TASKS_PER_JOB - 10;
         assertAccepted(splits(0, Collections.nCopies(maps, Blob.EMPTY)));
-        assertRefused(plan(withReduces(maps, 11)), "make splits larger");
+        assertRefused(plan(withReduces(maps, 11)), "use larger splits");
         assertAccepted(plan(withReduces(maps, 10)));
     }
 
@@ -111,17 +111,17 @@ class ResultBoundsTest {
         planning("");
         assertRefused(plan(new PlanSummary(0, 0, true, true, Blob.EMPTY, -1, 0)), "negative");
         assertRefused(plan(new PlanSummary(0, 0, true, true, Blob.EMPTY, 0, -1)), "negative");
-        assertRefused(plan(withReduces(1, 0)), "1 maps, and 0 splits");
+        assertRefused(plan(withReduces(1, 0)), "1 maps, but 0 splits");
         planning("output=-");
-        assertRefused(plan(PLAN), "no output");
+        assertRefused(plan(PLAN), "the job has none");
     }
 
     @Test
     void splitsAreBounded() {
         planning("");
         assertRefused(splits(0, Collections.nCopies(Limits.TASKS_PER_JOB + 1, Blob.EMPTY)), "splits");
-        assertRefused(splits(1, List.of(Blob.EMPTY)), "0 are known");
-        assertRefused(splits(-1, List.of(Blob.EMPTY)), "0 are known");
+        assertRefused(splits(1, List.of(Blob.EMPTY)), "only 0 exist");
+        assertRefused(splits(-1, List.of(Blob.EMPTY)), "only 0 exist");
         assertAccepted(splits(0, Collections.nCopies(Limits.TASKS_PER_JOB - 1, Blob.EMPTY)));
         assertRefused(splits(Limits.TASKS_PER_JOB - 1, List.of(Blob.EMPTY, Blob.EMPTY)), "splits");
         assertAccepted(splits(Limits.TASKS_PER_JOB - 1, List.of(Blob.EMPTY)));
@@ -236,7 +236,7 @@ class ResultBoundsTest {
         apply("assign job-1/reduce/0 w1@1");
         assertRefused(apply("reduce job-1/reduce/0/0 w1@1 version=-1"), "version -1");
         assertRefused(apply("reduce job-1/reduce/0/0 w1@1 version=2"), "version 2");
-        assertRefused(apply("reduce job-1/reduce/0/0 w1@1 version=0"), "not deterministic");
+        assertRefused(apply("reduce job-1/reduce/0/0 w1@1 version=0"), "nondeterministic");
         assertAccepted(apply("reduce job-1/reduce/0/0 w1@1 version=1"));
     }
 
@@ -246,7 +246,7 @@ class ResultBoundsTest {
         assertRefused(commit(TaskKind.PLAN, 0, mapped(CounterSet.EMPTY, 0)), "a map output");
         setup("maps=1 reduces=0");
         apply("assign job-1/map/0 w1@1");
-        assertRefused(commit(TaskKind.MAP, 0, mapped(CounterSet.EMPTY, 0)), "makes a part");
+        assertRefused(commit(TaskKind.MAP, 0, mapped(CounterSet.EMPTY, 0)), "must write an output part");
         var part = Optional.of(new PartMetadata("part-r-00000", 0, 0, 0));
         assertRefused(
                 commit(TaskKind.MAP, 0, new AttemptResult.Mapped(CounterSet.EMPTY, 0, part)), "must be part-m-00000");
@@ -277,7 +277,7 @@ class ResultBoundsTest {
         for (int i = 0; i < Limits.WORKERS; i++) {
             assertThat(register("w" + i, "i", profile)).isInstanceOf(Reply.WorkerAccepted.class);
         }
-        assertRefused(register("more", "i", profile), "running already");
+        assertRefused(register("more", "i", profile), "already running");
         assertThat(register("w7", "i", profile)).isInstanceOf(Reply.WorkerAccepted.class);
     }
 }

@@ -69,7 +69,7 @@ class SubmitBoundsTest {
                 bound("at most 10000 inputs", 0, 10_000, size -> inputs(size, "p", "d")),
                 bound("an input", 1, 4_096, size -> inputs(1, "p".repeat(size), "d")),
                 bound("an input", 0, 4_096, size -> inputs(1, "p", "d".repeat(size))),
-                bound("the job's texts", 0, 1 << 20, SubmitBoundsTest::ofTexts));
+                bound("the job's arguments and paths", 0, 1 << 20, SubmitBoundsTest::ofTexts));
     }
 
     private static JobSpec named(String name, String definition) {

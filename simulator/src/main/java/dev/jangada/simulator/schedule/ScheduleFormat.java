@@ -121,7 +121,7 @@ public final class ScheduleFormat {
                 case "rate" -> rates.put(RandomFault.valueOf(words[1]), Double.parseDouble(words[2]));
                 case "explicit" -> isExplicit = true;
                 case "choice" -> choices.put(Long.parseUnsignedLong(words[2], 16), RandomFault.valueOf(words[1]));
-                default -> throw new IllegalArgumentException("a schedule has no line like '" + line + "'");
+                default -> throw new IllegalArgumentException("unknown line in the schedule: '" + line + "'");
             }
         }
 

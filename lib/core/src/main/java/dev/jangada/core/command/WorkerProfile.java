@@ -12,7 +12,7 @@ package dev.jangada.core.command;
 public record WorkerProfile(String address, String machine, String directory, int slots, String version) {
     public WorkerProfile {
         if (slots < 1) {
-            throw new IllegalArgumentException("a worker has at least 1 slot, this one " + slots);
+            throw new IllegalArgumentException("a worker must have at least 1 slot, but has " + slots);
         }
     }
 }

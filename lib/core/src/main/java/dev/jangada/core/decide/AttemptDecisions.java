@@ -41,7 +41,7 @@ final class AttemptDecisions {
         Job job = found.get();
         if (!runsIn(task.kind(), job.state())) {
             return CommandContext.refused(
-                    Refusal.WRONG_STATE, job + " is " + job.state() + ": it runs no such task now");
+                    Refusal.WRONG_STATE, job + " is " + job.state() + ", so this kind of task cannot be assigned");
         }
         Optional<Stage> stage = job.stage(task.kind()).filter(known -> task.index() < known.size());
         if (stage.isEmpty()) {
@@ -84,24 +84,24 @@ final class AttemptDecisions {
     private static Optional<Reply> checkSpeculation(Job job, Stage stage, Command.AssignAttempt command) {
         TaskId task = command.task();
         if (!job.spec().options().speculation()) {
-            return Optional.of(CommandContext.refused(Refusal.INVALID, job + " wants no backups"));
+            return Optional.of(CommandContext.refused(Refusal.INVALID, job + " has speculation disabled"));
         }
         if (task.kind() != TaskKind.MAP && task.kind() != TaskKind.REDUCE) {
             return Optional.of(
-                    CommandContext.refused(Refusal.INVALID, task + " can't have a backup: only maps and reduces can"));
+                    CommandContext.refused(Refusal.INVALID, task + " cannot be speculated: only map and reduce tasks can"));
         }
         TaskState state = stage.state(task.index());
         if (state != TaskState.RUNNING) {
             return Optional.of(
-                    CommandContext.refused(Refusal.NOT_READY, task + " is " + state + ": there is nothing to back up"));
+                    CommandContext.refused(Refusal.NOT_READY, task + " is " + state + ": only a running task can be speculated"));
         }
         List<Attempt> live = stage.task(task.index()).orElseThrow().liveAttempts();
         if (live.size() > 1) {
-            return Optional.of(CommandContext.refused(Refusal.NOT_READY, task + " has a backup already"));
+            return Optional.of(CommandContext.refused(Refusal.NOT_READY, task + " already has a speculative attempt"));
         }
         WorkerRef first = live.get(0).worker();
         return first.worker().equals(command.worker().worker())
-                ? Optional.of(CommandContext.refused(Refusal.INVALID, live.get(0) + " runs on " + first + " itself"))
+                ? Optional.of(CommandContext.refused(Refusal.INVALID, live.get(0) + " already runs on " + first + ": a speculative attempt needs another worker"))
                 : Optional.empty();
     }
 
@@ -119,7 +119,7 @@ final class AttemptDecisions {
         int live = worker.get().live().size();
         return live < worker.get().capacity()
                 ? Optional.empty()
-                : Optional.of(CommandContext.refused(Refusal.NO_CAPACITY, ref + " holds " + live + " attempts"));
+                : Optional.of(CommandContext.refused(Refusal.NO_CAPACITY, ref + " is at capacity with " + live + " attempts"));
     }
 
     private static Optional<Reply> checkCleanupWorker(CommandContext context, Job job, Command.AssignAttempt command) {
@@ -170,7 +170,7 @@ final class AttemptDecisions {
         TaskKind kind = command.attempt().task().kind();
         if (!kind.runsUserCode() && context.format() < LogFormat.V8) {
             return CommandContext.refused(
-                    Refusal.INVALID, command.attempt() + " runs no user code: it has all the time it needs");
+                    Refusal.INVALID, command.attempt() + " runs no user code and cannot time out before log format 8");
         }
         return withOwnedAttempt(context, command.attempt(), command.worker(), attempt -> {
             Job job = context.state().job(command.attempt().task().job()).orElseThrow();
@@ -178,8 +178,8 @@ final class AttemptDecisions {
             if (timeoutMillis == 0 || command.silentMillis() < timeoutMillis) {
                 return CommandContext.refused(
                         Refusal.INVALID,
-                        command.attempt() + " was silent for " + command.silentMillis() + " ms, and " + job + " waits "
-                                + (timeoutMillis == 0 ? "for ever" : timeoutMillis + " ms"));
+                        command.attempt() + " was idle for " + command.silentMillis() + " ms, but the attempt timeout of " + job + " is "
+                                + (timeoutMillis == 0 ? "disabled" : timeoutMillis + " ms"));
             }
             return ifLive(context, attempt, () -> {
                 String cause = kind.runsUserCode()
@@ -233,7 +233,7 @@ final class AttemptDecisions {
                     .task(id.task())
                     .filter(task -> id.number() < task.started())
                     .isPresent();
-            return was ? CommandContext.refused(Refusal.NOT_LIVE, id + " ended long ago") : unknown(id);
+            return was ? CommandContext.refused(Refusal.NOT_LIVE, id + " has ended and is no longer retained") : unknown(id);
         }
         WorkerRef owner = attempt.get().worker();
         if (!owner.worker().equals(worker.worker())) {

@@ -36,17 +36,17 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
 
     private static Optional<String> validate(Job job, CounterSet counters) {
         if (counters.values().size() > Limits.COUNTERS_PER_ATTEMPT) {
-            return Optional.of("an attempt has at most " + Limits.COUNTERS_PER_ATTEMPT + " counters");
+            return Optional.of("an attempt may have at most " + Limits.COUNTERS_PER_ATTEMPT + " counters");
         }
         int fresh = 0;
         for (String name : counters.values().keySet()) {
             if (name.isEmpty() || name.length() > NAME_LENGTH) {
-                return Optional.of("the name of a counter has 1 to " + NAME_LENGTH + " characters");
+                return Optional.of("a counter name must have 1 to " + NAME_LENGTH + " characters");
             }
             fresh += job.hasCounter(name) ? 0 : 1;
         }
         return job.counterNames() + fresh > Limits.COUNTERS_PER_JOB
-                ? Optional.of("a job has at most " + Limits.COUNTERS_PER_JOB + " different counters")
+                ? Optional.of("a job may have at most " + Limits.COUNTERS_PER_JOB + " different counters")
                 : Optional.empty();
     }
 
@@ -58,24 +58,24 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
         }
         if (plan.maps() != job.splits().size()) {
             return Optional.of(
-                    "the plan has " + plan.maps() + " maps, and " + job.splits().size() + " splits were added");
+                    "the plan has " + plan.maps() + " maps, but " + job.splits().size() + " splits were added");
         }
         if (plan.reduces() < 0 || plan.reduces() > Limits.REDUCES_PER_JOB) {
             return Optional.of(
-                    "the plan has " + plan.reduces() + " reduces: it may have 0 to " + Limits.REDUCES_PER_JOB);
+                    "the plan has " + plan.reduces() + " reduces: the number must be 0 to " + Limits.REDUCES_PER_JOB);
         }
         if (plan.maps() + (long) plan.reduces() > Limits.TASKS_PER_JOB) {
-            return Optional.of("the plan has more than " + Limits.TASKS_PER_JOB + " tasks: make splits larger");
+            return Optional.of("the plan has more than " + Limits.TASKS_PER_JOB + " tasks: use larger splits");
         }
         if (plan.publishes() && job.spec().output().isEmpty()) {
-            return Optional.of("the plan publishes, and the job has no output");
+            return Optional.of("the plan publishes an output, but the job has none");
         }
         if (plan.shared().size() > Limits.SHARED_BYTES) {
-            return Optional.of("the plan shares " + plan.shared().size() + " bytes with every task: at most "
+            return Optional.of("the plan shares " + plan.shared().size() + " bytes with every task, but the limit is "
                     + Limits.SHARED_BYTES);
         }
         return plan.inputFiles() < 0 || plan.inputBytes() < 0
-                ? Optional.of("the plan counts a negative input")
+                ? Optional.of("the plan has a negative input size")
                 : Optional.empty();
     }
 
@@ -91,13 +91,13 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
                 result.outputBytes() > 0 || !result.counters().values().isEmpty();
         if (job.steps().writesCheckpoint() && hasComputed) {
             return Optional.of(
-                    attempt + " was to copy a part into a checkpoint, and has computed something: upgrade its worker");
+                    attempt + " computed a result instead of copying a part into a checkpoint: upgrade its worker");
         }
         PlanSummary plan = job.plan().orElseThrow();
         boolean makesPart = plan.reduces() == 0 && plan.publishes() && !hasNextStep();
         if (result.part().isPresent() != makesPart) {
             return Optional.of(
-                    makesPart ? "a map of a job without reduces makes a part" : "a map of this job makes no part");
+                    makesPart ? "a map of a map-only job must write an output part" : "a map of this job must not write an output part");
         }
         return result.part().flatMap(part -> validate("part-m", part));
     }
@@ -115,7 +115,7 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
     @Override
     public Optional<String> kept(AttemptResult.Kept result) {
         if (kind != TaskKind.REDUCE || !hasNextStep()) {
-            return wrongKind("a result for a next step");
+            return wrongKind("a result for the next step");
         }
         return result.outputBytes() < 0
                 ? Optional.of("the result has a negative length")
@@ -129,11 +129,11 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
     private Optional<String> validateVersion(long consumed) {
         long version = job.mapOutputsVersion();
         if (consumed < 0 || consumed > version) {
-            return Optional.of("it read version " + consumed + " of the map outputs, and there are " + version);
+            return Optional.of("the attempt read version " + consumed + " of the map outputs, but the current version is " + version);
         }
         return !job.isDeterministic() && consumed != version
-                ? Optional.of("it read version " + consumed
-                        + " of map outputs that are not deterministic, and there is version " + version)
+                ? Optional.of("the attempt read version " + consumed
+                        + " of nondeterministic map outputs, but the current version is " + version)
                 : Optional.empty();
     }
 
@@ -172,7 +172,7 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
     }
 
     private Optional<String> wrongKind(String what) {
-        String which = hasNextStep() ? " attempt of a step that is not the last" : " attempt";
-        return Optional.of(attempt + " commits " + what + ", and is a " + kind + which);
+        String which = hasNextStep() ? " attempt of an intermediate step" : " attempt";
+        return Optional.of(attempt + " commits " + what + ", but is a " + kind + which);
     }
 }

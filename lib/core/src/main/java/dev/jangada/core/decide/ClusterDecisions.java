@@ -26,7 +26,7 @@ final class ClusterDecisions {
         if (context.position().term() <= last) {
             return context.position().term() == last
                     ? CommandContext.accepted()
-                    : CommandContext.refused(Refusal.STALE_TERM, "term " + last + " has begun already");
+                    : CommandContext.refused(Refusal.STALE_TERM, "term " + last + " has already begun");
         }
         context.emit(new Event.TermBegan(
                 Limits.truncate(command.leader(), LEADER_LENGTH), Math.max(0, command.outageMillis())));
@@ -40,7 +40,7 @@ final class ClusterDecisions {
         if (command.format() > context.format()) {
             return CommandContext.refused(
                     Refusal.INVALID,
-                    "an entry of format " + context.format() + " can't raise the format to " + command.format());
+                    "an entry of format " + context.format() + " cannot raise the format to " + command.format());
         }
         if (command.format() > context.state().format()) {
             context.emit(new Event.FormatRaised(command.format()));
@@ -50,10 +50,10 @@ final class ClusterDecisions {
 
     static Reply beginIncarnation(CommandContext context, Command.BeginIncarnation command) {
         if (context.format() < LogFormat.V3) {
-            return CommandContext.refused(Refusal.INVALID, "log format " + context.format() + " knows no incarnations");
+            return CommandContext.refused(Refusal.INVALID, "log format " + context.format() + " does not support incarnations");
         }
         if (!Incarnation.isValidName(command.name())) {
-            return CommandContext.refused(Refusal.INVALID, "no name of an incarnation");
+            return CommandContext.refused(Refusal.INVALID, "an incarnation name must have 1 to 32 lower-case letters or digits");
         }
         if (!context.state().incarnation().isCurrentIn(context.position().term())) {
             context.emit(new Event.IncarnationBegan(command.name()));
@@ -81,13 +81,13 @@ final class ClusterDecisions {
                 || command.issuedBeforeMillis() <= 0) {
             return CommandContext.refused(
                     Refusal.INVALID,
-                    "revoking needs a time, and a subject of 1 to " + Limits.SUBJECT_LENGTH + " characters");
+                    "a revocation needs a time and a subject of 1 to " + Limits.SUBJECT_LENGTH + " characters");
         }
         long before = context.state().revokedBefore(command.subject());
         if (before == 0 && context.state().revokedSubjects() >= Limits.REVOKED_SUBJECTS) {
             return CommandContext.refused(
                     Refusal.LIMIT,
-                    Limits.REVOKED_SUBJECTS + " subjects are revoked already: replace the certificate authority");
+                    Limits.REVOKED_SUBJECTS + " subjects are already revoked, which is the limit: replace the certificate authority");
         }
         if (command.issuedBeforeMillis() > before) {
             context.emit(new Event.Revoked(command.subject(), command.issuedBeforeMillis()));

@@ -162,7 +162,7 @@ final class CommitDecisions {
     static Reply addSplits(CommandContext context, Command.AddSplits command) {
         if (command.attempt().task().kind() != TaskKind.PLAN) {
             return CommandContext.refused(
-                    Refusal.INVALID, command.attempt() + " does not plan: it has no splits to add");
+                    Refusal.INVALID, command.attempt() + " is not a PLAN attempt and cannot add splits");
         }
         return AttemptDecisions.withOwnedAttempt(context, command.attempt(), command.worker(), attempt -> {
             if (attempt.state() == AttemptState.COMMITTED) {
@@ -181,12 +181,12 @@ final class CommitDecisions {
         int first = command.firstIndex();
         if (first < 0 || first > known.size()) {
             return CommandContext.refused(
-                    Refusal.INVALID, "splits from " + first + " are added, and " + known.size() + " are known");
+                    Refusal.INVALID, "splits are added at index " + first + ", but only " + known.size() + " exist");
         }
         int overlap = Math.min(known.size() - first, command.splits().size());
         if (!known.subList(first, first + overlap).equals(command.splits().subList(0, overlap))) {
             return CommandContext.refused(
-                    Refusal.INVALID, "splits from " + first + " are added again, and they differ");
+                    Refusal.INVALID, "the splits at index " + first + " were resent with different contents");
         }
         List<Blob> added = command.splits().subList(overlap, command.splits().size());
         long bytes = job.splitBytes();
@@ -196,8 +196,8 @@ final class CommitDecisions {
         if (known.size() + (long) added.size() > Limits.TASKS_PER_JOB || bytes > Limits.SPLIT_BYTES_PER_JOB) {
             return CommandContext.refused(
                     Refusal.LIMIT,
-                    "a job has at most " + Limits.TASKS_PER_JOB + " splits of together " + Limits.SPLIT_BYTES_PER_JOB
-                            + " bytes: make splits larger");
+                    "a job may have at most " + Limits.TASKS_PER_JOB + " splits with a total of " + Limits.SPLIT_BYTES_PER_JOB
+                            + " bytes: use larger splits");
         }
         Optional<Reply> tooLarge =
                 StateQuota.checkBytes(context, job.spec(), "the plan of " + job, bytes - job.splitBytes());

@@ -43,7 +43,7 @@ public final class Coordinator {
                 new CommandContext(state, new EntryPosition(position.term(), position.index(), time, format));
         Reply reply = command.accept(new Dispatch(context));
         if (reply instanceof Reply.Refused && !context.events().isEmpty()) {
-            throw new InvariantViolation("refused, but not without traces: " + command);
+            throw new InvariantViolation("a refused command emitted events: " + command);
         }
         return new Decision(context.events(), reply);
     }
@@ -57,8 +57,8 @@ public final class Coordinator {
     public List<Reply> refuseStale(EntryPosition position, long proposedTerm, List<Command> commands) {
         Reply refusal = CommandContext.refused(
                 Refusal.STALE_TERM,
-                "proposed in term " + proposedTerm + " and committed in term " + position.term()
-                        + ": ask the leader of now again");
+                "proposed in term " + proposedTerm + " but committed in term " + position.term()
+                        + ": send the request to the current leader");
         List<Reply> replies = new ArrayList<>(commands.size());
         for (int i = 0; i < commands.size(); i++) {
             replies.add(refusal);

@@ -55,8 +55,8 @@ final class FetchFailureDecisions {
         if (!isOfItsStep && !mayReadResult(context, reader, map)) {
             return CommandContext.refused(
                     Refusal.INVALID,
-                    command.reader() + " can't read " + command.lost()
-                            + ": only a reduce attempt reads, and map outputs of its own job");
+                    command.reader() + " cannot read " + command.lost()
+                            + ": it is neither a map output for that reduce nor an input of its step");
         }
         return AttemptDecisions.withOwnedAttempt(
                 context,

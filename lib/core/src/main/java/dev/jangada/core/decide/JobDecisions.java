@@ -42,7 +42,7 @@ final class JobDecisions {
                     ? new Reply.JobAccepted(job.job())
                     : conflict(job.job().value());
         }
-        Optional<String> problem = JobSpecValidator.wrong(command.token(), spec);
+        Optional<String> problem = JobSpecValidator.validate(command.token(), spec);
         if (problem.isPresent()) {
             return CommandContext.refused(Refusal.INVALID, problem.get());
         }
@@ -70,7 +70,7 @@ final class JobDecisions {
     private static Reply conflict(String job) {
         return CommandContext.refused(
                 Refusal.TOKEN_CONFLICT,
-                "this token was used to submit " + job + ", which is another job: use a new token");
+                "this token was used to submit " + job + ", which is a different job: use a new token");
     }
 
     static Reply cancel(CommandContext context, Command.CancelJob command) {
@@ -96,7 +96,7 @@ final class JobDecisions {
             case CANCELLING, CANCELLED -> CommandContext.accepted();
             case PUBLISHING ->
                 CommandContext.refused(
-                        Refusal.WRONG_STATE, job + " is done and publishes its output: it can't be cancelled any more");
+                        Refusal.WRONG_STATE, job + " is already publishing its output and cannot be cancelled");
             case SUBMITTED, PLANNING, RUNNING, STEPPING, FAILING, FAILED, SUCCEEDED ->
                 CommandContext.refused(
                         Refusal.WRONG_STATE, job + " is " + job.state() + ": there is nothing to cancel");
@@ -116,10 +116,10 @@ final class JobDecisions {
         long took = context.position().timeMillis() - job.submittedMillis();
         if (!job.state().canBeStopped(context.format())) {
             return CommandContext.refused(
-                    Refusal.WRONG_STATE, job + " is " + job.state() + ": its deadline means nothing any more");
+                    Refusal.WRONG_STATE, job + " is " + job.state() + ", so its deadline no longer applies");
         }
         if (deadline == 0 || took < deadline) {
-            return CommandContext.refused(Refusal.WRONG_STATE, job + " is in time");
+            return CommandContext.refused(Refusal.WRONG_STATE, job + " has not exceeded its deadline");
         }
         JobTermination.stop(context, job, JobState.FAILING, FailureCause.deadlinePassed(deadline));
         return CommandContext.accepted();
@@ -145,10 +145,10 @@ final class JobDecisions {
     private static Reply refuseLaterStep(CommandContext context, Job step) {
         return CommandContext.refused(
                 Refusal.WRONG_STATE,
-                step + " is a step of " + context.state().firstStep(step) + ", and ends with it: name that");
+                step + " is a step of " + context.state().firstStep(step) + ": use the id of that job instead");
     }
 
     static Reply unknown(String job) {
-        return CommandContext.refused(Refusal.UNKNOWN_JOB, "there is no job " + job + "; it may have been forgotten");
+        return CommandContext.refused(Refusal.UNKNOWN_JOB, "there is no job " + job + "; it may have been removed after its retention time");
     }
 }

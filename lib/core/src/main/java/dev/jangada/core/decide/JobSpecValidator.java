@@ -24,12 +24,12 @@ final class JobSpecValidator {
     private static final Pattern LABEL = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._/-]{0,62}");
 
     private long total;
-    private Optional<String> wrong = Optional.empty();
+    private Optional<String> problem = Optional.empty();
 
     private JobSpecValidator() {}
 
     /** Returns the first problem, or empty if the submission is valid. */
-    static Optional<String> wrong(String token, JobSpec spec) {
+    static Optional<String> validate(String token, JobSpec spec) {
         JobSpecValidator check = new JobSpecValidator();
         check.checkLength("the token", token, 1, TOKEN_LENGTH);
         check.checkLength("the job's name", spec.name(), 0, NAME_LENGTH);
@@ -38,27 +38,27 @@ final class JobSpecValidator {
         spec.output().ifPresent(output -> check.checkLength("the output", output, 1, PATH_LENGTH));
         check.require(
                 check.total <= TOTAL_LENGTH,
-                "the job's texts have more than " + TOTAL_LENGTH
+                "the job's arguments and paths have more than " + TOTAL_LENGTH
                         + " characters: name directories or globs instead of files, and put long arguments into files");
         check.checkOptions(spec.options());
         check.checkOrigin(spec.origin());
-        return check.wrong;
+        return check.problem;
     }
 
     private void checkLists(JobSpec spec) {
-        require(spec.artifacts().size() <= ARTIFACTS, "a job has at most " + ARTIFACTS + " jars");
+        require(spec.artifacts().size() <= ARTIFACTS, "a job may have at most " + ARTIFACTS + " jars");
         for (String digest : spec.artifacts()) {
-            require(isDigest(digest), "a jar is named by its SHA-256 digest, 64 lower-case hex digits");
+            require(isDigest(digest), "a jar must be named by its SHA-256 digest, 64 lower-case hex digits");
             total += digest.length();
         }
-        require(spec.arguments().size() <= ARGUMENTS, "a job has at most " + ARGUMENTS + " arguments");
+        require(spec.arguments().size() <= ARGUMENTS, "a job may have at most " + ARGUMENTS + " arguments");
         for (JobSpec.Argument argument : spec.arguments()) {
             checkLength("the name of an argument", argument.key(), 1, KEY_LENGTH);
             checkLength("the value of an argument", argument.value(), 0, VALUE_LENGTH);
         }
         require(
                 spec.inputs().size() <= INPUTS,
-                "a job has at most " + INPUTS + " inputs: name directories or globs instead");
+                "a job may have at most " + INPUTS + " inputs: name directories or globs instead");
         for (JobSpec.Input input : spec.inputs()) {
             checkLength("an input", input.path(), 1, PATH_LENGTH);
             checkLength("an input", input.displayName(), 0, PATH_LENGTH);
@@ -73,7 +73,7 @@ final class JobSpecValidator {
                 .forEach((key, value) -> require(
                         LABEL.matcher(key).matches() && LABEL.matcher(value).matches(),
                         "the label '" + key + "=" + value
-                                + "' is not one: key and value are 1 to 63 ASCII letters, digits, dots,"
+                                + "' is invalid: key and value must have 1 to 63 ASCII letters, digits, dots,"
                                 + " dashes, slashes or underscores, and begin with a letter or digit"));
     }
 
@@ -110,9 +110,9 @@ final class JobSpecValidator {
         }
     }
 
-    private void require(boolean condition, String sentence) {
-        if (!condition && wrong.isEmpty()) {
-            wrong = Optional.of(sentence);
+    private void require(boolean condition, String message) {
+        if (!condition && problem.isEmpty()) {
+            problem = Optional.of(message);
         }
     }
 

@@ -26,10 +26,10 @@ final class StateQuota {
             return Optional.of(
                     CommandContext.refused(
                             Refusal.LIMIT,
-                            who + " needs " + kibibytes(bytes) + " in the masters, and the live jobs of "
-                                    + spec.origin().submitter() + " have " + kibibytes(own) + " of the "
+                            who + " needs " + kibibytes(bytes) + " of master memory, but the live jobs of "
+                                    + spec.origin().submitter() + " already use " + kibibytes(own) + " of the "
                                     + kibibytes(Limits.STATE_BYTES_PER_SUBMITTER)
-                                    + " that one person may have: wait for some or cancel them, or put what is large into files"));
+                                    + " allowed per user: wait for or cancel a job, or move large data into files"));
         }
         long held = context.state().stateBytes();
         if (held + bytes <= Limits.STATE_BYTES) {
@@ -37,10 +37,10 @@ final class StateQuota {
         }
         return Optional.of(CommandContext.refused(
                 Refusal.LIMIT,
-                who + " needs " + kibibytes(bytes) + " in the masters, and " + kibibytes(held) + " of "
+                who + " needs " + kibibytes(bytes) + " of master memory, but " + kibibytes(held) + " of "
                         + kibibytes(Limits.STATE_BYTES)
-                        + " are taken by other jobs, those that ended last among them: try again when some have ended,"
-                        + " or put what is large into files"));
+                        + " are used by other jobs, including recently finished ones: try again later,"
+                        + " or move large data into files"));
     }
 
     /** Returns a refusal if the submitter of {@code spec} already has the maximum number of live jobs. */
@@ -53,7 +53,7 @@ final class StateQuota {
                         CommandContext.refused(
                                 Refusal.LIMIT,
                                 spec.origin().submitter() + " has " + live
-                                        + " live jobs, as many as one person may have: wait until one of them ends, or cancel one"))
+                                        + " live jobs, which is the limit per user: wait until one of them ends, or cancel one"))
                 : Optional.empty();
     }
 

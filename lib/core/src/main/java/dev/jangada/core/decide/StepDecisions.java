@@ -41,7 +41,7 @@ final class StepDecisions {
         if (planned.plan().publishes() != publishes) {
             return refused(
                     Refusal.INVALID,
-                    job + (publishes ? " is a step of a job that publishes" : " has nothing to publish"));
+                    job + (publishes ? " must publish an output, like the first step of its job" : " must not publish, because its job has no output"));
         }
         return planned.next()
                 .flatMap(next -> checkPlan(
@@ -53,12 +53,12 @@ final class StepDecisions {
             return refused(
                     Refusal.INVALID,
                     "the plan of " + job
-                            + " names a next step, and some master is of a version that knows none: upgrade it");
+                            + " has a next step, which needs a later log format: upgrade all masters first");
         }
         if (next.from().size() > Limits.STEP_FROM_BYTES) {
             return refused(
                     Refusal.INVALID,
-                    "where the next step begins is said in at most " + Limits.STEP_FROM_BYTES + " bytes, and here are "
+                    "the start position of the next step may have at most " + Limits.STEP_FROM_BYTES + " bytes, but has "
                             + next.from().size());
         }
         List<JobId> reads = new ArrayList<>(stored(job));
@@ -66,7 +66,7 @@ final class StepDecisions {
         if (!reads.containsAll(next.keeps())
                 || new LinkedHashSet<>(next.keeps()).size() < next.keeps().size()) {
             return refused(
-                    Refusal.INVALID, "the plan of " + job + " keeps results of " + next.keeps() + " out of " + reads);
+                    Refusal.INVALID, "the plan of " + job + " keeps the results of " + next.keeps() + ", but may read only " + reads);
         }
         Set<JobId> kept = new LinkedHashSet<>(next.keeps());
         long parts = reduces > 0 ? reduces : maps;
@@ -76,13 +76,13 @@ final class StepDecisions {
         if (parts > Limits.PARTS_PER_STEP) {
             return refused(
                     Refusal.LIMIT,
-                    "a step reads at most " + Limits.PARTS_PER_STEP + " parts of results, and the one after " + job
-                            + " would have " + parts + ": use fewer reduces");
+                    "a step may read at most " + Limits.PARTS_PER_STEP + " result parts, but the step after " + job
+                            + " would read " + parts + ": use fewer reducers");
         }
         Job first = context.state().firstStep(job);
         return last(first) - first.steps().checkpoints().begun() < Limits.STEPS_PER_JOB
                 ? Optional.empty()
-                : refused(Refusal.LIMIT, "a job has at most " + Limits.STEPS_PER_JOB + " steps");
+                : refused(Refusal.LIMIT, "a job may have at most " + Limits.STEPS_PER_JOB + " steps");
     }
 
     /** Returns all results that a step may read, from the checkpoint or from workers, oldest first. */

@@ -39,7 +39,7 @@ final class WorkerDecisions {
             return CommandContext.refused(
                     Refusal.SUPERSEDED,
                     "another process has registered as worker " + command.worker()
-                            + " since: stop this one, or give it an id of its own");
+                            + ": stop this process, or give it a different id");
         }
         long generation = Generations.of(context.position().term());
         boolean sameGeneration = Generations.of(worker.ref().epoch()) == generation;
@@ -68,8 +68,8 @@ final class WorkerDecisions {
             Optional<Worker> departed = context.format() >= LogFormat.V8 ? firstToForget(state) : Optional.empty();
             if (departed.isEmpty()) {
                 String advice = context.format() >= LogFormat.V8
-                        ? " workers are running already: stop one before you start another"
-                        : " worker ids are known already: start workers under ids used before";
+                        ? " workers are already running: stop one before you start another"
+                        : " worker ids are already registered: reuse the id of a stopped worker";
                 return CommandContext.refused(Refusal.LIMIT, Limits.WORKERS + advice);
             }
             context.emit(new Event.WorkerForgotten(departed.get().ref()));
@@ -94,16 +94,16 @@ final class WorkerDecisions {
     private static Optional<String> validate(Command.RegisterWorker command) {
         WorkerProfile profile = command.profile();
         if (command.incarnation().isEmpty() || command.incarnation().length() > INCARNATION_LENGTH) {
-            return Optional.of("a worker's incarnation has 1 to " + INCARNATION_LENGTH + " characters");
+            return Optional.of("a worker's incarnation must have 1 to " + INCARNATION_LENGTH + " characters");
         }
         if (profile.slots() > Limits.SLOTS) {
-            return Optional.of("a worker has at most " + Limits.SLOTS + " slots, this one " + profile.slots());
+            return Optional.of("a worker may have at most " + Limits.SLOTS + " slots, but has " + profile.slots());
         }
         boolean bounded = profile.address().length() <= TEXT_LENGTH
                 && profile.machine().length() <= TEXT_LENGTH
                 && profile.version().length() <= TEXT_LENGTH
                 && profile.directory().length() <= PATH_LENGTH;
-        return bounded ? Optional.empty() : Optional.of("what the worker says of itself is too long");
+        return bounded ? Optional.empty() : Optional.of("the worker's address, host id, version or directory is too long");
     }
 
     static Reply drain(CommandContext context, Command.DrainWorker command) {
@@ -142,7 +142,7 @@ final class WorkerDecisions {
         return worker.isTrusted()
                 ? CommandContext.accepted()
                 : CommandContext.refused(
-                        Refusal.WRONG_STATE, "worker " + worker.id() + " is " + worker.state() + ": start it again");
+                        Refusal.WRONG_STATE, "worker " + worker.id() + " is " + worker.state() + ": restart it");
     }
 
     static Reply fence(CommandContext context, Command.FenceWorker command) {
@@ -198,7 +198,7 @@ final class WorkerDecisions {
         if (found.get().isTrusted() || !found.get().ref().equals(ref)) {
             return CommandContext.refused(
                     Refusal.WRONG_STATE,
-                    ref + " is not forgotten: " + found.get() + " is "
+                    ref + " cannot be forgotten: " + found.get() + " is "
                             + found.get().state());
         }
         context.emit(new Event.WorkerForgotten(ref));
@@ -212,6 +212,6 @@ final class WorkerDecisions {
 
     static Reply stale(WorkerRef worker) {
         return CommandContext.refused(
-                Refusal.STALE_EPOCH, worker + " is fenced or replaced: what it holds is void, it must register again");
+                Refusal.STALE_EPOCH, worker + " was fenced or replaced: its attempts and outputs are invalid, and it must register again");
     }
 }

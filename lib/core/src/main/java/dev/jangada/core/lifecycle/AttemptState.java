@@ -2,14 +2,14 @@ package dev.jangada.core.lifecycle;
 
 /** The states of an attempt. {@link Transitions#ATTEMPT} defines the transitions. */
 public enum AttemptState implements DocumentedState {
-    ASSIGNED("A worker is to run it, and may have begun."),
-    RUNNING("Its worker says that it runs."),
-    COMMITTED("It won its task."),
-    FAILED("Its worker says that it failed."),
-    LOST("Its worker was fenced while it was live; the user's failure budget is not touched."),
-    STOPPED("Nobody needs it any more, or its worker gave it back."),
-    OUTPUT_LOST("A map attempt that won, and whose output is gone."),
-    VOIDED("A reduce attempt that won with a map output that is gone and that may come out different next time.");
+    ASSIGNED("Assigned to a worker, which has not reported a start."),
+    RUNNING("Its worker has reported that it is running."),
+    COMMITTED("It succeeded, and its result is the task's result."),
+    FAILED("It failed or timed out."),
+    LOST("Its worker was fenced or its shared executor died. This counts against the loss budget."),
+    STOPPED("It was no longer needed, or was released to run elsewhere."),
+    OUTPUT_LOST("It had committed, but its output was lost."),
+    VOIDED("A committed reduce attempt that read a nondeterministic map output, which was then lost.");
 
     private final String description;
 

@@ -4,17 +4,17 @@ import dev.jangada.core.LogFormat;
 
 /** The states of a job. {@link Transitions#JOB} defines the transitions. */
 public enum JobState implements DocumentedState {
-    SUBMITTED("Accepted; its PLAN task waits for a worker."),
-    PLANNING("A worker runs its definition, lists its inputs and cuts them into splits."),
-    RUNNING("Its map and reduce tasks are known and run."),
-    STEPPING("Its own map and reduce tasks are committed, and its job goes on with the next step."),
-    PUBLISHING("Every part is committed and is being made visible."),
-    SUCCEEDED("Its output is visible, whole."),
-    CANCELLING("Somebody cancelled it: its attempts are stopped, and what it left at its output is removed."),
-    CANCELLED("It was cancelled; nothing of it is visible."),
+    SUBMITTED("The job is accepted, and its PLAN task is waiting for a worker."),
+    PLANNING("A worker is running the job definition and dividing the inputs into splits."),
+    RUNNING("The map and reduce tasks are running."),
+    STEPPING("This step's tasks are committed, and a later step is running."),
+    PUBLISHING("All output parts are committed and are being made visible."),
+    SUCCEEDED("The complete output is visible."),
+    CANCELLING("The job was cancelled. Its attempts are stopped, and its staged files are being removed."),
+    CANCELLED("The job was cancelled, and no output is visible."),
     FAILING(
-            "A task failed or its deadline passed: its attempts are stopped, and what it left at its output is removed."),
-    FAILED("It failed; nothing of it is visible, unless its reason says that the output may have been published.");
+            "A task failed or the deadline passed. The attempts are stopped, and the staged files are being removed."),
+    FAILED("The job failed. No output is visible, unless the failure message warns that it may be.");
 
     private final String description;
 

@@ -6,9 +6,9 @@ public final class StatesPage {
 
     /** Returns the page as Markdown. */
     public static String markdown() {
-        StringBuilder page = new StringBuilder("# States\n\n");
-        page.append("Made from the transition tables of `core` (`Transitions.java`); don't edit. To write it ");
-        page.append("again: `mvn -pl lib/core test -Dtest=StatesPageTest -Dstates.update=true`.\n");
+        StringBuilder page = new StringBuilder("# Lifecycle states\n\n");
+        page.append("This page lists the states of jobs, tasks, attempts and workers. It is generated from ");
+        page.append("`Transitions.java` by\n`mvn -pl lib/core test -Dtest=StatesPageTest -Dstates.update=true`.\n");
         for (Transitions<?> table : Transitions.all()) {
             append(page, table);
         }
@@ -16,14 +16,14 @@ public final class StatesPage {
     }
 
     private static <S extends Enum<S> & DocumentedState> void append(StringBuilder page, Transitions<S> table) {
-        page.append("\n## ").append(table.entity()).append("\n\n| state | meaning |\n|---|---|\n");
+        page.append("\n## ").append(table.entity()).append("\n\n| State | Description |\n|---|---|\n");
         for (S state : table.states()) {
             page.append("| ").append(state).append(state.isEnded() ? " (final)" : "");
             page.append(" | ").append(state.description()).append(" |\n");
         }
-        page.append("\n| from | to | when |\n|---|---|---|\n");
+        page.append("\n| From | To | When |\n|---|---|---|\n");
         for (S state : table.initial()) {
-            page.append("| | ").append(state).append(" | it begins |\n");
+            page.append("| | ").append(state).append(" | initial state |\n");
         }
         for (Transitions.Edge<S> edge : table.edges()) {
             page.append("| ").append(edge.from()).append(" | ").append(edge.to());

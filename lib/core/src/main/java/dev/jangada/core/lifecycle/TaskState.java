@@ -2,12 +2,12 @@ package dev.jangada.core.lifecycle;
 
 /** The states of a task. {@link Transitions#TASK} defines the transitions. */
 public enum TaskState implements DocumentedState {
-    BLOCKED("It waits for other tasks of its job."),
-    READY("It may be assigned to a worker; it has no live attempt."),
-    RUNNING("It has a live attempt."),
-    COMMITTED("It has one winning attempt, and its output exists."),
-    FAILED("It spent a budget, and so failed its job."),
-    DROPPED("Its job ends without it.");
+    BLOCKED("The task is waiting for other tasks of its job."),
+    READY("The task has no live attempt and can be assigned to a worker."),
+    RUNNING("The task has a live attempt."),
+    COMMITTED("One attempt has committed, and its output exists."),
+    FAILED("The task exhausted a retry budget or failed permanently."),
+    DROPPED("The job was stopped before the task finished.");
 
     private final String description;
 

@@ -21,19 +21,19 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
                     JobState.SUBMITTED,
                     JobState.PLANNING,
                     "its PLAN task is assigned, or it is a step that writes a checkpoint")
-            .edge(JobState.PLANNING, JobState.RUNNING, "the plan is committed, or the core has planned a checkpoint")
+            .edge(JobState.PLANNING, JobState.RUNNING, "the plan is committed, or it is a step that writes a checkpoint")
             .edge(JobState.RUNNING, JobState.PUBLISHING, "every map and reduce task is committed")
-            .edge(JobState.RUNNING, JobState.STEPPING, "the same, and its plan names a next step")
+            .edge(JobState.RUNNING, JobState.STEPPING, "every map and reduce task is committed, and a step follows")
             .edge(JobState.STEPPING, JobState.PUBLISHING, "its last step is done")
             .edge(
                     JobState.PUBLISHING,
                     JobState.SUCCEEDED,
                     "the PUBLISH task is committed, or there is nothing to publish")
-            .edge(JobState.SUBMITTED, JobState.CANCELLING, "somebody cancels it")
-            .edge(JobState.PLANNING, JobState.CANCELLING, "somebody cancels it")
-            .edge(JobState.RUNNING, JobState.CANCELLING, "somebody cancels it, or a result that it reads is lost")
-            .edge(JobState.STEPPING, JobState.CANCELLING, "somebody cancels it")
-            .edge(JobState.CANCELLING, JobState.CANCELLED, "what it left is removed, or can't be")
+            .edge(JobState.SUBMITTED, JobState.CANCELLING, "it is cancelled")
+            .edge(JobState.PLANNING, JobState.CANCELLING, "it is cancelled")
+            .edge(JobState.RUNNING, JobState.CANCELLING, "it is cancelled, or a result that it reads is lost")
+            .edge(JobState.STEPPING, JobState.CANCELLING, "it is cancelled")
+            .edge(JobState.CANCELLING, JobState.CANCELLED, "the cleanup has finished, failed or been skipped")
             .edge(JobState.SUBMITTED, JobState.FAILING, "its deadline passes")
             .edge(JobState.PLANNING, JobState.FAILING, "planning fails, or its deadline passes")
             .edge(JobState.RUNNING, JobState.FAILING, "a task fails, or its deadline passes")
@@ -42,29 +42,29 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
                     JobState.FAILING,
                     "a later step fails, results are lost too often, or its deadline passes")
             .edge(JobState.PUBLISHING, JobState.FAILING, "the PUBLISH task fails, or its deadline passes")
-            .edge(JobState.PUBLISHING, JobState.CANCELLING, "somebody cancels it")
+            .edge(JobState.PUBLISHING, JobState.CANCELLING, "it is cancelled")
             .edge(JobState.CANCELLING, JobState.SUCCEEDED, "the cleanup finds its output published")
             .edge(JobState.FAILING, JobState.SUCCEEDED, "the cleanup finds its output published")
             .edge(JobState.CANCELLING, JobState.FAILED, "it is not known whether its output is published")
-            .edge(JobState.FAILING, JobState.FAILED, "what it left is removed, or can't be")
+            .edge(JobState.FAILING, JobState.FAILED, "the cleanup has finished, failed or been skipped")
             .build();
 
     /** The lifecycle of a task. */
     public static final Transitions<TaskState> TASK = new Builder<>("Task", TaskState.class)
             .startsIn(TaskState.BLOCKED)
             .startsIn(TaskState.READY)
-            .edge(TaskState.BLOCKED, TaskState.READY, "what it waits for is committed")
-            .edge(TaskState.READY, TaskState.BLOCKED, "a reduce task, and a map output is lost")
+            .edge(TaskState.BLOCKED, TaskState.READY, "the tasks that it depends on are committed")
+            .edge(TaskState.READY, TaskState.BLOCKED, "it is a reduce task, and a map output is lost")
             .edge(TaskState.READY, TaskState.RUNNING, "an attempt is assigned")
             .edge(TaskState.RUNNING, TaskState.COMMITTED, "an attempt commits")
-            .edge(TaskState.RUNNING, TaskState.READY, "its last live attempt ends without a result; budget is left")
-            .edge(TaskState.RUNNING, TaskState.BLOCKED, "the same of a reduce task while a map output is missing")
-            .edge(TaskState.RUNNING, TaskState.FAILED, "the same, and the budget is spent or the failure is permanent")
+            .edge(TaskState.RUNNING, TaskState.READY, "its last live attempt ends without a result, within the budget")
+            .edge(TaskState.RUNNING, TaskState.BLOCKED, "a reduce attempt ends without a result while a map output is missing")
+            .edge(TaskState.RUNNING, TaskState.FAILED, "a budget is exhausted, or a failure is permanent")
             .edge(
                     TaskState.COMMITTED,
                     TaskState.READY,
                     "its output is lost, and a reduce task or a later step needs it")
-            .edge(TaskState.COMMITTED, TaskState.BLOCKED, "it reduced a lost output of maps that are not deterministic")
+            .edge(TaskState.COMMITTED, TaskState.BLOCKED, "it read a nondeterministic map output that is now lost")
             .edge(TaskState.READY, TaskState.FAILED, "its output was lost too often")
             .edge(TaskState.BLOCKED, TaskState.DROPPED, "its job is cancelled or fails")
             .edge(TaskState.READY, TaskState.DROPPED, "its job is cancelled or fails")
@@ -74,41 +74,41 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
     /** The lifecycle of an attempt. */
     public static final Transitions<AttemptState> ATTEMPT = new Builder<>("Attempt", AttemptState.class)
             .startsIn(AttemptState.ASSIGNED)
-            .edge(AttemptState.ASSIGNED, AttemptState.RUNNING, "its worker says that it runs, or that it is done")
+            .edge(AttemptState.ASSIGNED, AttemptState.RUNNING, "its worker reports that it has started or finished")
             .edge(AttemptState.RUNNING, AttemptState.COMMITTED, "it is the first to commit")
-            .edge(AttemptState.ASSIGNED, AttemptState.FAILED, "its worker says that it failed, or it timed out")
-            .edge(AttemptState.RUNNING, AttemptState.FAILED, "its worker says that it failed, or it timed out")
+            .edge(AttemptState.ASSIGNED, AttemptState.FAILED, "its worker reports a failure, or it times out")
+            .edge(AttemptState.RUNNING, AttemptState.FAILED, "its worker reports a failure, or it times out")
             .edge(
                     AttemptState.ASSIGNED,
                     AttemptState.LOST,
-                    "its worker is fenced, or its executor ended by nobody knows whose doing")
+                    "its worker is fenced, or its shared executor dies")
             .edge(
                     AttemptState.RUNNING,
                     AttemptState.LOST,
-                    "its worker is fenced, or its executor ended by nobody knows whose doing")
+                    "its worker is fenced, or its shared executor dies")
             .edge(
                     AttemptState.ASSIGNED,
                     AttemptState.STOPPED,
-                    "its job ends, another one commits first, or its worker gives it back")
+                    "its job is stopped, another attempt commits first, or it is released")
             .edge(
                     AttemptState.RUNNING,
                     AttemptState.STOPPED,
-                    "its job ends, another one commits first, or its worker gives it back")
-            .edge(AttemptState.COMMITTED, AttemptState.OUTPUT_LOST, "its output is lost, and needed")
+                    "its job is stopped, another attempt commits first, or it is released")
+            .edge(AttemptState.COMMITTED, AttemptState.OUTPUT_LOST, "its output is lost while it is still needed")
             .edge(
                     AttemptState.COMMITTED,
                     AttemptState.VOIDED,
-                    "a map output that it reduced is lost, and maps are not deterministic")
+                    "it read a nondeterministic map output that is now lost")
             .build();
 
     /** The lifecycle of a worker. */
     public static final Transitions<WorkerState> WORKER = new Builder<>("Worker", WorkerState.class)
             .startsIn(WorkerState.ACTIVE)
             .edge(WorkerState.ACTIVE, WorkerState.DRAINING, "an operator drains it")
-            .edge(WorkerState.ACTIVE, WorkerState.FENCED, "its lease ends, or a new process takes its id")
-            .edge(WorkerState.DRAINING, WorkerState.FENCED, "its lease ends, or a new process takes its id")
+            .edge(WorkerState.ACTIVE, WorkerState.FENCED, "its lease expires, or a new process registers with its id")
+            .edge(WorkerState.DRAINING, WorkerState.FENCED, "its lease expires, or a new process registers with its id")
             .edge(WorkerState.DRAINING, WorkerState.ACTIVE, "an operator resumes it")
-            .edge(WorkerState.DRAINING, WorkerState.GONE, "it is retired: nothing needs it any more")
+            .edge(WorkerState.DRAINING, WorkerState.GONE, "it is retired, because no job needs it any more")
             .edge(WorkerState.FENCED, WorkerState.ACTIVE, "it registers again, with the next epoch")
             .edge(WorkerState.FENCED, WorkerState.GONE, "it is retired")
             .edge(
@@ -169,7 +169,7 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
         Map<S, Edge<S>> next = byStates.get(from);
         Edge<S> edge = next == null ? null : next.get(to);
         if (edge == null) {
-            throw new InvariantViolation(entity + " " + thing + " can't go from " + from + " to " + to);
+            throw new InvariantViolation(entity + " " + thing + " cannot change from " + from + " to " + to);
         }
         return edge;
     }

@@ -2,10 +2,10 @@ package dev.jangada.core.lifecycle;
 
 /** The states of a worker. {@link Transitions#WORKER} defines the transitions. */
 public enum WorkerState implements DocumentedState {
-    ACTIVE("It may be given attempts."),
-    DRAINING("It is given no new attempts, and goes when nothing needs it any more."),
-    FENCED("It was silent for too long, or its process was replaced: what this epoch holds is void."),
-    GONE("It was retired; its id and last epoch are kept, so that no epoch is used twice.");
+    ACTIVE("The worker can be assigned attempts."),
+    DRAINING("The worker gets no new attempts and is retired once no job needs it."),
+    FENCED("Its lease expired or its process was replaced. The attempts and outputs of this epoch are invalid."),
+    GONE("The worker is retired. Its last epoch is kept, so that no epoch is reused.");
 
     private final String description;
 

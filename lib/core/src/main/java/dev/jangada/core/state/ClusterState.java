@@ -331,7 +331,7 @@ public final class ClusterState {
     void begin(Job first, Job step) {
         Step stepInfo = step.steps().step().orElseThrow();
         if (stepInfo.number() <= first.steps().taken().map(StepsTaken::last).orElse(1)) {
-            throw new InvariantViolation(step.id() + " begins, and there was a step of this number");
+            throw new InvariantViolation(step.id() + " begins, but its step number was already used");
         }
         first.steps().begun(stepInfo);
         index(step);

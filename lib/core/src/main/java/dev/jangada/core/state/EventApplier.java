@@ -74,7 +74,7 @@ final class EventApplier implements Event.Visitor {
     @Override
     public void formatRaised(Event.FormatRaised event) {
         if (event.format() <= cluster.format()) {
-            throw new InvariantViolation("format " + cluster.format() + " is raised to " + event.format());
+            throw new InvariantViolation("the log format cannot be raised from " + cluster.format() + " to " + event.format());
         }
         cluster.raiseFormat(event.format());
     }
@@ -123,7 +123,7 @@ final class EventApplier implements Event.Visitor {
     @Override
     public void splitsAdded(Event.SplitsAdded event) {
         Job job = job(event.attempt().task().job());
-        require(event.firstIndex() == job.splits().size(), job, "gets splits from " + event.firstIndex());
+        require(event.firstIndex() == job.splits().size(), job, "gets splits out of order, at index " + event.firstIndex());
         event.splits().forEach(job::addSplit);
     }
 
@@ -175,9 +175,9 @@ final class EventApplier implements Event.Visitor {
         Stage stage = stage(id.job(), id.kind());
         Worker worker = worker(event.worker());
         Task task = stage.taskForAssignment(id.index());
-        require(task.started() == event.attempt().number(), task, "starts attempt", event.attempt());
+        require(task.started() == event.attempt().number(), task, "gets an attempt out of order:", event.attempt());
         if (event.isSpeculative()) {
-            require(task.hasLiveAttempt(), task, "is backed up, and does not run");
+            require(task.hasLiveAttempt(), task, "gets a speculative attempt, but is not running");
             addHistory(
                     historyOwner(job),
                     new JobHistoryEvent.SpeculationStarted(event.attempt(), event.worker(), event.reason()));
@@ -477,7 +477,7 @@ final class EventApplier implements Event.Visitor {
             cluster.add(new Worker(event.worker(), event.incarnation(), event.profile(), now.timeMillis()));
             return;
         }
-        require(event.worker().epoch() > worker.ref().epoch(), worker, "gets epoch " + event.worker());
+        require(event.worker().epoch() > worker.ref().epoch(), worker, "registers without a higher epoch: " + event.worker());
         worker.register(event.worker(), event.incarnation(), event.profile());
         move(worker, WorkerState.ACTIVE, "");
     }
@@ -485,7 +485,7 @@ final class EventApplier implements Event.Visitor {
     @Override
     public void workerResumed(Event.WorkerResumed event) {
         Worker worker = worker(event.worker());
-        require(worker.isTrusted() || worker.isDrained(), worker, "is resumed in an epoch that is void");
+        require(worker.isTrusted() || worker.isDrained(), worker, "is resumed in an invalid epoch");
         move(worker, WorkerState.ACTIVE, "");
     }
 
@@ -524,7 +524,7 @@ final class EventApplier implements Event.Visitor {
     @Override
     public void workerForgotten(Event.WorkerForgotten event) {
         Worker worker = worker(event.worker());
-        require(!worker.isTrusted(), worker, "is forgotten while it is trusted");
+        require(!worker.isTrusted(), worker, "is forgotten while its epoch is valid");
         cluster.forget(worker);
     }
 
@@ -578,7 +578,7 @@ final class EventApplier implements Event.Visitor {
     private Job job(JobId id) {
         Job job = cluster.jobOrNull(id);
         if (job == null) {
-            throw new InvariantViolation("an event is about job " + id.value() + ", which does not exist");
+            throw new InvariantViolation("an event refers to job " + id.value() + ", which does not exist");
         }
         return job;
     }
@@ -586,7 +586,7 @@ final class EventApplier implements Event.Visitor {
     private Stage stage(JobId job, TaskKind kind) {
         Stage stage = job(job).stageOrNull(kind);
         if (stage == null) {
-            throw new InvariantViolation("an event is about stage " + kind + " of " + job.value() + ", which has none");
+            throw new InvariantViolation("an event refers to stage " + kind + " of " + job.value() + ", which does not exist");
         }
         return stage;
     }
@@ -594,19 +594,19 @@ final class EventApplier implements Event.Visitor {
     private Attempt attempt(AttemptId id) {
         return job(id.task().job())
                 .attempt(id)
-                .orElseThrow(() -> new InvariantViolation("an event is about " + id + ", which does not exist"));
+                .orElseThrow(() -> new InvariantViolation("an event refers to " + id + ", which does not exist"));
     }
 
     private Worker worker(WorkerRef ref) {
         Worker worker = worker(ref.worker());
-        require(worker.ref().epoch() == ref.epoch(), worker, "is meant as", ref);
+        require(worker.ref().epoch() == ref.epoch(), worker, "does not match the epoch in the event:", ref);
         return worker;
     }
 
     private Worker worker(WorkerId id) {
         Worker worker = cluster.workerOrNull(id);
         if (worker == null) {
-            throw new InvariantViolation("an event is about worker " + id + ", which is not known");
+            throw new InvariantViolation("an event refers to worker " + id + ", which does not exist");
         }
         return worker;
     }

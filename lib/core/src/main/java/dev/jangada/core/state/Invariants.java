@@ -51,10 +51,10 @@ public final class Invariants {
                 state.terms().size() <= Limits.TERMS,
                 "too many terms",
                 state.terms().size());
-        invariants.require(state.workers().size() <= Limits.WORKERS, "too many", "workers");
-        invariants.require(state.journal().isConsistent(), "it is out of order or bounds", "the journal");
-        invariants.require(state.usage().isConsistent(state.timeMillis()), "it is out of bounds", "slot time");
-        invariants.require(state.revokedSubjects() <= Limits.REVOKED_SUBJECTS, "too many", "revoked subjects");
+        invariants.require(state.workers().size() <= Limits.WORKERS, "the limit is exceeded", "workers");
+        invariants.require(state.journal().isConsistent(), "it is out of order or exceeds a limit", "the journal");
+        invariants.require(state.usage().isConsistent(state.timeMillis()), "it exceeds a limit", "slot time");
+        invariants.require(state.revokedSubjects() <= Limits.REVOKED_SUBJECTS, "the limit is exceeded", "revoked subjects");
         return invariants.violations;
     }
 
@@ -85,7 +85,7 @@ public final class Invariants {
         }
         require(started == job.counts().started(), "its count of attempts is wrong", job);
         require(live == job.counts().live(), "its count of live attempts is wrong", job);
-        require(!job.isEnded() || live == 0, "it has ended and has live attempts", job);
+        require(!job.isEnded() || live == 0, "it has ended but has live attempts", job);
         checkStages(job);
         checkNoMixedOutputs(job);
         checkOutcome(job);
@@ -100,7 +100,7 @@ public final class Invariants {
         int ready = 0;
         for (int i = stage.nextReady(0); i >= 0; i = stage.nextReady(i + 1)) {
             ready++;
-            require(stage.state(i) == TaskState.READY, "it is in the index of ready tasks", stage, i);
+            require(stage.state(i) == TaskState.READY, "it is in the index of ready tasks but is not ready", stage, i);
         }
         require(ready == stage.count(TaskState.READY), "the count of ready tasks is wrong", stage.kind());
         for (TaskState each : Transitions.TASK.initial()) {
@@ -119,27 +119,27 @@ public final class Invariants {
             committed += task.attempts().get(i).state() == AttemptState.COMMITTED ? 1 : 0;
         }
         require(committed <= 1, "it has more than one committed attempt", stage, index);
-        require((taskState == TaskState.COMMITTED) == (committed == 1), "winner and state differ", stage, index);
-        require((taskState == TaskState.RUNNING) == (live > 0), "live attempts and state differ", stage, index);
+        require((taskState == TaskState.COMMITTED) == (committed == 1), "its state does not match its committed attempts", stage, index);
+        require((taskState == TaskState.RUNNING) == (live > 0), "its state does not match its live attempts", stage, index);
         require(live <= 2, "it has more than two live attempts", stage, index);
         if (task != null && live == 2) {
             List<Attempt> both = task.liveAttempts();
             Attempt first = both.get(0);
             Attempt second = both.get(1);
-            require(second.isSpeculative(), "its second live attempt is no backup", stage, index);
+            require(second.isSpeculative(), "its second live attempt is not speculative", stage, index);
             boolean apart = !first.worker().worker().equals(second.worker().worker());
             require(apart, "it runs twice on one worker", stage, index);
-            require(stage.kind() == TaskKind.MAP || stage.kind() == TaskKind.REDUCE, "it has a backup", stage, index);
+            require(stage.kind() == TaskKind.MAP || stage.kind() == TaskKind.REDUCE, "this kind of task cannot be speculated", stage, index);
         }
     }
 
     private int checkAttempts(Job job, Task task) {
         int live = 0;
         List<Attempt> attempts = task.attempts();
-        require(attempts.size() <= Limits.ATTEMPTS_REMEMBERED, "it remembers too many attempts", task);
+        require(attempts.size() <= Limits.ATTEMPTS_REMEMBERED, "it retains too many attempts", task);
         for (int i = 0; i < attempts.size(); i++) {
             Attempt attempt = attempts.get(i);
-            require(i == 0 || attempts.get(i - 1).number() < attempt.number(), "numbers don't grow", attempt);
+            require(i == 0 || attempts.get(i - 1).number() < attempt.number(), "attempt numbers do not increase", attempt);
             require(
                     attempt.slotSinceMillis() == 0 || attempt.slotSinceMillis() >= attempt.assignedMillis(),
                     "it ran before it was assigned",
@@ -147,20 +147,20 @@ public final class Invariants {
             if (attempt.isLive()) {
                 live++;
                 Worker worker = state.workerOrNull(attempt.worker().worker());
-                require(worker != null && worker.isTrusted(), "it is live on a worker that is not", attempt);
+                require(worker != null && worker.isTrusted(), "it is live on a fenced or unknown worker", attempt);
                 require(worker != null && worker.ref().equals(attempt.worker()), "its epoch is stale", attempt);
-                require(worker != null && worker.live().contains(attempt), "its worker does not know it", attempt);
+                require(worker != null && worker.live().contains(attempt), "it is missing from its worker's index", attempt);
             } else if (attempt.keepsRunFile() && StepResult.isOutputNeeded(job, task.kind())) {
                 require(
                         state.trusted(attempt.worker()).isPresent(),
-                        "its output is needed, its worker fenced",
+                        "its needed output is on a fenced worker",
                         attempt);
             }
         }
         require(
                 !attempts.isEmpty()
                         && task.started() > attempts.get(attempts.size() - 1).number(),
-                "count",
+                "its attempt count is wrong",
                 task);
         return live;
     }
@@ -172,21 +172,21 @@ public final class Invariants {
         Stage abort = job.stageOrNull(TaskKind.ABORT);
         if (job.state() == JobState.RUNNING && maps != null && reduces != null) {
             boolean done = maps.isCommitted();
-            require(!done || reduces.count(TaskState.BLOCKED) == 0, "reduces are blocked, and every map is done", job);
-            require(done || reduces.count(TaskState.READY) == 0, "reduces are ready, and a map is not done", job);
-            require(!done || !reduces.isCommitted(), "all is done, and it is not published", job);
+            require(!done || reduces.count(TaskState.BLOCKED) == 0, "reduces are blocked although every map is committed", job);
+            require(done || reduces.count(TaskState.READY) == 0, "reduces are ready although a map is not committed", job);
+            require(!done || !reduces.isCommitted(), "it is running although all tasks are committed", job);
         }
-        require((maps != null) == job.plan().isPresent(), "tasks and plan differ", job);
+        require((maps != null) == job.plan().isPresent(), "its tasks do not match its plan", job);
         require(
                 abort == null || job.failureCause().isPresent() || wasFoundPublished(job),
-                "it has an ABORT task, and no verdict",
+                "it has an ABORT task but no failure cause",
                 job);
         require(
                 publish == null || publish.size() == 0 || publish.state(0) != TaskState.READY || publishing(job),
                 "its PUBLISH task is ready too early or too late",
                 job);
         if (job.state().isStopping()) {
-            require(abort != null && !abort.state(0).isEnded() && !abort.isCommitted(), "nothing ends it", job);
+            require(abort != null && !abort.state(0).isEnded() && !abort.isCommitted(), "it is stopping without an unfinished ABORT task", job);
         }
         if (job.failureCause().isPresent()) {
             for (Stage stage : job.stages()) {
@@ -195,7 +195,7 @@ public final class Invariants {
                                 == 0;
                 require(
                         over || (stage.kind() == TaskKind.ABORT && !job.isEnded()),
-                        "it stops, and goes on",
+                        "the job is stopped but has unfinished tasks",
                         stage.kind());
             }
         }
@@ -208,12 +208,12 @@ public final class Invariants {
             return;
         }
         boolean mapped = job.isCommitted(TaskKind.MAP);
-        require(mapped || reduces.count(TaskState.RUNNING) == 0, "a reduce may read what is lost", job);
+        require(mapped || reduces.count(TaskState.RUNNING) == 0, "a reduce is running although a nondeterministic map output is lost", job);
         for (int i = 0; i < reduces.size(); i++) {
             Task task = reduces.taskOrNull(i);
             if (task != null && reduces.state(i) == TaskState.COMMITTED) {
                 long read = task.committed().map(Attempt::consumedVersion).orElse(-1L);
-                require(mapped && read == job.mapOutputsVersion(), "it read outputs that are lost", reduces, i);
+                require(mapped && read == job.mapOutputsVersion(), "it read nondeterministic map outputs that are lost", reduces, i);
             }
         }
     }
@@ -233,22 +233,22 @@ public final class Invariants {
             for (Stage stage : job.stages()) {
                 boolean mayBeOpen = stage.kind() == TaskKind.PUBLISH && (publishing(job) || wasFoundPublished(job));
                 boolean committed = stage.isCommitted() || mayBeOpen;
-                require(committed, "it publishes or succeeded, and is not done", stage.kind());
+                require(committed, "the job is publishing or has succeeded with uncommitted tasks", stage.kind());
             }
             require(job.plan().isPresent(), "it succeeded without a plan", job);
         }
         boolean stopped = job.state().isStopping() || (job.isEnded() && job.state() != JobState.SUCCEEDED);
-        require(stopped == job.failureCause().isPresent(), "state and verdict differ", job);
+        require(stopped == job.failureCause().isPresent(), "its state does not match its failure cause", job);
         if (job.state() == JobState.CANCELLED) {
             require(
                     !PublicationStatus.wasAttempted(job) || job.isCommitted(TaskKind.ABORT),
-                    "it may be published",
+                    "it is cancelled although its output may be published",
                     job);
         }
         if (PublicationStatus.isUnknown(job)) {
-            require(job.state() == JobState.FAILED && PublicationStatus.wasAttempted(job), "its outcome is known", job);
+            require(job.state() == JobState.FAILED && PublicationStatus.wasAttempted(job), "its outcome is marked unknown without a failed publication", job);
         }
-        require(job.isEnded() == job.endedMillis() > 0 || job.submittedMillis() <= 0, "state and end differ", job);
+        require(job.isEnded() == job.endedMillis() > 0 || job.submittedMillis() <= 0, "its state does not match its end time", job);
     }
 
     private void checkCounters(Job job) {
@@ -277,9 +277,9 @@ public final class Invariants {
     }
 
     private void checkWorker(Worker worker) {
-        require(!worker.isDrained() || worker.state() == WorkerState.GONE, "it is drained, and not gone", worker);
-        require(worker.isTrusted() || worker.live().isEmpty(), "it is not trusted and owns a live attempt", worker);
-        require(worker.isTrusted() || worker.neededOutputs() == 0, "it is not trusted, and its outputs are", worker);
+        require(!worker.isDrained() || worker.state() == WorkerState.GONE, "it is drained but not retired", worker);
+        require(worker.isTrusted() || worker.live().isEmpty(), "it has a live attempt in an invalid epoch", worker);
+        require(worker.isTrusted() || worker.neededOutputs() == 0, "it has needed outputs in an invalid epoch", worker);
         for (Attempt attempt : worker.live()) {
             require(
                     attempt.isLive() && attempt.worker().equals(worker.ref()),

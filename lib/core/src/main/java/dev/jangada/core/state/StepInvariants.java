@@ -30,7 +30,7 @@ final class StepInvariants {
         JobSteps steps = job.steps();
         if (job.state() == JobState.STEPPING) {
             boolean isDone = job.isCommitted(TaskKind.MAP) && job.isCommitted(TaskKind.REDUCE);
-            report.require(isDone, "it goes on, and is not done", job);
+            report.require(isDone, "it is STEPPING with uncommitted tasks", job);
         }
         if (steps.isResultNeeded()) {
             boolean isWhole = job.state() == JobState.STEPPING
@@ -38,18 +38,18 @@ final class StepInvariants {
                             == job.stage(StepResult.producerKind(job))
                                     .map(Stage::size)
                                     .orElse(-1);
-            report.require(isWhole, "a step may read its result, and that is not whole", job);
+            report.require(isWhole, "its result is needed but incomplete", job);
             report.require(
                     live(job).filter(live -> live.steps().reads(job.id())).isPresent(),
-                    "its result is kept, and nobody may read it",
+                    "its result is kept although no step may read it",
                     job);
         }
         if (steps.step().isPresent()) {
             checkLater(job, steps.step().get());
         } else {
             boolean hasLive = live(job).isPresent();
-            report.require(hasLive == (job.state() == JobState.STEPPING), "a job that goes on has one live step", job);
-            report.require(hasLive || steps.checkpoints().latest().isEmpty(), "nobody needs its checkpoint", job);
+            report.require(hasLive == (job.state() == JobState.STEPPING), "it must have a running later step exactly when it is STEPPING", job);
+            report.require(hasLive || steps.checkpoints().latest().isEmpty(), "it has a checkpoint but no running step", job);
             int undone = steps.taken().map(StepsTaken::undone).orElse(0);
             report.require(
                     steps.checkpoints().rollbacks() <= undone
@@ -74,14 +74,14 @@ final class StepInvariants {
     private void checkLater(Job step, Step stepInfo) {
         Job first = state.jobOrNull(stepInfo.first());
         if (first == null || first.steps().isLaterStep()) {
-            report.require(false, "it is a step of a job that is not there", step);
+            report.require(false, "its first step does not exist", step);
             return;
         }
         int last = first.steps().taken().map(StepsTaken::last).orElse(1);
-        report.require(step.id().equals(stepInfo.id()) && stepInfo.number() <= last, "its number is wrong", step);
-        report.require(stepInfo.number() == last || step.steps().isResultNeeded(), "nobody needs it", step);
+        report.require(step.id().equals(stepInfo.id()) && stepInfo.number() <= last, "its step number is wrong", step);
+        report.require(stepInfo.number() == last || step.steps().isResultNeeded(), "it is kept although its result is not needed", step);
         report.require(
-                stepInfo.number() == last || !step.state().isWorking(), "it is live, and not the last step", step);
+                stepInfo.number() == last || !step.state().isWorking(), "it is running but is not the last step", step);
         if (step.state().isWorking()) {
             report.require(
                     first.steps().checkpoints().missing(stepInfo.stored()).isEmpty(),
@@ -92,7 +92,7 @@ final class StepInvariants {
                 boolean isThere = result != null
                         && result.steps().isResultNeeded()
                         && state.firstStep(result).equals(first);
-                report.require(isThere, "it may read a result that is not kept, or of another job", step);
+                report.require(isThere, "it may read a result that was released or belongs to another job", step);
             }
         }
     }

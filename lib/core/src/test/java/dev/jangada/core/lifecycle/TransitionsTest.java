@@ -18,7 +18,7 @@ class TransitionsTest {
     void forbiddenEdgeIsAnInvariantViolation() {
         assertThatThrownBy(() -> Transitions.JOB.edge(JobState.SUCCEEDED, JobState.RUNNING, "job-1"))
                 .isInstanceOf(InvariantViolation.class)
-                .hasMessage("Job job-1 can't go from SUCCEEDED to RUNNING");
+                .hasMessage("Job job-1 cannot change from SUCCEEDED to RUNNING");
     }
 
     @Test

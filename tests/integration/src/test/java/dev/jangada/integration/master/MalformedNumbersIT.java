@@ -335,12 +335,12 @@ class MalformedNumbersIT {
             }
             for (int index : new int[] {none, most}) {
                 Report report = planned(session.reach(TaskStage.PLAN), index, plan(1, 1));
-                assertFails(session, jangada, report.toBuilder().clearOutcomes().build(), "splits from " + index);
+                assertFails(session, jangada, report.toBuilder().clearOutcomes().build(), "splits are added at index " + index);
             }
             assertRefused(session, committed(session.reach(TaskStage.MAP), mapped(NEGATIVE)), "18446744073709551615");
             for (long version : new long[] {NEGATIVE, Long.MAX_VALUE}) {
                 Report report = committed(session.reach(TaskStage.REDUCE), reduced(version, 1, 1));
-                assertFails(session, jangada, report, "it read version " + version);
+                assertFails(session, jangada, report, "the attempt read version " + version);
             }
             assertRefused(session, committed(session.reach(TaskStage.REDUCE), reduced(1, NEGATIVE, 1)), "records is");
             assertRefused(session, committed(session.reach(TaskStage.REDUCE), reduced(1, 1, NEGATIVE)), "bytes is");

@@ -58,7 +58,7 @@ class MasterMemoryIT {
             try (Jangada jangada = Jangada.connect(group.api())) {
                 assertThatThrownBy(() -> submitAll(jangada))
                         .isInstanceOf(RefusedException.class)
-                        .hasMessageContaining("that one person may have");
+                        .hasMessageContaining("allowed per user");
             }
             group.kill("m1");
             group.startUnder(heapOf(256), "m1");
