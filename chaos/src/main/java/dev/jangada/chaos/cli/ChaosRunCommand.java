@@ -3,7 +3,6 @@ package dev.jangada.chaos.cli;
 import dev.jangada.chaos.cluster.ProcessCluster;
 import dev.jangada.chaos.fault.ChaosTarget;
 import dev.jangada.chaos.fault.FaultKind;
-import dev.jangada.chaos.process.ForeignTarget;
 import dev.jangada.chaos.process.ProcessTarget;
 import dev.jangada.chaos.report.ChaosReport;
 import dev.jangada.chaos.run.ChaosRun;
@@ -100,23 +99,6 @@ final class ChaosRunCommand implements Callable<Integer> {
     @Option(names = "--report", paramLabel = "DIR", description = "Directory for report.md and report.html.")
     private @Nullable Path report;
 
-    @Option(
-            names = "--attach",
-            paramLabel = "HOST:PORT,...",
-            description = "break the cluster of these masters instead of one of our own; needs --yes-break-it")
-    private @Nullable String attach;
-
-    @Option(
-            names = "--yes-break-it",
-            description = "the cluster of --attach may be broken, and what runs there as well")
-    private boolean mayBreakIt;
-
-    @Option(
-            names = "--data",
-            paramLabel = "DIR",
-            description = "with --attach: a directory that its workers and this process see under the same name")
-    private @Nullable Path data;
-
     ChaosRunCommand(Terminal console) {
         this.console = console;
     }
@@ -127,10 +109,6 @@ final class ChaosRunCommand implements Callable<Integer> {
         long chosen = seed == null ? System.nanoTime() & 0xffff : seed;
         Duration lasts = Duration.ofMillis((long) (minutes * 60_000));
         ChaosRun.Plan plan = new ChaosRun.Plan(chosen, lasts, kinds, clients, Duration.ofSeconds(boundSeconds));
-        if (attach != null && !mayBreakIt) {
-            throw CommandException.usage("--attach kills and stops processes of the cluster at " + attach
-                    + " and disturbs whatever runs there: if that is what you want, add --yes-break-it");
-        }
         if (usesHosts) {
             requireTestBed();
         }
@@ -154,11 +132,7 @@ final class ChaosRunCommand implements Callable<Integer> {
         return result.passed() ? ExitCode.SUCCEEDED : ExitCode.FAILED;
     }
 
-    private void requireTestBed() {
-        if (attach != null) {
-            throw CommandException.usage(
-                    "--hosts starts a cluster and --attach uses one that runs: give only one of them");
-        }
+    private static void requireTestBed() {
         TestBed.unavailableReason().ifPresent(why -> {
             throw CommandException.usage("--hosts: " + why);
         });
@@ -174,9 +148,6 @@ final class ChaosRunCommand implements Callable<Integer> {
     }
 
     private ChaosTarget target(Path place) throws IOException {
-        if (attach != null) {
-            return new ForeignTarget(attach, data == null ? place.resolve("data") : data.toAbsolutePath());
-        }
         LocalCluster.Size size = new LocalCluster.Size(masters, workers, 2, executor);
         if (usesHosts) {
             return new TestBedTarget(TestBedCluster.create(place.resolve("cluster"), size));
@@ -203,11 +174,8 @@ final class ChaosRunCommand implements Callable<Integer> {
 
     private String replay(long chosen, Set<FaultKind> kinds) {
         String list = String.join(",", kinds.stream().map(FaultKind::option).toList());
-        String what = attach == null
-                ? "--masters " + masters + " --workers " + workers + " --executor " + executor
-                        + (usesHosts ? " --hosts" : "")
-                : "--attach " + attach + " --yes-break-it" + (data == null ? "" : " --data " + data);
-        return "jangada chaos run " + what + " --clients " + clients + " --seed " + chosen + " --minutes " + minutes
+        String cluster = "--masters " + masters + " --workers " + workers + " --executor " + executor + (usesHosts ? " --hosts" : "");
+        return "jangada chaos run " + cluster + " --clients " + clients + " --seed " + chosen + " --minutes " + minutes
                 + " --bound " + boundSeconds + " --faults " + list;
     }
 }

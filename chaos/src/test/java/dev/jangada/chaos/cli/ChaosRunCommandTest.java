@@ -26,13 +26,6 @@ class ChaosRunCommandTest {
     }
 
     @Test
-    void aForeignClusterIsBrokenOnlyOnAnExplicitWord() {
-        CommandException refusal = refusal("run", "--attach", "127.0.0.1:1");
-        assertThat(refusal.exitCode()).isEqualTo(ExitCode.USAGE);
-        assertThat(refusal).hasMessageContaining("127.0.0.1:1").hasMessageContaining("--yes-break-it");
-    }
-
-    @Test
     void anUnknownKindOfFaultIsNamed() {
         CommandException refusal = refusal("run", "--faults", "kill,fire");
         assertThat(refusal.exitCode()).isEqualTo(ExitCode.USAGE);
