@@ -105,13 +105,7 @@ public final class ContainerTarget implements ChaosTarget {
 
     @Override
     public Map<FaultKind, String> unavailable() {
-        Map<FaultKind, String> reasons = new EnumMap<>(FaultKind.class);
-        for (FaultKind kind : FaultKind.values()) {
-            if (!variantsByKind.containsKey(kind)) {
-                reasons.put(kind, "not supported for containers: use jangada chaos run");
-            }
-        }
-        return reasons;
+        return ChaosTarget.allExcept(kinds(), "not supported for containers: use jangada chaos run");
     }
 
     @Override

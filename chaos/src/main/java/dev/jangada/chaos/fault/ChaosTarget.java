@@ -1,5 +1,8 @@
 package dev.jangada.chaos.fault;
 
+import java.nio.file.StandardCopyOption;
+import java.nio.file.Files;
+import java.util.EnumMap;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,4 +66,25 @@ public interface ChaosTarget extends AutoCloseable {
     /** Stops the cluster. It throws if a part of the cluster cannot be stopped. */
     @Override
     void close() throws Exception;
+
+    /** Implements {@link #unavailable} for a target that supports a fixed set of kinds. */
+    static Map<FaultKind, String> allExcept(Set<FaultKind> supported, String reason) {
+        Map<FaultKind, String> reasons = new EnumMap<>(FaultKind.class);
+        for (FaultKind kind : FaultKind.values()) {
+            if (!supported.contains(kind)) {
+                reasons.put(kind, reason);
+            }
+        }
+        return reasons;
+    }
+
+    /** Implements {@link #collectLogs} for a target whose logs are local files. Missing files are skipped. */
+    static void copyLogs(List<Path> logs, Path directory) throws IOException {
+        Files.createDirectories(directory);
+        for (Path log : logs) {
+            if (Files.exists(log)) {
+                Files.copy(log, directory.resolve(log.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+    }
 }

@@ -121,14 +121,7 @@ public final class ProcessTarget implements ChaosTarget {
 
     @Override
     public void collectLogs(Path directory) throws IOException {
-        Files.createDirectories(directory);
-        for (String node : cluster.nodes()) {
-            Path log = cluster.log(node);
-            if (Files.exists(log)) {
-                Files.copy(
-                        log, directory.resolve(log.getFileName()), java.nio.file.StandardCopyOption.REPLACE_EXISTING);
-            }
-        }
+        ChaosTarget.copyLogs(cluster.nodes().stream().map(cluster::log).toList(), directory);
     }
 
     @Override

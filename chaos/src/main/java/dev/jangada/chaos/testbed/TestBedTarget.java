@@ -70,10 +70,7 @@ public final class TestBedTarget implements ChaosTarget {
 
     @Override
     public Map<FaultKind, String> unavailable() {
-        Map<FaultKind, String> reasons = new EnumMap<>(FaultKind.class);
-        EnumSet.complementOf(EnumSet.copyOf(KINDS))
-                .forEach(kind -> reasons.put(kind, "not supported on the test bed: run without --hosts"));
-        return reasons;
+        return ChaosTarget.allExcept(KINDS, "not supported on the test bed: run without --hosts");
     }
 
     /** Partitions come three times in a round, because there are many kinds of them. */
@@ -143,13 +140,7 @@ public final class TestBedTarget implements ChaosTarget {
 
     @Override
     public void collectLogs(Path directory) throws IOException {
-        Files.createDirectories(directory);
-        for (String node : cluster.nodes()) {
-            Path log = cluster.log(node);
-            if (Files.exists(log)) {
-                Files.copy(log, directory.resolve(log.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-            }
-        }
+        ChaosTarget.copyLogs(cluster.nodes().stream().map(cluster::log).toList(), directory);
     }
 
     @Override
