@@ -63,7 +63,7 @@ class WordCountUnderChaosIT {
 
     @Test
     @Chaos(seed = 7)
-    void survivesWhateverHappens() throws IOException {
+    void survivesRandomFaults() throws IOException {
         for (int round = 1; round <= 2; round++) {
             cluster.run(count("round-" + round));
             assertCounted("round-" + round);
