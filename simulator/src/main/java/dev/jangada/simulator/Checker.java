@@ -185,7 +185,9 @@ final class Checker {
         switch (account.state()) {
             case SUCCEEDED -> {
                 ShadowState.require(
-                        plan.canSucceed(), SimCheck.OUTCOME_IS_POSSIBLE, id + " succeeded although its program is " + plan.kind());
+                        plan.canSucceed(),
+                        SimCheck.OUTCOME_IS_POSSIBLE,
+                        id + " succeeded although its program is " + plan.kind());
                 if (plan.publishes()) {
                     Optional<Published> output = sim.storage().at("/out/" + plan.number());
                     ShadowState.require(

@@ -109,7 +109,10 @@ final class CheckpointChecker {
             boolean isByCopy = checkpoints.live != null
                     && checkpoints.live.writesCheckpoint()
                     && culprit.equals(Optional.of(checkpoints.live.id()));
-            ShadowState.require(!isByCopy, SimCheck.CHECKPOINTS_FAIL_NO_JOB, moved.job() + " failed because of the checkpoint task " + culprit);
+            ShadowState.require(
+                    !isByCopy,
+                    SimCheck.CHECKPOINTS_FAIL_NO_JOB,
+                    moved.job() + " failed because of the checkpoint task " + culprit);
         }
     }
 
@@ -140,7 +143,9 @@ final class CheckpointChecker {
                     ? step.from().size() == 0 && step.stored().isEmpty()
                     : step.from().equals(writer.from()) && step.stored().equals(results(writer));
             ShadowState.require(
-                    isThere, SimCheck.BACK_TO_THE_CHECKPOINT, step + " does not resume from the checkpoint of " + writer);
+                    isThere,
+                    SimCheck.BACK_TO_THE_CHECKPOINT,
+                    step + " does not resume from the checkpoint of " + writer);
             if (writer != null) {
                 sim.cover(Coverage.BACK_TO_CHECKPOINT);
             }
@@ -172,7 +177,8 @@ final class CheckpointChecker {
             Set<String> there = sim.storage().checkpoints().names(job.value());
             if (!there.containsAll(checkpoints.files)) {
                 throw new Violation(
-                        SimCheck.CHECKPOINTS_ARE_WHOLE, job + " needs the checkpoint files " + checkpoints.files + ", but has " + there);
+                        SimCheck.CHECKPOINTS_ARE_WHOLE,
+                        job + " needs the checkpoint files " + checkpoints.files + ", but has " + there);
             }
         });
     }

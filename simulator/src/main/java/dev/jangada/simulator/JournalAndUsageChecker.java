@@ -142,7 +142,9 @@ final class JournalAndUsageChecker {
             boolean isSame = joined.incarnation().equals(unfencedProcesses.put(id, joined.incarnation()));
             boolean wasDrained = drained.remove(id);
             ShadowState.require(
-                    !wasDrained || !isSame, SimCheck.DRAINED_STAYS_DRAINED, id + " is active again without having been resumed");
+                    !wasDrained || !isSame,
+                    SimCheck.DRAINED_STAYS_DRAINED,
+                    id + " is active again without having been resumed");
         } else if (event instanceof Event.WorkerFenced fenced) {
             unfencedProcesses.remove(fenced.worker().worker());
         } else if (event instanceof Event.WorkerRetired gone

@@ -360,11 +360,17 @@ final class ShadowState {
         private void checkComplete(JobId id, ShadowJob job) {
             for (int i = 0; i < job.plan.reduces(); i++) {
                 TaskId task = new TaskId(id, TaskKind.REDUCE, i);
-                require(job.winners.containsKey(task), SimCheck.SUCCESS_IS_COMPLETE, task + " has no committed attempt");
+                require(
+                        job.winners.containsKey(task),
+                        SimCheck.SUCCESS_IS_COMPLETE,
+                        task + " has no committed attempt");
             }
             for (int i = 0; i < job.plan.maps(); i++) {
                 TaskId task = new TaskId(id, TaskKind.MAP, i);
-                require(job.winners.containsKey(task), SimCheck.SUCCESS_IS_COMPLETE, task + " has no committed attempt");
+                require(
+                        job.winners.containsKey(task),
+                        SimCheck.SUCCESS_IS_COMPLETE,
+                        task + " has no committed attempt");
             }
         }
 
@@ -456,7 +462,10 @@ final class ShadowState {
         }
 
         private void jobForgotten(Event.JobForgotten event) {
-            require(of(event.job()).state.isEnded(), SimCheck.ACKNOWLEDGED_IS_KEPT, event.job() + " was forgotten before it ended");
+            require(
+                    of(event.job()).state.isEnded(),
+                    SimCheck.ACKNOWLEDGED_IS_KEPT,
+                    event.job() + " was forgotten before it ended");
         }
     }
 }

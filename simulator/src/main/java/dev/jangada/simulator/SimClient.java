@@ -221,7 +221,8 @@ final class SimClient {
         }
         long delay = sim.network().delay(node, to.node(), sim.network().next(node, to.node()));
         if (!to.isAlive()) {
-            sim.events().schedule(delay, "refused", () -> call.end(null, new NotLeadingException("connection refused")));
+            sim.events()
+                    .schedule(delay, "refused", () -> call.end(null, new NotLeadingException("connection refused")));
             return;
         }
         sim.events().schedule(delay, to, "request", () -> send(to, number, request, call));

@@ -80,7 +80,8 @@ final class SimFetch {
             long wait = waits;
             sim.events().schedule(LOCATION_TIMEOUT, executor.worker(), "location timeout", () -> {
                 if (wait == waits && !attempt.isOver()) {
-                    executor.end(attempt, attempt.failed(FailureKind.FETCH, "the location of a map output did not arrive"));
+                    executor.end(
+                            attempt, attempt.failed(FailureKind.FETCH, "the location of a map output did not arrive"));
                 }
             });
         }

@@ -116,6 +116,7 @@ final class SimReplicatedCore implements ReplicatedCore {
 
     @Override
     public CompletableFuture<String> transferLeadership(String to) {
-        return CompletableFuture.failedFuture(new NotLeadingException("the simulator does not support leadership transfers"));
+        return CompletableFuture.failedFuture(
+                new NotLeadingException("the simulator does not support leadership transfers"));
     }
 }

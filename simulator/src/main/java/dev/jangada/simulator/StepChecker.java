@@ -111,7 +111,8 @@ final class StepChecker {
         JobId before = last == 1 ? step.first() : new JobId(step.first() + "-" + last);
         ShadowState.ShadowJob account = shadow.job(before);
         boolean isOver = account != null && !account.state().isWorking() && !account.runs();
-        ShadowState.require(isOver, SimCheck.ONE_LIVE_STEP, step.id() + " begins while " + before + " is still running");
+        ShadowState.require(
+                isOver, SimCheck.ONE_LIVE_STEP, step.id() + " begins while " + before + " is still running");
         for (JobId read : step.reads()) {
             boolean isOwn = read.equals(step.first()) || read.value().startsWith(step.first() + "-");
             ShadowState.require(isOwn, SimCheck.RESULTS_ARE_OF_ONE_JOB, step.id() + " reads the result of " + read);
@@ -149,7 +150,9 @@ final class StepChecker {
                     && known.holder.worker().value().equals(holder.getWorker())
                     && known.holder.epoch() == holder.getEpoch();
             ShadowState.require(
-                    isRight, SimCheck.RESULTS_ARE_OF_ONE_JOB, step + " is told to read " + place + " instead of " + known);
+                    isRight,
+                    SimCheck.RESULTS_ARE_OF_ONE_JOB,
+                    step + " is told to read " + place + " instead of " + known);
         }
     }
 

@@ -194,7 +194,10 @@ final class CommandFuzzer {
         long hash = other.digest().hash();
         other.apply(
                 new AppliedCore.LogPosition(term + 1, index + 1), entry(term, time, new Command.BeginTerm("m9", 0)));
-        ShadowState.require(other.digest().hash() == hash, SimCheck.STALE_TERM_REFUSED, "a command from an earlier term was applied: " + command);
+        ShadowState.require(
+                other.digest().hash() == hash,
+                SimCheck.STALE_TERM_REFUSED,
+                "a command from an earlier term was applied: " + command);
     }
 
     private static ByteBuffer entry(long term, long time, Command command) {

@@ -100,7 +100,10 @@ public final class CommandRules {
         } catch (RuntimeException e) {
             throw new Violation(SimCheck.INVARIANTS, command + ": " + e.getMessage(), e);
         }
-        require(state.timeMillis() >= before.timeMillis, SimCheck.TIME_IS_MONOTONIC, "the time decreased at " + command);
+        require(
+                state.timeMillis() >= before.timeMillis,
+                SimCheck.TIME_IS_MONOTONIC,
+                "the time decreased at " + command);
         require(
                 decision.events().isEmpty() || state.timeMillis() >= position.timeMillis(),
                 SimCheck.TIME_IS_MONOTONIC,
@@ -109,7 +112,10 @@ public final class CommandRules {
                 before.isTrusted || decision.events().isEmpty(),
                 SimCheck.STALE_EPOCH_REFUSED,
                 command + " was accepted");
-        require(!before.isLive || decision.events().isEmpty(), SimCheck.ACKNOWLEDGED_IS_KEPT, command + " removed a live job");
+        require(
+                !before.isLive || decision.events().isEmpty(),
+                SimCheck.ACKNOWLEDGED_IS_KEPT,
+                command + " removed a live job");
         require(
                 !before.isSuperseded
                         || (decision.reply() instanceof Reply.Refused refused && refused.code() == Refusal.SUPERSEDED),
@@ -195,7 +201,8 @@ public final class CommandRules {
     private static void moved(JobState from, Job job) {
         JobState to = job.state();
         require(!from.isEnded() || to == from, SimCheck.TERMINAL_IS_FINAL, job + " was " + from + " and is " + to);
-        boolean hasOutput = job.spec().output().isPresent() && !job.steps().isLaterStep(); // The output belongs to the first step.
+        boolean hasOutput =
+                job.spec().output().isPresent() && !job.steps().isLaterStep(); // The output belongs to the first step.
         boolean mayHaveLeft = job.counts().started() > 0 && hasOutput;
         boolean isTried = job.stage(TaskKind.ABORT)
                 .map(stage -> stage.state(0))

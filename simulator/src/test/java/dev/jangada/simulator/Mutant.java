@@ -55,7 +55,8 @@ record Mutant(String name, String breaks, Optional<String> mask, List<Edit> edit
             }
             String changed = source.substring(0, matcher.start()) + now + source.substring(matcher.end());
             if (matcher.find()) {
-                throw new IllegalStateException(file + " contains this text more than once; add context to the mutant: " + old);
+                throw new IllegalStateException(
+                        file + " contains this text more than once; add context to the mutant: " + old);
             }
             return changed;
         }

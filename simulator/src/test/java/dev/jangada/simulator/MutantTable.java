@@ -26,8 +26,8 @@ final class MutantTable {
         int begin = page.indexOf(BEGIN);
         int end = page.indexOf(END);
         if (begin < 0 || end < begin) {
-            throw new IllegalStateException(
-                    "docs/internals/verification.md lacks the markers for the mutant table: " + BEGIN.strip() + " " + END);
+            throw new IllegalStateException("docs/internals/verification.md lacks the markers for the mutant table: "
+                    + BEGIN.strip() + " " + END);
         }
         return page.substring(begin + BEGIN.length(), end);
     }

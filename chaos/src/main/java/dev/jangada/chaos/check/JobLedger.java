@@ -92,7 +92,8 @@ public final class JobLedger {
             entry.id = id;
             byId.put(id, entry);
         } else if (!entry.id.equals(id)) {
-            findings.violated(Check.ONE_JOB_PER_TOKEN, "the token " + token + " created both " + entry.id + " and " + id);
+            findings.violated(
+                    Check.ONE_JOB_PER_TOKEN, "the token " + token + " created both " + entry.id + " and " + id);
         }
     }
 
@@ -137,7 +138,8 @@ public final class JobLedger {
             String first = ids.putIfAbsent(job.name(), job.id());
             if (first != null && isKnown(job.name())) {
                 findings.violated(
-                        Check.ONE_JOB_PER_TOKEN, "the token " + job.name() + " created both " + first + " and " + job.id());
+                        Check.ONE_JOB_PER_TOKEN,
+                        "the token " + job.name() + " created both " + first + " and " + job.id());
             }
         }
         for (String id : before.acknowledged()) {

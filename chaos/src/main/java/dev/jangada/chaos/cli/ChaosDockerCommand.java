@@ -24,10 +24,9 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "docker",
-        description =
-                "Run jobs on a new cluster of containers, inject faults, and check that no job or data is"
-                        + " lost. Run it through docker/chaos-test, which builds the image and sets up host name"
-                        + " resolution.")
+        description = "Run jobs on a new cluster of containers, inject faults, and check that no job or data is"
+                + " lost. Run it through docker/chaos-test, which builds the image and sets up host name"
+                + " resolution.")
 final class ChaosDockerCommand implements Callable<Integer> {
     private static final int CLIENTS = 2;
     private static final Duration BOUND = Duration.ofSeconds(90);
@@ -37,7 +36,10 @@ final class ChaosDockerCommand implements Callable<Integer> {
     @Option(names = "--seed", paramLabel = "N", description = "Seed for the jobs and faults (default: random).")
     private @Nullable Long seed;
 
-    @Option(names = "--minutes", paramLabel = "M", description = "How long to inject faults (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--minutes",
+            paramLabel = "M",
+            description = "How long to inject faults (default: ${DEFAULT-VALUE}).")
     private double minutes = 3;
 
     @Option(names = "--every-way", description = "Continue until every variant of every fault has been injected.")

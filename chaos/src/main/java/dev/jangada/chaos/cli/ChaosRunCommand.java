@@ -29,8 +29,7 @@ import picocli.CommandLine.Option;
 /** The {@code jangada chaos run} command, which runs a chaos test on local processes or on the multi-host test bed. */
 @Command(
         name = "run",
-        description =
-                "Run jobs on a new local cluster, inject faults, and check that no job or data is lost.",
+        description = "Run jobs on a new local cluster, inject faults, and check that no job or data is lost.",
         footerHeading = "%nExamples:%n",
         footer = {
             "  jangada chaos run --seed 1 --minutes 10 --report /tmp/chaos-report",
@@ -58,9 +57,8 @@ final class ChaosRunCommand implements Callable<Integer> {
     @Option(
             names = "--faults",
             paramLabel = "KIND,...",
-            description =
-                    "Kinds of fault: kill, transfer, pause, partition, delay, slow, disk-full, fsync-error,"
-+ " io-error, clock, corrupt, power-cut (default: all).")
+            description = "Kinds of fault: kill, transfer, pause, partition, delay, slow, disk-full, fsync-error,"
+                    + " io-error, clock, corrupt, power-cut (default: all).")
     private @Nullable String faults;
 
     @Option(
@@ -71,9 +69,8 @@ final class ChaosRunCommand implements Callable<Integer> {
 
     @Option(
             names = "--hosts",
-            description =
-                    "Give each node its own network and files, in Linux namespaces."
-+ " Requires root, iproute2 and nftables.")
+            description = "Give each node its own network and files, in Linux namespaces."
+                    + " Requires root, iproute2 and nftables.")
     private boolean usesHosts;
 
     @Option(
@@ -85,9 +82,8 @@ final class ChaosRunCommand implements Callable<Integer> {
     @Option(
             names = "--bound",
             paramLabel = "SECONDS",
-            description =
-                    "Time limit for recovering from a fault, for a small job after it, and for a stall during it"
-+ " (default: ${DEFAULT-VALUE}).")
+            description = "Time limit for recovering from a fault, for a small job after it, and for a stall during it"
+                    + " (default: ${DEFAULT-VALUE}).")
     private int boundSeconds = 90;
 
     @Option(
@@ -174,7 +170,8 @@ final class ChaosRunCommand implements Callable<Integer> {
 
     private String replay(long chosen, Set<FaultKind> kinds) {
         String list = String.join(",", kinds.stream().map(FaultKind::option).toList());
-        String cluster = "--masters " + masters + " --workers " + workers + " --executor " + executor + (usesHosts ? " --hosts" : "");
+        String cluster = "--masters " + masters + " --workers " + workers + " --executor " + executor
+                + (usesHosts ? " --hosts" : "");
         return "jangada chaos run " + cluster + " --clients " + clients + " --seed " + chosen + " --minutes " + minutes
                 + " --bound " + boundSeconds + " --faults " + list;
     }

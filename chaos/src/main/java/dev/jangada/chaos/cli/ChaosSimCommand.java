@@ -36,7 +36,10 @@ final class ChaosSimCommand implements Callable<Integer> {
 
     private final Terminal console;
 
-    @Option(names = "--schedules", paramLabel = "N", description = "Number of schedules (default: 1000; 1 with --seed).")
+    @Option(
+            names = "--schedules",
+            paramLabel = "N",
+            description = "Number of schedules (default: 1000; 1 with --seed).")
     private long schedules;
 
     @Option(names = "--seed", paramLabel = "N", description = "The first seed (default: 1).")
@@ -49,7 +52,10 @@ final class ChaosSimCommand implements Callable<Integer> {
                     "SAFETY: faults never stop. LIVENESS: faults stop, and every job must end. Default: alternate.")
     private Schedule.@Nullable Mode mode;
 
-    @Option(names = "--minutes", paramLabel = "M", description = "Run for this long instead of a fixed number of schedules.")
+    @Option(
+            names = "--minutes",
+            paramLabel = "M",
+            description = "Run for this long instead of a fixed number of schedules.")
     private double minutes;
 
     @Option(names = "--shrink", description = "Minimize a failing schedule.")
@@ -61,7 +67,10 @@ final class ChaosSimCommand implements Callable<Integer> {
     @Option(names = "--trace", description = "Print the events of a failing schedule, or of a single seed.")
     private boolean isTracing;
 
-    @Option(names = "--repeat-every", paramLabel = "N", description = "Run one in N schedules twice to check determinism (default: 10).")
+    @Option(
+            names = "--repeat-every",
+            paramLabel = "N",
+            description = "Run one in N schedules twice to check determinism (default: 10).")
     private int repeatEvery = 10;
 
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "A saved schedule to run instead of generated ones.")

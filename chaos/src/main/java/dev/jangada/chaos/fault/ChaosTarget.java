@@ -1,10 +1,10 @@
 package dev.jangada.chaos.fault;
 
-import java.nio.file.StandardCopyOption;
-import java.nio.file.Files;
-import java.util.EnumMap;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

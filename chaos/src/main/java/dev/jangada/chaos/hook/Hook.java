@@ -101,7 +101,8 @@ public record Hook(String className, String method, Position position, int time,
             return new Hook(point[0], point[1], position, time, action, argument);
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new IllegalArgumentException(
-                    "'" + line.strip() + "' is not a valid hook (" + e.getMessage() + "): write CLASS#METHOD entry|exit [@N] "
+                    "'" + line.strip() + "' is not a valid hook (" + e.getMessage()
+                            + "): write CLASS#METHOD entry|exit [@N] "
                             + "halt | pause | note | delay MILLIS | throw CLASS",
                     e);
         }

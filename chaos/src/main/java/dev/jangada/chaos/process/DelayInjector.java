@@ -40,7 +40,9 @@ final class DelayInjector implements FaultInjector {
             Duration delay = Duration.ofMillis(20 + random.nextInt(everywhere ? LONGEST_MILLIS / 10 : LONGEST_MILLIS));
             cluster.links().between(ones, others, LinkRule.delayed(delay));
             return Optional.of(new ActiveFault(
-                    whose + " are delayed by " + delay.toMillis() + " ms", Impact.slowing(ones), cluster.links()::heal));
+                    whose + " are delayed by " + delay.toMillis() + " ms",
+                    Impact.slowing(ones),
+                    cluster.links()::heal));
         }
         int rate = NARROWEST << random.nextInt(6);
         cluster.links().between(ones, others, LinkRule.throttled(rate));

@@ -93,9 +93,8 @@ public final class ProcessTarget implements ChaosTarget {
         Map<FaultKind, String> reasons = new EnumMap<>(FaultKind.class);
         for (FaultKind kind : FaultKind.values()) {
             FaultInjector injector = injectors.get(kind);
-            Optional<String> obstacle = injector == null
-                    ? Optional.of("not supported for local processes")
-                    : injector.unavailableReason();
+            Optional<String> obstacle =
+                    injector == null ? Optional.of("not supported for local processes") : injector.unavailableReason();
             obstacle.ifPresent(why -> reasons.put(kind, why));
         }
         return reasons;

@@ -40,9 +40,7 @@ final class SystemCommands {
     static Optional<String> missing(String... names) {
         List<String> missing =
                 Arrays.stream(names).filter(name -> !isThere(name)).toList();
-        return missing.isEmpty()
-                ? Optional.empty()
-                : Optional.of("not installed: " + String.join(", ", missing));
+        return missing.isEmpty() ? Optional.empty() : Optional.of("not installed: " + String.join(", ", missing));
     }
 
     private static boolean isThere(String name) {

@@ -107,8 +107,7 @@ public final class ChaosReport {
         for (Violation violation : result.findings().violations()) {
             rows.add(List.of(String.valueOf(violation.check().letter()), violation.message()));
         }
-        return new Section(
-                "Violations", List.of("", ""), rows.isEmpty() ? List.of(List.of("", "nothing")) : rows);
+        return new Section("Violations", List.of("", ""), rows.isEmpty() ? List.of(List.of("", "nothing")) : rows);
     }
 
     private Section faults() {
@@ -136,9 +135,7 @@ public final class ChaosReport {
                     String.valueOf(cost.count(Loss.Kind.ROLLBACK))));
         }
         return new Section(
-                "Cost of each fault",
-                List.of("fault", "workers touched", "fences", "tasks rerun", "rollbacks"),
-                rows);
+                "Cost of each fault", List.of("fault", "workers touched", "fences", "tasks rerun", "rollbacks"), rows);
     }
 
     private Section times() {
@@ -161,7 +158,9 @@ public final class ChaosReport {
                         row(
                                 "from healing a fault until the cluster is healthy",
                                 result.faults().recoveries()),
-                        row("from recovery until a new job has finished", result.faults().resumed())));
+                        row(
+                                "from recovery until a new job has finished",
+                                result.faults().resumed())));
     }
 
     private static List<String> row(String what, List<Duration> times) {

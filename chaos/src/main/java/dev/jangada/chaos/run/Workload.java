@@ -116,7 +116,8 @@ final class Workload implements AutoCloseable {
                 return Optional.of(handle);
             } catch (JangadaException e) {
                 if (!e.retryable()) {
-                    findings.violated(refused(e), "the submission of " + job.token() + " was refused: " + e.getMessage());
+                    findings.violated(
+                            refused(e), "the submission of " + job.token() + " was refused: " + e.getMessage());
                     return Optional.empty();
                 }
             }

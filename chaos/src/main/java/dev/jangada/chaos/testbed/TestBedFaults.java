@@ -44,7 +44,9 @@ final class TestBedFaults {
             bed.cutOneWay(node, other);
         }
         return new ActiveFault(
-                "packets are dropped from " + node + " to " + String.join(", ", others), ofCut(node, others), bed::heal);
+                "packets are dropped from " + node + " to " + String.join(", ", others),
+                ofCut(node, others),
+                bed::heal);
     }
 
     /** Drops the packets that the others send to a node. */
@@ -53,7 +55,9 @@ final class TestBedFaults {
             bed.cutOneWay(other, node);
         }
         return new ActiveFault(
-                "packets are dropped from " + String.join(", ", others) + " to " + node, ofCut(node, others), bed::heal);
+                "packets are dropped from " + String.join(", ", others) + " to " + node,
+                ofCut(node, others),
+                bed::heal);
     }
 
     /** A worker that is cut from a master is of no use while that master leads. */

@@ -87,13 +87,13 @@ final class AttemptDecisions {
             return Optional.of(CommandContext.refused(Refusal.INVALID, job + " has speculation disabled"));
         }
         if (task.kind() != TaskKind.MAP && task.kind() != TaskKind.REDUCE) {
-            return Optional.of(
-                    CommandContext.refused(Refusal.INVALID, task + " cannot be speculated: only map and reduce tasks can"));
+            return Optional.of(CommandContext.refused(
+                    Refusal.INVALID, task + " cannot be speculated: only map and reduce tasks can"));
         }
         TaskState state = stage.state(task.index());
         if (state != TaskState.RUNNING) {
-            return Optional.of(
-                    CommandContext.refused(Refusal.NOT_READY, task + " is " + state + ": only a running task can be speculated"));
+            return Optional.of(CommandContext.refused(
+                    Refusal.NOT_READY, task + " is " + state + ": only a running task can be speculated"));
         }
         List<Attempt> live = stage.task(task.index()).orElseThrow().liveAttempts();
         if (live.size() > 1) {
@@ -101,7 +101,9 @@ final class AttemptDecisions {
         }
         WorkerRef first = live.get(0).worker();
         return first.worker().equals(command.worker().worker())
-                ? Optional.of(CommandContext.refused(Refusal.INVALID, live.get(0) + " already runs on " + first + ": a speculative attempt needs another worker"))
+                ? Optional.of(CommandContext.refused(
+                        Refusal.INVALID,
+                        live.get(0) + " already runs on " + first + ": a speculative attempt needs another worker"))
                 : Optional.empty();
     }
 
@@ -119,7 +121,8 @@ final class AttemptDecisions {
         int live = worker.get().live().size();
         return live < worker.get().capacity()
                 ? Optional.empty()
-                : Optional.of(CommandContext.refused(Refusal.NO_CAPACITY, ref + " is at capacity with " + live + " attempts"));
+                : Optional.of(CommandContext.refused(
+                        Refusal.NO_CAPACITY, ref + " is at capacity with " + live + " attempts"));
     }
 
     private static Optional<Reply> checkCleanupWorker(CommandContext context, Job job, Command.AssignAttempt command) {
@@ -178,7 +181,8 @@ final class AttemptDecisions {
             if (timeoutMillis == 0 || command.silentMillis() < timeoutMillis) {
                 return CommandContext.refused(
                         Refusal.INVALID,
-                        command.attempt() + " was idle for " + command.silentMillis() + " ms, but the attempt timeout of " + job + " is "
+                        command.attempt() + " was idle for " + command.silentMillis()
+                                + " ms, but the attempt timeout of " + job + " is "
                                 + (timeoutMillis == 0 ? "disabled" : timeoutMillis + " ms"));
             }
             return ifLive(context, attempt, () -> {
@@ -233,7 +237,9 @@ final class AttemptDecisions {
                     .task(id.task())
                     .filter(task -> id.number() < task.started())
                     .isPresent();
-            return was ? CommandContext.refused(Refusal.NOT_LIVE, id + " has ended and is no longer retained") : unknown(id);
+            return was
+                    ? CommandContext.refused(Refusal.NOT_LIVE, id + " has ended and is no longer retained")
+                    : unknown(id);
         }
         WorkerRef owner = attempt.get().worker();
         if (!owner.worker().equals(worker.worker())) {

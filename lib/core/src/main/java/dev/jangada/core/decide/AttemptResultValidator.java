@@ -97,7 +97,9 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
         boolean makesPart = plan.reduces() == 0 && plan.publishes() && !hasNextStep();
         if (result.part().isPresent() != makesPart) {
             return Optional.of(
-                    makesPart ? "a map of a map-only job must write an output part" : "a map of this job must not write an output part");
+                    makesPart
+                            ? "a map of a map-only job must write an output part"
+                            : "a map of this job must not write an output part");
         }
         return result.part().flatMap(part -> validate("part-m", part));
     }
@@ -129,7 +131,8 @@ final class AttemptResultValidator implements AttemptResult.Visitor<Optional<Str
     private Optional<String> validateVersion(long consumed) {
         long version = job.mapOutputsVersion();
         if (consumed < 0 || consumed > version) {
-            return Optional.of("the attempt read version " + consumed + " of the map outputs, but the current version is " + version);
+            return Optional.of("the attempt read version " + consumed
+                    + " of the map outputs, but the current version is " + version);
         }
         return !job.isDeterministic() && consumed != version
                 ? Optional.of("the attempt read version " + consumed

@@ -50,10 +50,12 @@ final class ClusterDecisions {
 
     static Reply beginIncarnation(CommandContext context, Command.BeginIncarnation command) {
         if (context.format() < LogFormat.V3) {
-            return CommandContext.refused(Refusal.INVALID, "log format " + context.format() + " does not support incarnations");
+            return CommandContext.refused(
+                    Refusal.INVALID, "log format " + context.format() + " does not support incarnations");
         }
         if (!Incarnation.isValidName(command.name())) {
-            return CommandContext.refused(Refusal.INVALID, "an incarnation name must have 1 to 32 lower-case letters or digits");
+            return CommandContext.refused(
+                    Refusal.INVALID, "an incarnation name must have 1 to 32 lower-case letters or digits");
         }
         if (!context.state().incarnation().isCurrentIn(context.position().term())) {
             context.emit(new Event.IncarnationBegan(command.name()));
@@ -87,7 +89,8 @@ final class ClusterDecisions {
         if (before == 0 && context.state().revokedSubjects() >= Limits.REVOKED_SUBJECTS) {
             return CommandContext.refused(
                     Refusal.LIMIT,
-                    Limits.REVOKED_SUBJECTS + " subjects are already revoked, which is the limit: replace the certificate authority");
+                    Limits.REVOKED_SUBJECTS
+                            + " subjects are already revoked, which is the limit: replace the certificate authority");
         }
         if (command.issuedBeforeMillis() > before) {
             context.emit(new Event.Revoked(command.subject(), command.issuedBeforeMillis()));

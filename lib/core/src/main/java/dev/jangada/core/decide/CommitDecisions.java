@@ -196,8 +196,8 @@ final class CommitDecisions {
         if (known.size() + (long) added.size() > Limits.TASKS_PER_JOB || bytes > Limits.SPLIT_BYTES_PER_JOB) {
             return CommandContext.refused(
                     Refusal.LIMIT,
-                    "a job may have at most " + Limits.TASKS_PER_JOB + " splits with a total of " + Limits.SPLIT_BYTES_PER_JOB
-                            + " bytes: use larger splits");
+                    "a job may have at most " + Limits.TASKS_PER_JOB + " splits with a total of "
+                            + Limits.SPLIT_BYTES_PER_JOB + " bytes: use larger splits");
         }
         Optional<Reply> tooLarge =
                 StateQuota.checkBytes(context, job.spec(), "the plan of " + job, bytes - job.splitBytes());

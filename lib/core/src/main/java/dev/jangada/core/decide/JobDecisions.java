@@ -149,6 +149,7 @@ final class JobDecisions {
     }
 
     static Reply unknown(String job) {
-        return CommandContext.refused(Refusal.UNKNOWN_JOB, "there is no job " + job + "; it may have been removed after its retention time");
+        return CommandContext.refused(
+                Refusal.UNKNOWN_JOB, "there is no job " + job + "; it may have been removed after its retention time");
     }
 }

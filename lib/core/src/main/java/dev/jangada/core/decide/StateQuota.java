@@ -23,13 +23,12 @@ final class StateQuota {
         }
         long own = liveOfSubmitter(context, spec).mapToLong(Job::stateBytes).sum();
         if (hasSubmitterQuota(context, spec) && own + bytes > Limits.STATE_BYTES_PER_SUBMITTER) {
-            return Optional.of(
-                    CommandContext.refused(
-                            Refusal.LIMIT,
-                            who + " needs " + kibibytes(bytes) + " of master memory, but the live jobs of "
-                                    + spec.origin().submitter() + " already use " + kibibytes(own) + " of the "
-                                    + kibibytes(Limits.STATE_BYTES_PER_SUBMITTER)
-                                    + " allowed per user: wait for or cancel a job, or move large data into files"));
+            return Optional.of(CommandContext.refused(
+                    Refusal.LIMIT,
+                    who + " needs " + kibibytes(bytes) + " of master memory, but the live jobs of "
+                            + spec.origin().submitter() + " already use " + kibibytes(own) + " of the "
+                            + kibibytes(Limits.STATE_BYTES_PER_SUBMITTER)
+                            + " allowed per user: wait for or cancel a job, or move large data into files"));
         }
         long held = context.state().stateBytes();
         if (held + bytes <= Limits.STATE_BYTES) {

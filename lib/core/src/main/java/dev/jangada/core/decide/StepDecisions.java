@@ -41,7 +41,10 @@ final class StepDecisions {
         if (planned.plan().publishes() != publishes) {
             return refused(
                     Refusal.INVALID,
-                    job + (publishes ? " must publish an output, like the first step of its job" : " must not publish, because its job has no output"));
+                    job
+                            + (publishes
+                                    ? " must publish an output, like the first step of its job"
+                                    : " must not publish, because its job has no output"));
         }
         return planned.next()
                 .flatMap(next -> checkPlan(
@@ -58,15 +61,16 @@ final class StepDecisions {
         if (next.from().size() > Limits.STEP_FROM_BYTES) {
             return refused(
                     Refusal.INVALID,
-                    "the start position of the next step may have at most " + Limits.STEP_FROM_BYTES + " bytes, but has "
-                            + next.from().size());
+                    "the start position of the next step may have at most " + Limits.STEP_FROM_BYTES
+                            + " bytes, but has " + next.from().size());
         }
         List<JobId> reads = new ArrayList<>(stored(job));
         reads.addAll(reads(job));
         if (!reads.containsAll(next.keeps())
                 || new LinkedHashSet<>(next.keeps()).size() < next.keeps().size()) {
             return refused(
-                    Refusal.INVALID, "the plan of " + job + " keeps the results of " + next.keeps() + ", but may read only " + reads);
+                    Refusal.INVALID,
+                    "the plan of " + job + " keeps the results of " + next.keeps() + ", but may read only " + reads);
         }
         Set<JobId> kept = new LinkedHashSet<>(next.keeps());
         long parts = reduces > 0 ? reduces : maps;

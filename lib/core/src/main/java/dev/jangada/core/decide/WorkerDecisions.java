@@ -103,7 +103,9 @@ final class WorkerDecisions {
                 && profile.machine().length() <= TEXT_LENGTH
                 && profile.version().length() <= TEXT_LENGTH
                 && profile.directory().length() <= PATH_LENGTH;
-        return bounded ? Optional.empty() : Optional.of("the worker's address, host id, version or directory is too long");
+        return bounded
+                ? Optional.empty()
+                : Optional.of("the worker's address, host id, version or directory is too long");
     }
 
     static Reply drain(CommandContext context, Command.DrainWorker command) {
@@ -212,6 +214,7 @@ final class WorkerDecisions {
 
     static Reply stale(WorkerRef worker) {
         return CommandContext.refused(
-                Refusal.STALE_EPOCH, worker + " was fenced or replaced: its attempts and outputs are invalid, and it must register again");
+                Refusal.STALE_EPOCH,
+                worker + " was fenced or replaced: its attempts and outputs are invalid, and it must register again");
     }
 }

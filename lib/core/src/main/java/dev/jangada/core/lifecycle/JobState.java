@@ -12,8 +12,7 @@ public enum JobState implements DocumentedState {
     SUCCEEDED("The complete output is visible."),
     CANCELLING("The job was cancelled. Its attempts are stopped, and its staged files are being removed."),
     CANCELLED("The job was cancelled, and no output is visible."),
-    FAILING(
-            "A task failed or the deadline passed. The attempts are stopped, and the staged files are being removed."),
+    FAILING("A task failed or the deadline passed. The attempts are stopped, and the staged files are being removed."),
     FAILED("The job failed. No output is visible, unless the failure message warns that it may be.");
 
     private final String description;

@@ -21,7 +21,10 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
                     JobState.SUBMITTED,
                     JobState.PLANNING,
                     "its PLAN task is assigned, or it is a step that writes a checkpoint")
-            .edge(JobState.PLANNING, JobState.RUNNING, "the plan is committed, or it is a step that writes a checkpoint")
+            .edge(
+                    JobState.PLANNING,
+                    JobState.RUNNING,
+                    "the plan is committed, or it is a step that writes a checkpoint")
             .edge(JobState.RUNNING, JobState.PUBLISHING, "every map and reduce task is committed")
             .edge(JobState.RUNNING, JobState.STEPPING, "every map and reduce task is committed, and a step follows")
             .edge(JobState.STEPPING, JobState.PUBLISHING, "its last step is done")
@@ -58,7 +61,10 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
             .edge(TaskState.READY, TaskState.RUNNING, "an attempt is assigned")
             .edge(TaskState.RUNNING, TaskState.COMMITTED, "an attempt commits")
             .edge(TaskState.RUNNING, TaskState.READY, "its last live attempt ends without a result, within the budget")
-            .edge(TaskState.RUNNING, TaskState.BLOCKED, "a reduce attempt ends without a result while a map output is missing")
+            .edge(
+                    TaskState.RUNNING,
+                    TaskState.BLOCKED,
+                    "a reduce attempt ends without a result while a map output is missing")
             .edge(TaskState.RUNNING, TaskState.FAILED, "a budget is exhausted, or a failure is permanent")
             .edge(
                     TaskState.COMMITTED,
@@ -78,14 +84,8 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
             .edge(AttemptState.RUNNING, AttemptState.COMMITTED, "it is the first to commit")
             .edge(AttemptState.ASSIGNED, AttemptState.FAILED, "its worker reports a failure, or it times out")
             .edge(AttemptState.RUNNING, AttemptState.FAILED, "its worker reports a failure, or it times out")
-            .edge(
-                    AttemptState.ASSIGNED,
-                    AttemptState.LOST,
-                    "its worker is fenced, or its shared executor dies")
-            .edge(
-                    AttemptState.RUNNING,
-                    AttemptState.LOST,
-                    "its worker is fenced, or its shared executor dies")
+            .edge(AttemptState.ASSIGNED, AttemptState.LOST, "its worker is fenced, or its shared executor dies")
+            .edge(AttemptState.RUNNING, AttemptState.LOST, "its worker is fenced, or its shared executor dies")
             .edge(
                     AttemptState.ASSIGNED,
                     AttemptState.STOPPED,
@@ -95,10 +95,7 @@ public final class Transitions<S extends Enum<S> & DocumentedState> {
                     AttemptState.STOPPED,
                     "its job is stopped, another attempt commits first, or it is released")
             .edge(AttemptState.COMMITTED, AttemptState.OUTPUT_LOST, "its output is lost while it is still needed")
-            .edge(
-                    AttemptState.COMMITTED,
-                    AttemptState.VOIDED,
-                    "it read a nondeterministic map output that is now lost")
+            .edge(AttemptState.COMMITTED, AttemptState.VOIDED, "it read a nondeterministic map output that is now lost")
             .build();
 
     /** The lifecycle of a worker. */

@@ -1,11 +1,5 @@
 package dev.jangada.core.state;
 
-
-import dev.jangada.core.value.StepsTaken;
-import dev.jangada.core.value.Step;
-import dev.jangada.core.value.Checkpoint;
-import dev.jangada.core.command.StepLabel;
-import dev.jangada.core.command.PlanSummary;
 import dev.jangada.api.internal.JobId;
 import dev.jangada.core.AttemptId;
 import dev.jangada.core.EntryPosition;
@@ -17,6 +11,8 @@ import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.WorkerRef;
 import dev.jangada.core.command.Failure;
+import dev.jangada.core.command.PlanSummary;
+import dev.jangada.core.command.StepLabel;
 import dev.jangada.core.event.Event;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.event.RetryReason;
@@ -27,12 +23,15 @@ import dev.jangada.core.lifecycle.TaskState;
 import dev.jangada.core.lifecycle.TransitionListener;
 import dev.jangada.core.lifecycle.Transitions;
 import dev.jangada.core.lifecycle.WorkerState;
+import dev.jangada.core.value.Checkpoint;
 import dev.jangada.core.value.Checkpoints;
 import dev.jangada.core.value.FailedAttempt;
 import dev.jangada.core.value.FailureCause;
 import dev.jangada.core.value.FetchFailure;
 import dev.jangada.core.value.Incarnation;
 import dev.jangada.core.value.StateBytes;
+import dev.jangada.core.value.Step;
+import dev.jangada.core.value.StepsTaken;
 import dev.jangada.core.value.TermRecord;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +73,8 @@ final class EventApplier implements Event.Visitor {
     @Override
     public void formatRaised(Event.FormatRaised event) {
         if (event.format() <= cluster.format()) {
-            throw new InvariantViolation("the log format cannot be raised from " + cluster.format() + " to " + event.format());
+            throw new InvariantViolation(
+                    "the log format cannot be raised from " + cluster.format() + " to " + event.format());
         }
         cluster.raiseFormat(event.format());
     }
@@ -109,8 +109,7 @@ final class EventApplier implements Event.Visitor {
             cluster.ended(job);
         }
         String reason = event.failureCause().map(FailureCause::describe).orElse("");
-        addHistory(
-                job, new JobHistoryEvent.JobStateChanged(event.to(), Limits.truncate(reason, Limits.REASON_LENGTH)));
+        addHistory(job, new JobHistoryEvent.JobStateChanged(event.to(), Limits.truncate(reason, Limits.REASON_LENGTH)));
     }
 
     @Override
@@ -123,7 +122,10 @@ final class EventApplier implements Event.Visitor {
     @Override
     public void splitsAdded(Event.SplitsAdded event) {
         Job job = job(event.attempt().task().job());
-        require(event.firstIndex() == job.splits().size(), job, "gets splits out of order, at index " + event.firstIndex());
+        require(
+                event.firstIndex() == job.splits().size(),
+                job,
+                "gets splits out of order, at index " + event.firstIndex());
         event.splits().forEach(job::addSplit);
     }
 
@@ -405,7 +407,8 @@ final class EventApplier implements Event.Visitor {
         Job first = job(event.job());
         addHistory(
                 first,
-                new JobHistoryEvent.StepsUndone(Limits.truncate(event.cause(), Limits.REASON_LENGTH), rollback(first.steps())));
+                new JobHistoryEvent.StepsUndone(
+                        Limits.truncate(event.cause(), Limits.REASON_LENGTH), rollback(first.steps())));
         first.steps().undo();
         if (now.format() >= LogFormat.V6) {
             first.steps().updateCheckpoints(checkpoints -> checkpoints.since(now.timeMillis()));
@@ -440,7 +443,8 @@ final class EventApplier implements Event.Visitor {
     public void checkpointAbandoned(Event.CheckpointAbandoned event) {
         Job first = job(event.job());
         first.steps().updateCheckpoints(checkpoints -> checkpoints.since(now.timeMillis()));
-        addHistory(first, new JobHistoryEvent.CheckpointAbandoned(Limits.truncate(event.reason(), Limits.REASON_LENGTH)));
+        addHistory(
+                first, new JobHistoryEvent.CheckpointAbandoned(Limits.truncate(event.reason(), Limits.REASON_LENGTH)));
     }
 
     @Override
@@ -477,7 +481,10 @@ final class EventApplier implements Event.Visitor {
             cluster.add(new Worker(event.worker(), event.incarnation(), event.profile(), now.timeMillis()));
             return;
         }
-        require(event.worker().epoch() > worker.ref().epoch(), worker, "registers without a higher epoch: " + event.worker());
+        require(
+                event.worker().epoch() > worker.ref().epoch(),
+                worker,
+                "registers without a higher epoch: " + event.worker());
         worker.register(event.worker(), event.incarnation(), event.profile());
         move(worker, WorkerState.ACTIVE, "");
     }
@@ -586,7 +593,8 @@ final class EventApplier implements Event.Visitor {
     private Stage stage(JobId job, TaskKind kind) {
         Stage stage = job(job).stageOrNull(kind);
         if (stage == null) {
-            throw new InvariantViolation("an event refers to stage " + kind + " of " + job.value() + ", which does not exist");
+            throw new InvariantViolation(
+                    "an event refers to stage " + kind + " of " + job.value() + ", which does not exist");
         }
         return stage;
     }

@@ -54,7 +54,8 @@ public final class Invariants {
         invariants.require(state.workers().size() <= Limits.WORKERS, "the limit is exceeded", "workers");
         invariants.require(state.journal().isConsistent(), "it is out of order or exceeds a limit", "the journal");
         invariants.require(state.usage().isConsistent(state.timeMillis()), "it exceeds a limit", "slot time");
-        invariants.require(state.revokedSubjects() <= Limits.REVOKED_SUBJECTS, "the limit is exceeded", "revoked subjects");
+        invariants.require(
+                state.revokedSubjects() <= Limits.REVOKED_SUBJECTS, "the limit is exceeded", "revoked subjects");
         return invariants.violations;
     }
 
@@ -119,8 +120,16 @@ public final class Invariants {
             committed += task.attempts().get(i).state() == AttemptState.COMMITTED ? 1 : 0;
         }
         require(committed <= 1, "it has more than one committed attempt", stage, index);
-        require((taskState == TaskState.COMMITTED) == (committed == 1), "its state does not match its committed attempts", stage, index);
-        require((taskState == TaskState.RUNNING) == (live > 0), "its state does not match its live attempts", stage, index);
+        require(
+                (taskState == TaskState.COMMITTED) == (committed == 1),
+                "its state does not match its committed attempts",
+                stage,
+                index);
+        require(
+                (taskState == TaskState.RUNNING) == (live > 0),
+                "its state does not match its live attempts",
+                stage,
+                index);
         require(live <= 2, "it has more than two live attempts", stage, index);
         if (task != null && live == 2) {
             List<Attempt> both = task.liveAttempts();
@@ -129,7 +138,11 @@ public final class Invariants {
             require(second.isSpeculative(), "its second live attempt is not speculative", stage, index);
             boolean apart = !first.worker().worker().equals(second.worker().worker());
             require(apart, "it runs twice on one worker", stage, index);
-            require(stage.kind() == TaskKind.MAP || stage.kind() == TaskKind.REDUCE, "this kind of task cannot be speculated", stage, index);
+            require(
+                    stage.kind() == TaskKind.MAP || stage.kind() == TaskKind.REDUCE,
+                    "this kind of task cannot be speculated",
+                    stage,
+                    index);
         }
     }
 
@@ -139,7 +152,10 @@ public final class Invariants {
         require(attempts.size() <= Limits.ATTEMPTS_REMEMBERED, "it retains too many attempts", task);
         for (int i = 0; i < attempts.size(); i++) {
             Attempt attempt = attempts.get(i);
-            require(i == 0 || attempts.get(i - 1).number() < attempt.number(), "attempt numbers do not increase", attempt);
+            require(
+                    i == 0 || attempts.get(i - 1).number() < attempt.number(),
+                    "attempt numbers do not increase",
+                    attempt);
             require(
                     attempt.slotSinceMillis() == 0 || attempt.slotSinceMillis() >= attempt.assignedMillis(),
                     "it ran before it was assigned",
@@ -149,7 +165,10 @@ public final class Invariants {
                 Worker worker = state.workerOrNull(attempt.worker().worker());
                 require(worker != null && worker.isTrusted(), "it is live on a fenced or unknown worker", attempt);
                 require(worker != null && worker.ref().equals(attempt.worker()), "its epoch is stale", attempt);
-                require(worker != null && worker.live().contains(attempt), "it is missing from its worker's index", attempt);
+                require(
+                        worker != null && worker.live().contains(attempt),
+                        "it is missing from its worker's index",
+                        attempt);
             } else if (attempt.keepsRunFile() && StepResult.isOutputNeeded(job, task.kind())) {
                 require(
                         state.trusted(attempt.worker()).isPresent(),
@@ -172,8 +191,14 @@ public final class Invariants {
         Stage abort = job.stageOrNull(TaskKind.ABORT);
         if (job.state() == JobState.RUNNING && maps != null && reduces != null) {
             boolean done = maps.isCommitted();
-            require(!done || reduces.count(TaskState.BLOCKED) == 0, "reduces are blocked although every map is committed", job);
-            require(done || reduces.count(TaskState.READY) == 0, "reduces are ready although a map is not committed", job);
+            require(
+                    !done || reduces.count(TaskState.BLOCKED) == 0,
+                    "reduces are blocked although every map is committed",
+                    job);
+            require(
+                    done || reduces.count(TaskState.READY) == 0,
+                    "reduces are ready although a map is not committed",
+                    job);
             require(!done || !reduces.isCommitted(), "it is running although all tasks are committed", job);
         }
         require((maps != null) == job.plan().isPresent(), "its tasks do not match its plan", job);
@@ -186,7 +211,10 @@ public final class Invariants {
                 "its PUBLISH task is ready too early or too late",
                 job);
         if (job.state().isStopping()) {
-            require(abort != null && !abort.state(0).isEnded() && !abort.isCommitted(), "it is stopping without an unfinished ABORT task", job);
+            require(
+                    abort != null && !abort.state(0).isEnded() && !abort.isCommitted(),
+                    "it is stopping without an unfinished ABORT task",
+                    job);
         }
         if (job.failureCause().isPresent()) {
             for (Stage stage : job.stages()) {
@@ -208,12 +236,19 @@ public final class Invariants {
             return;
         }
         boolean mapped = job.isCommitted(TaskKind.MAP);
-        require(mapped || reduces.count(TaskState.RUNNING) == 0, "a reduce is running although a nondeterministic map output is lost", job);
+        require(
+                mapped || reduces.count(TaskState.RUNNING) == 0,
+                "a reduce is running although a nondeterministic map output is lost",
+                job);
         for (int i = 0; i < reduces.size(); i++) {
             Task task = reduces.taskOrNull(i);
             if (task != null && reduces.state(i) == TaskState.COMMITTED) {
                 long read = task.committed().map(Attempt::consumedVersion).orElse(-1L);
-                require(mapped && read == job.mapOutputsVersion(), "it read nondeterministic map outputs that are lost", reduces, i);
+                require(
+                        mapped && read == job.mapOutputsVersion(),
+                        "it read nondeterministic map outputs that are lost",
+                        reduces,
+                        i);
             }
         }
     }
@@ -246,9 +281,15 @@ public final class Invariants {
                     job);
         }
         if (PublicationStatus.isUnknown(job)) {
-            require(job.state() == JobState.FAILED && PublicationStatus.wasAttempted(job), "its outcome is marked unknown without a failed publication", job);
+            require(
+                    job.state() == JobState.FAILED && PublicationStatus.wasAttempted(job),
+                    "its outcome is marked unknown without a failed publication",
+                    job);
         }
-        require(job.isEnded() == job.endedMillis() > 0 || job.submittedMillis() <= 0, "its state does not match its end time", job);
+        require(
+                job.isEnded() == job.endedMillis() > 0 || job.submittedMillis() <= 0,
+                "its state does not match its end time",
+                job);
     }
 
     private void checkCounters(Job job) {

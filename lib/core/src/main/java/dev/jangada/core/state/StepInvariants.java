@@ -48,8 +48,12 @@ final class StepInvariants {
             checkLater(job, steps.step().get());
         } else {
             boolean hasLive = live(job).isPresent();
-            report.require(hasLive == (job.state() == JobState.STEPPING), "it must have a running later step exactly when it is STEPPING", job);
-            report.require(hasLive || steps.checkpoints().latest().isEmpty(), "it has a checkpoint but no running step", job);
+            report.require(
+                    hasLive == (job.state() == JobState.STEPPING),
+                    "it must have a running later step exactly when it is STEPPING",
+                    job);
+            report.require(
+                    hasLive || steps.checkpoints().latest().isEmpty(), "it has a checkpoint but no running step", job);
             int undone = steps.taken().map(StepsTaken::undone).orElse(0);
             report.require(
                     steps.checkpoints().rollbacks() <= undone
@@ -57,7 +61,8 @@ final class StepInvariants {
                                     <= steps.checkpoints().sinceMillis(),
                     "its checkpoints record a rollback that did not happen",
                     job);
-            if (steps.checkpoints().begun() == 0) { // With checkpoints, the counted steps are not numbered consecutively.
+            if (steps.checkpoints().begun()
+                    == 0) { // With checkpoints, the counted steps are not numbered consecutively.
                 steps.taken().ifPresent(taken -> checkCounters(job, taken));
             }
         }
@@ -79,7 +84,10 @@ final class StepInvariants {
         }
         int last = first.steps().taken().map(StepsTaken::last).orElse(1);
         report.require(step.id().equals(stepInfo.id()) && stepInfo.number() <= last, "its step number is wrong", step);
-        report.require(stepInfo.number() == last || step.steps().isResultNeeded(), "it is kept although its result is not needed", step);
+        report.require(
+                stepInfo.number() == last || step.steps().isResultNeeded(),
+                "it is kept although its result is not needed",
+                step);
         report.require(
                 stepInfo.number() == last || !step.state().isWorking(), "it is running but is not the last step", step);
         if (step.state().isWorking()) {

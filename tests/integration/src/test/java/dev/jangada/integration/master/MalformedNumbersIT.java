@@ -335,7 +335,11 @@ class MalformedNumbersIT {
             }
             for (int index : new int[] {none, most}) {
                 Report report = planned(session.reach(TaskStage.PLAN), index, plan(1, 1));
-                assertFails(session, jangada, report.toBuilder().clearOutcomes().build(), "splits are added at index " + index);
+                assertFails(
+                        session,
+                        jangada,
+                        report.toBuilder().clearOutcomes().build(),
+                        "splits are added at index " + index);
             }
             assertRefused(session, committed(session.reach(TaskStage.MAP), mapped(NEGATIVE)), "18446744073709551615");
             for (long version : new long[] {NEGATIVE, Long.MAX_VALUE}) {
