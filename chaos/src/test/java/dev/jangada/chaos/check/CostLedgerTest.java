@@ -3,7 +3,15 @@ package dev.jangada.chaos.check;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.protocol.v1.HistoryEntry;
+import dev.jangada.core.event.RetryReason;
+import dev.jangada.core.event.JobHistoryEvent;
+import dev.jangada.core.event.HistoryEntry;
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.TaskId;
+import dev.jangada.master.view.explain.HistoryText;
+import dev.jangada.api.internal.JobId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,9 +26,9 @@ class CostLedgerTest {
         return new Loss(Loss.Kind.FENCE, 1, Set.of(worker), worker + " was lost");
     }
 
-    private static Optional<Loss> read(String kind, String text) {
-        HistoryEntry entry =
-                HistoryEntry.newBuilder().setKind(kind).setText(text).build();
+    /** Formats the event with the master's own code, so that a reworded text fails this test. */
+    private static Optional<Loss> read(JobHistoryEvent event) {
+        var entry = HistoryText.of(new HistoryEntry(0, 1, 1, event));
         return Loss.of("job-1", entry, List.of("w1", "w2", "w10"));
     }
 
@@ -70,16 +78,18 @@ class CostLedgerTest {
 
     @Test
     void historyIsReadForFinishedWorkAndTheWorkersItNames() {
-        Loss maps = read("OUTPUT_LOST", "1,200 finished map outputs on w10@2 are lost (reported on w2@1): map 1.")
+        WorkerRef holder = new WorkerRef(new WorkerId("w10"), 2);
+        Loss maps = read(new JobHistoryEvent.OutputsLost(Optional.empty(), holder, 1_200, List.of(1), "reported on w2@1"))
                 .orElseThrow();
         assertThat(maps.count()).isEqualTo(1_200);
         assertThat(maps.workers()).containsExactlyInAnyOrder("w10", "w2");
-        assertThat(read("STEPS_UNDONE", "The job rolled back: worker w1@1 was fenced.")
+        assertThat(read(new JobHistoryEvent.StepsUndone("worker w1@1 was fenced", Optional.empty()))
                         .map(Loss::kind))
                 .hasValue(Loss.Kind.ROLLBACK);
-        assertThat(read("TASK_AGAIN", "Reduce 1 will run again: its output was lost."))
+        TaskId reduce = new TaskId(new JobId("job-1"), TaskKind.REDUCE, 1);
+        assertThat(read(new JobHistoryEvent.TaskRequeued(reduce, RetryReason.OUTPUT_LOST)))
                 .isPresent();
-        assertThat(read("TASK_AGAIN", "Reduce 1 will run again: its attempt failed."))
+        assertThat(read(new JobHistoryEvent.TaskRequeued(reduce, RetryReason.ATTEMPT_FAILED)))
                 .isEmpty();
     }
 }

@@ -16,7 +16,7 @@ class StatesPageTest {
             Files.writeString(PAGE, StatesPage.markdown());
         }
         assertThat(Files.exists(PAGE) ? Files.readString(PAGE) : "")
-                .as("docs/internals/states.md is old; write it again with"
+                .as("docs/internals/states.md is out of date; regenerate it with"
                         + " mvn -pl lib/core test -Dtest=StatesPageTest -Dstates.update=true")
                 .isEqualTo(StatesPage.markdown());
     }

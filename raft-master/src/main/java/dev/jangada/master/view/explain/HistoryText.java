@@ -6,15 +6,16 @@ import dev.jangada.master.view.Phrases;
 import dev.jangada.protocol.v1.HistoryEntry;
 
 /** Converts the entries of a job's history to readable text. */
-final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Line> {
+public final class HistoryText implements JobHistoryEvent.Visitor<HistoryText.Line> {
     private static final HistoryText TEXT = new HistoryText();
 
     private HistoryText() {}
 
     /** The kind of a history event and its text. */
-    record Line(String kind, String text) {}
+    public record Line(String kind, String text) {}
 
-    static HistoryEntry of(dev.jangada.core.event.HistoryEntry entry) {
+    /** Returns the entry as clients receive it. The cost check of the chaos module parses these texts. */
+    public static HistoryEntry of(dev.jangada.core.event.HistoryEntry entry) {
         Line line = entry.event().accept(TEXT);
         return HistoryEntry.newBuilder()
                 .setAtMillis(entry.timeMillis())
