@@ -3,15 +3,15 @@ package dev.jangada.chaos.check;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.jangada.core.event.RetryReason;
-import dev.jangada.core.event.JobHistoryEvent;
-import dev.jangada.core.event.HistoryEntry;
-import dev.jangada.core.WorkerRef;
-import dev.jangada.core.WorkerId;
-import dev.jangada.core.TaskKind;
-import dev.jangada.core.TaskId;
-import dev.jangada.master.view.explain.HistoryText;
 import dev.jangada.api.internal.JobId;
+import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
+import dev.jangada.core.WorkerId;
+import dev.jangada.core.WorkerRef;
+import dev.jangada.core.event.HistoryEntry;
+import dev.jangada.core.event.JobHistoryEvent;
+import dev.jangada.core.event.RetryReason;
+import dev.jangada.master.view.explain.HistoryText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +79,8 @@ class CostLedgerTest {
     @Test
     void historyIsReadForFinishedWorkAndTheWorkersItNames() {
         WorkerRef holder = new WorkerRef(new WorkerId("w10"), 2);
-        Loss maps = read(new JobHistoryEvent.OutputsLost(Optional.empty(), holder, 1_200, List.of(1), "reported on w2@1"))
+        Loss maps = read(new JobHistoryEvent.OutputsLost(
+                        Optional.empty(), holder, 1_200, List.of(1), "reported on w2@1"))
                 .orElseThrow();
         assertThat(maps.count()).isEqualTo(1_200);
         assertThat(maps.workers()).containsExactlyInAnyOrder("w10", "w2");
