@@ -55,11 +55,11 @@ final class JournalAndUsageChecker {
     void record(List<Decision> decisions, ClusterState state) {
         now = state.timeMillis();
         isKept = state.format() >= LogFormat.V7;
-        List<String> due = new ArrayList<>();
+        List<String> expected = new ArrayList<>();
         for (Decision decision : decisions) {
             for (Event event : decision.events()) {
                 if (isKept) {
-                    expectJournalEntry(event, due);
+                    expectJournalEntry(event, expected);
                 }
                 if (event instanceof Event.AttemptAssigned assigned
                         && assigned.attempt().task().kind() == TaskKind.PUBLISH) {
@@ -73,14 +73,15 @@ final class JournalAndUsageChecker {
                 sim.cover(Coverage.DRAINED_REGISTERED_AGAIN);
             }
         }
-        List<String> told = state.journal().entries().tailMap(sequence, false).values().stream()
+        List<String> recorded = state.journal().entries().tailMap(sequence, false).values().stream()
                 .map(Journal.Entry::event)
                 .filter(event -> !isKept || COMPARED.contains(event.kind()))
                 .map(event -> event.kind() + " " + event.subject())
                 .toList();
         sequence = state.journal().lastSequence();
-        if (!told.equals(due)) {
-            throw new Violation(SimCheck.JOURNAL_RECORDS_ONCE, "the journal got " + told + " instead of " + due);
+        if (!recorded.equals(expected)) {
+            throw new Violation(
+                    SimCheck.JOURNAL_RECORDS_ONCE, "the journal got " + recorded + " instead of " + expected);
         }
         Map<String, Long> charged = new HashMap<>();
         state.usage().rows().forEach(row -> charged.merge(row.account().submitter(), row.slotMillis(), Long::sum));
@@ -89,22 +90,22 @@ final class JournalAndUsageChecker {
         }
     }
 
-    private void expectJournalEntry(Event event, List<String> due) {
+    private void expectJournalEntry(Event event, List<String> expected) {
         if (event instanceof Event.TermBegan term) {
-            due.add("ELECTION master/" + term.leader());
+            expected.add("ELECTION master/" + term.leader());
         } else if (event instanceof Event.WorkerFenced fenced) {
-            due.add("WORKER_LOST worker/" + fenced.worker().worker());
+            expected.add("WORKER_LOST worker/" + fenced.worker().worker());
         } else if (event instanceof Event.EventRecorded recorded) {
-            due.add("OPERATION " + recorded.event().subject());
+            expected.add("OPERATION " + recorded.event().subject());
             sim.cover(Coverage.EVENT_RECORDED);
         } else if (event instanceof Event.JobStateChanged moved && submitters.containsKey(moved.job())) {
             boolean waitsForEnd = sim.checker().format() >= LogFormat.V8 && publishers.contains(moved.job());
             if (moved.to() == JobState.SUCCEEDED) {
-                due.add("JOB_SUCCEEDED job/" + moved.job());
+                expected.add("JOB_SUCCEEDED job/" + moved.job());
             } else if (moved.to() == (waitsForEnd ? JobState.FAILED : JobState.FAILING)) {
-                due.add("JOB_FAILED job/" + moved.job());
+                expected.add("JOB_FAILED job/" + moved.job());
             } else if (moved.to() == (waitsForEnd ? JobState.CANCELLED : JobState.CANCELLING)) {
-                due.add("JOB_CANCELLED job/" + moved.job());
+                expected.add("JOB_CANCELLED job/" + moved.job());
             }
         }
     }

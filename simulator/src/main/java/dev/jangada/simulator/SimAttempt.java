@@ -89,7 +89,7 @@ final class SimAttempt {
     }
 
     /** Continues fetching after new map output locations have arrived. */
-    void learned() {
+    void onLocationsChanged() {
         fetch.ifPresent(SimFetch::fetchRemaining);
     }
 
@@ -110,12 +110,12 @@ final class SimAttempt {
         }
         for (long step = 1; step < STEPS; step++) {
             double fraction = (double) step / STEPS;
-            later(length * step / STEPS, "progress", () -> executor.progress(attempt, fraction));
+            schedule(length * step / STEPS, "progress", () -> executor.progress(attempt, fraction));
         }
-        later(length, "work", this::work);
+        schedule(length, "work", this::work);
     }
 
-    private void later(long delay, String what, Runnable then) {
+    private void schedule(long delay, String what, Runnable then) {
         sim.events().schedule(delay, executor.worker(), what, () -> {
             if (!isOver) {
                 then.run();
@@ -139,7 +139,7 @@ final class SimAttempt {
                 if (isOfInput()) {
                     map();
                 } else if (copies()) {
-                    fetch(List.of(job.step().place(copied())));
+                    fetch(List.of(job.step().location(copied())));
                 } else {
                     read(split(), split() + 1);
                 }
@@ -218,11 +218,11 @@ final class SimAttempt {
         Optional<RunFile> file = occurs(RandomFault.LOSE_CHECKPOINT)
                 ? Optional.empty()
                 : Optional.of(occurs(RandomFault.CORRUPT_CHECKPOINT) ? whole.corrupted() : whole);
-        nowAndPerhapsLate(() -> sim.storage().checkpoints().write(job.step().owner(), copied(), file));
+        runAndMaybeRepeat(() -> sim.storage().checkpoints().write(job.step().owner(), copied(), file));
         commit(AttemptOutcome.newBuilder().setMapped(MapOutcome.getDefaultInstance()));
     }
 
-    private void nowAndPerhapsLate(Runnable change) {
+    private void runAndMaybeRepeat(Runnable change) {
         change.run();
         if (occurs(RandomFault.LATE_CHECKPOINT)) {
             sim.events()
@@ -291,9 +291,10 @@ final class SimAttempt {
         if (plan.publishes() && step.owner().equals(attempt.getJob())) {
             sim.storage().prepare(attempt.getJob(), executor.token());
         }
-        StepDescription told = job.description().getStep();
-        if (told.hasPruning()) {
-            nowAndPerhapsLate(() -> sim.storage().checkpoints().delete(step.owner(), CheckpointPart.superseded(told)));
+        StepDescription description = job.description().getStep();
+        if (description.hasPruning()) {
+            runAndMaybeRepeat(
+                    () -> sim.storage().checkpoints().delete(step.owner(), CheckpointPart.superseded(description)));
         }
         int maps = isOfInput() ? plan.maps() : plan.hasMaps(step.position()) ? step.count() : 0;
         for (int first = 0; first < maps; first += CHUNK) {
@@ -363,7 +364,7 @@ final class SimAttempt {
             if (isCorrupt) {
                 sim.costs().touch(executor.worker());
             }
-            executor.worker().keep(name, isCorrupt ? file.corrupted() : file);
+            executor.worker().store(name, isCorrupt ? file.corrupted() : file);
         }
         if (occurs(RandomFault.LOSE_OUTPUT)) {
             SimWorker worker = executor.worker();

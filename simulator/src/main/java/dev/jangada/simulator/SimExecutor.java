@@ -120,7 +120,7 @@ final class SimExecutor {
             job.outputs.apply(changes);
             for (SimAttempt attempt : List.copyOf(running.values())) {
                 if (attempt.job() == job) {
-                    attempt.learned();
+                    attempt.onLocationsChanged();
                 }
             }
         }

@@ -66,7 +66,7 @@ record SimStep(
     }
 
     /** Returns the location of a part that is to be copied into a checkpoint. */
-    MapOutputTable.Location place(CheckpointPart part) {
+    MapOutputTable.Location location(CheckpointPart part) {
         return parts.stream()
                 .filter(place -> place.attempt().getJob().equals(part.step())
                         && place.attempt().getIndex() == part.part())

@@ -131,7 +131,7 @@ final class SimWorker extends SimProcess {
         return downSince;
     }
 
-    void keep(Output output, RunFile file) {
+    void store(Output output, RunFile file) {
         disk.put(output, file);
     }
 

@@ -31,7 +31,7 @@ final class ChaosDockerCommand implements Callable<Integer> {
     private static final int CLIENTS = 2;
     private static final Duration BOUND = Duration.ofSeconds(90);
 
-    private final Terminal console;
+    private final Terminal terminal;
 
     @Option(names = "--seed", paramLabel = "N", description = "Seed for the jobs and faults (default: random).")
     private @Nullable Long seed;
@@ -54,32 +54,32 @@ final class ChaosDockerCommand implements Callable<Integer> {
     @Option(names = "--keep", description = "Keep the containers, the network and the files afterwards.")
     private boolean isKept;
 
-    ChaosDockerCommand(Terminal console) {
-        this.console = console;
+    ChaosDockerCommand(Terminal terminal) {
+        this.terminal = terminal;
     }
 
     @Override
     public Integer call() throws Exception {
         long chosen = seed == null ? System.nanoTime() & 0xffff : seed;
-        Path place = Files.createTempDirectory("jangada-containers-");
-        console.printMessage("seed " + chosen + ", commit " + BuildVersion.current() + ", in " + place);
+        Path workDirectory = Files.createTempDirectory("jangada-containers-");
+        terminal.printMessage("seed " + chosen + ", commit " + BuildVersion.current() + ", in " + workDirectory);
         ContainerTarget target;
         try {
-            target = ContainerTarget.of(image, place, chosen);
+            target = ContainerTarget.of(image, workDirectory, chosen);
         } catch (IOException e) {
-            console.printMessage(String.valueOf(e.getMessage()));
-            FileTrees.delete(place);
+            terminal.printMessage(String.valueOf(e.getMessage()));
+            FileTrees.delete(workDirectory);
             return ExitCode.USAGE;
         }
         if (isKept) {
-            console.printMessage("the containers, the network and the files will be kept");
+            terminal.printMessage("the containers, the network and the files will be kept");
             return run(target, chosen);
         }
         try (target;
                 ShutdownHook end = ShutdownHook.of(target)) {
             return run(target, chosen);
         } finally {
-            FileTrees.delete(place);
+            FileTrees.delete(workDirectory);
         }
     }
 
@@ -93,7 +93,7 @@ final class ChaosDockerCommand implements Callable<Integer> {
                 usesEveryWay ? target.round(target.kinds()).size() : 0);
         RunResult result;
         try {
-            result = new ChaosRun(target, plan, entry -> console.printMessage(entry.toString())).run();
+            result = new ChaosRun(target, plan, entry -> terminal.printMessage(entry.toString())).run();
         } finally {
             target.collectLogs(report.resolve("logs"));
         }
@@ -102,10 +102,10 @@ final class ChaosDockerCommand implements Callable<Integer> {
         written.write(report);
         Map<String, Integer> scenarios = target.scenarios();
         ScenarioFile.write(report, chosen, result.passed(), scenarios);
-        console.out().println(written.markdown());
-        console.out().println("scenarios covered: " + scenarios);
-        console.out().println("report and logs: " + report.toAbsolutePath());
-        console.out().flush();
+        terminal.out().println(written.markdown());
+        terminal.out().println("scenarios covered: " + scenarios);
+        terminal.out().println("report and logs: " + report.toAbsolutePath());
+        terminal.out().flush();
         return result.passed() ? ExitCode.SUCCEEDED : ExitCode.FAILED;
     }
 }

@@ -12,11 +12,11 @@ public final class ChaosExtension implements CommandExtension {
     }
 
     @Override
-    public CommandLine command(Terminal console) {
+    public CommandLine command(Terminal terminal) {
         CommandLine chaos = new CommandLine(new ChaosCommand());
-        chaos.addSubcommand(new ChaosRunCommand(console));
-        chaos.addSubcommand(new ChaosDockerCommand(console));
-        chaos.addSubcommand(new ChaosSimCommand(console));
+        chaos.addSubcommand(new ChaosRunCommand(terminal));
+        chaos.addSubcommand(new ChaosDockerCommand(terminal));
+        chaos.addSubcommand(new ChaosSimCommand(terminal));
         return chaos;
     }
 }

@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
             "  sudo jangada chaos run --hosts --minutes 10"
         })
 final class ChaosRunCommand implements Callable<Integer> {
-    private final Terminal console;
+    private final Terminal terminal;
 
     @Option(names = "--masters", paramLabel = "N", description = "Number of masters (default: ${DEFAULT-VALUE}).")
     private int masters = 3;
@@ -95,35 +95,35 @@ final class ChaosRunCommand implements Callable<Integer> {
     @Option(names = "--report", paramLabel = "DIR", description = "Directory for report.md and report.html.")
     private @Nullable Path report;
 
-    ChaosRunCommand(Terminal console) {
-        this.console = console;
+    ChaosRunCommand(Terminal terminal) {
+        this.terminal = terminal;
     }
 
     @Override
     public Integer call() throws Exception {
         Set<FaultKind> kinds = kinds();
         long chosen = seed == null ? System.nanoTime() & 0xffff : seed;
-        Duration lasts = Duration.ofMillis((long) (minutes * 60_000));
-        ChaosRun.Plan plan = new ChaosRun.Plan(chosen, lasts, kinds, clients, Duration.ofSeconds(boundSeconds));
+        Duration duration = Duration.ofMillis((long) (minutes * 60_000));
+        ChaosRun.Plan plan = new ChaosRun.Plan(chosen, duration, kinds, clients, Duration.ofSeconds(boundSeconds));
         if (usesHosts) {
             requireTestBed();
         }
-        Path place = directory == null ? Files.createTempDirectory("jangada-chaos-") : directory;
+        Path workDirectory = directory == null ? Files.createTempDirectory("jangada-chaos-") : directory;
         String commit = BuildVersion.current();
         String replay = replay(chosen, kinds);
-        console.printMessage("seed " + chosen + ", commit " + commit + ", in " + place);
+        terminal.printMessage("seed " + chosen + ", commit " + commit + ", in " + workDirectory);
         RunResult result;
-        try (ChaosTarget target = target(place);
+        try (ChaosTarget target = target(workDirectory);
                 ShutdownHook end = ShutdownHook.of(target)) {
-            result = new ChaosRun(target, plan, entry -> console.printMessage(entry.toString())).run();
+            result = new ChaosRun(target, plan, entry -> terminal.printMessage(entry.toString())).run();
             if (!result.passed() && report != null) {
                 target.collectLogs(report.resolve("logs"));
             }
         }
-        finish(new ChaosReport(result, commit, replay), result, place);
+        finish(new ChaosReport(result, commit, replay), result, workDirectory);
         if (!result.passed()) {
-            console.printMessage("FAILED: seed " + chosen + ", commit " + commit + ", logs in "
-                    + place.resolve("cluster").resolve("logs") + ", replay with:\n  " + replay);
+            terminal.printMessage("FAILED: seed " + chosen + ", commit " + commit + ", logs in "
+                    + workDirectory.resolve("cluster").resolve("logs") + ", replay with:\n  " + replay);
         }
         return result.passed() ? ExitCode.SUCCEEDED : ExitCode.FAILED;
     }
@@ -143,28 +143,28 @@ final class ChaosRunCommand implements Callable<Integer> {
         }
     }
 
-    private ChaosTarget target(Path place) throws IOException {
+    private ChaosTarget target(Path workDirectory) throws IOException {
         LocalCluster.Size size = new LocalCluster.Size(masters, workers, 2, executor);
         if (usesHosts) {
-            return new TestBedTarget(TestBedCluster.create(place.resolve("cluster"), size));
+            return new TestBedTarget(TestBedCluster.create(workDirectory.resolve("cluster"), size));
         }
         String sandbox = System.getenv().getOrDefault("JANGADA_SANDBOX", "auto");
         ProcessCluster.Config config =
                 new ProcessCluster.Config(size, true, options -> options.withVariable("JANGADA_SANDBOX", sandbox));
         return new ProcessTarget(
-                new ProcessCluster(place.resolve("cluster"), config, line -> {}),
-                place.toAbsolutePath().resolve("data"));
+                new ProcessCluster(workDirectory.resolve("cluster"), config, line -> {}),
+                workDirectory.toAbsolutePath().resolve("data"));
     }
 
-    private void finish(ChaosReport written, RunResult result, Path place) throws IOException {
+    private void finish(ChaosReport written, RunResult result, Path workDirectory) throws IOException {
         if (report != null) {
             written.write(report);
-            console.printMessage("report: " + report.resolve("report.html"));
+            terminal.printMessage("report: " + report.resolve("report.html"));
         }
-        console.out().println(written.markdown());
-        console.out().flush();
+        terminal.out().println(written.markdown());
+        terminal.out().flush();
         if (result.passed() && directory == null) {
-            FileTrees.delete(place);
+            FileTrees.delete(workDirectory);
         }
     }
 

@@ -34,7 +34,7 @@ final class ChaosSimCommand implements Callable<Integer> {
     private static final int SHRINK_RUNS = 3_000;
     private static final long MINUTE_NANOS = 60_000_000_000L;
 
-    private final Terminal console;
+    private final Terminal terminal;
 
     @Option(
             names = "--schedules",
@@ -76,8 +76,8 @@ final class ChaosSimCommand implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "A saved schedule to run instead of generated ones.")
     private @Nullable Path file;
 
-    ChaosSimCommand(Terminal console) {
-        this.console = console;
+    ChaosSimCommand(Terminal terminal) {
+        this.terminal = terminal;
     }
 
     @Override
@@ -86,12 +86,12 @@ final class ChaosSimCommand implements Callable<Integer> {
         Campaign campaign = new Campaign(repeatEvery);
         Optional<Campaign.Failure> failure = run(campaign);
         if (failure.isPresent()) {
-            tell(failure.get());
+            printFailure(failure.get());
         } else if (isTracing && campaign.runs() == 1) {
             Schedule only = ScheduleGenerator.generate(seed, mode == null ? Schedule.Mode.of(seed) : mode);
-            Simulation.run(only, Simulation.Inspection.VERBOSE).lines().forEach(console.out()::println);
+            Simulation.run(only, Simulation.Inspection.VERBOSE).lines().forEach(terminal.out()::println);
         }
-        campaign.report(console.out()::println);
+        campaign.report(terminal.out()::println);
         return failure.isPresent() ? 1 : 0;
     }
 
@@ -115,27 +115,27 @@ final class ChaosSimCommand implements Callable<Integer> {
         return failure;
     }
 
-    private void tell(Campaign.Failure failure) throws IOException {
+    private void printFailure(Campaign.Failure failure) throws IOException {
         Schedule schedule = failure.schedule();
-        console.out()
+        terminal.out()
                 .println("FAILED --seed " + schedule.seed() + " --mode " + schedule.mode() + ", commit "
                         + BuildVersion.current() + ", configuration " + schedule.configuration());
-        console.out().println(failure.violation().getMessage());
+        terminal.out().println(failure.violation().getMessage());
         if (isShrinking) {
             schedule = Shrinker.shrink(failure, SHRINK_RUNS);
-            console.out().println("the smallest schedule that fails the same check:");
-            console.out().print(ScheduleFormat.write(schedule));
+            terminal.out().println("the smallest schedule that fails the same check:");
+            terminal.out().print(ScheduleFormat.write(schedule));
         }
         Simulation.Result result = Simulation.run(schedule, Simulation.Inspection.VERBOSE);
         if (isTracing) {
-            result.lines().forEach(console.out()::println);
+            result.lines().forEach(terminal.out()::println);
         }
         Path target = save;
         if (target != null) {
             String text = "# " + result.violation().map(Throwable::getMessage).orElse("") + "\n# found at commit "
                     + BuildVersion.current() + "\n" + ScheduleFormat.write(schedule);
             Files.write(target, List.of(text.stripTrailing()), StandardCharsets.UTF_8);
-            console.printMessage("saved to " + target);
+            terminal.printMessage("saved to " + target);
         }
     }
 }

@@ -316,7 +316,7 @@ public final class ProcessCluster implements AutoCloseable {
      *
      * @param outputs the directory that contains the outputs, directly or in its subdirectory {@code out}
      */
-    public List<String> leftovers(Path outputs) throws IOException {
+    public List<String> findLeaks(Path outputs) throws IOException {
         return new LeakDetector(this).find(outputs);
     }
 

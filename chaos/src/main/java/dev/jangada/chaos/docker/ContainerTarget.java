@@ -142,7 +142,7 @@ public final class ContainerTarget implements ChaosTarget {
     }
 
     @Override
-    public List<String> leftovers() throws IOException {
+    public List<String> findLeaks() throws IOException {
         return new ContainerLeakDetector(cluster).find();
     }
 

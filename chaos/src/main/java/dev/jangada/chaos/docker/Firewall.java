@@ -68,9 +68,9 @@ final class Firewall {
         line.addAll(words);
         Process process = new ProcessBuilder(line).redirectErrorStream(true).start();
         process.getOutputStream().close();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
-            throw new IOException(String.join(" ", line) + " failed (" + said
+            throw new IOException(String.join(" ", line) + " failed (" + output
                     + "): cutting links needs root, and nsenter and iptables on the host");
         }
     }

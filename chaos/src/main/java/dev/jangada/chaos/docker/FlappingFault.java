@@ -19,12 +19,12 @@ final class FlappingFault {
 
     private FlappingFault(Change there, Change gone) {
         work = new FutureTask<>(() -> {
-            boolean goesOn = true;
-            while (goesOn) {
+            boolean keepGoing = true;
+            while (keepGoing) {
                 there.run();
-                goesOn = !stopping.await(HALF_PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+                keepGoing = !stopping.await(HALF_PERIOD_MILLIS, TimeUnit.MILLISECONDS);
                 gone.run();
-                goesOn = goesOn && !stopping.await(HALF_PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+                keepGoing = keepGoing && !stopping.await(HALF_PERIOD_MILLIS, TimeUnit.MILLISECONDS);
             }
             return true;
         });

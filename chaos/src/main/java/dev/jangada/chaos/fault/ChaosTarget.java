@@ -55,7 +55,7 @@ public interface ChaosTarget extends AutoCloseable {
     Optional<Injection> inject(PlannedFault fault, Roles roles) throws Exception;
 
     /** Describes each leaked staging directory, map output or executor process. Call it only while no job is live. */
-    List<String> leftovers() throws IOException;
+    List<String> findLeaks() throws IOException;
 
     /** Makes each running master write a thread dump to its log, if the target supports that. */
     default void printStacksOfMasters() {}

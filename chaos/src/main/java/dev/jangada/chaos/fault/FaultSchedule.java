@@ -46,8 +46,8 @@ public final class FaultSchedule {
         FaultKind kind = order.get(number % kinds.size());
         number++;
         Duration after = Duration.ofMillis(SOONEST_MILLIS + random.nextInt(LATEST_MILLIS - SOONEST_MILLIS));
-        Duration lasts = Duration.ofMillis(SHORTEST_MILLIS + random.nextInt(LONGEST_MILLIS - SHORTEST_MILLIS));
-        return new PlannedFault(number, after, kind, random.nextLong(), lasts);
+        Duration duration = Duration.ofMillis(SHORTEST_MILLIS + random.nextInt(LONGEST_MILLIS - SHORTEST_MILLIS));
+        return new PlannedFault(number, after, kind, random.nextLong(), duration);
     }
 
     private void shuffle() {

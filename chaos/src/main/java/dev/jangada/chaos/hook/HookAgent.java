@@ -84,13 +84,13 @@ public final class HookAgent {
     }
 
     private void followForEver() {
-        boolean goesOn = true;
-        while (goesOn) {
+        boolean keepGoing = true;
+        while (keepGoing) {
             try {
                 TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
                 follow();
             } catch (InterruptedException e) {
-                goesOn = false;
+                keepGoing = false;
             }
         }
     }

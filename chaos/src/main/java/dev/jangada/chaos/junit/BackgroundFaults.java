@@ -32,11 +32,11 @@ final class BackgroundFaults {
         });
         loop = new FaultLoop(target, new FaultSchedule(seed, kinds), timeline, findings, BOUND);
         work = new FutureTask<>(() -> {
-            boolean goesOn = true;
-            while (goesOn) {
-                goesOn = loop.once();
+            boolean keepGoing = true;
+            while (keepGoing) {
+                keepGoing = loop.once();
             }
-            return goesOn;
+            return keepGoing;
         });
     }
 

@@ -180,7 +180,7 @@ final class RunningCluster implements AutoCloseable {
     /** Describes the leaks. A live attempt counts as one, because the test may have submitted jobs directly. */
     private List<String> left() throws IOException {
         boolean runs = client.workers().stream().anyMatch(worker -> worker.liveAttempts() > 0);
-        return runs ? List.of("a live attempt") : processes.leftovers(data());
+        return runs ? List.of("a live attempt") : processes.findLeaks(data());
     }
 
     /** Polls {@code source} until it returns a value. */

@@ -50,7 +50,7 @@ final class IoErrorInjector implements FaultInjector {
         }
     }
 
-    private record SyscallError(String calls, String error, String says) {}
+    private record SyscallError(String calls, String error, String description) {}
 
     private static SyscallError draw(Random random) {
         return random.nextBoolean()
@@ -63,7 +63,7 @@ final class IoErrorInjector implements FaultInjector {
     public Optional<Injection> inject(PlannedFault fault, Roles roles) throws IOException {
         Random random = fault.random();
         String master = roles.master(random);
-        SyscallError refusal = draw(random);
+        SyscallError error = draw(random);
         Optional<Long> pid = cluster.pid(master);
         Optional<Path> log = log(master);
         if (pid.isEmpty() || log.isEmpty()) {
@@ -81,9 +81,9 @@ final class IoErrorInjector implements FaultInjector {
                         "-P",
                         log.get().toString(),
                         "-e",
-                        "trace=" + refusal.calls(),
+                        "trace=" + error.calls(),
                         "-e",
-                        "inject=" + refusal.calls() + ":error=" + refusal.error(),
+                        "inject=" + error.calls() + ":error=" + error.error(),
                         "-p",
                         pid.get().toString())
                 .redirectErrorStream(true)
@@ -95,11 +95,11 @@ final class IoErrorInjector implements FaultInjector {
             cluster.launch(master); // Does nothing if it is still running.
             return Optional.empty();
         }
-        return Optional.of(new ActiveFault(refusal.says() + master, Impact.on(master), () -> {
+        return Optional.of(new ActiveFault(error.description() + master, Impact.on(master), () -> {
                     detach(strace);
                     cluster.launch(master); // Does nothing if it is still running.
                 })
-                .withReactionCheck(() -> checkReaction(master, refusal, trace)));
+                .withReactionCheck(() -> checkReaction(master, error, trace)));
     }
 
     private static boolean awaitTraced(long pid, Process strace) {
@@ -131,12 +131,12 @@ final class IoErrorInjector implements FaultInjector {
         }
     }
 
-    private Optional<String> checkReaction(String master, SyscallError refusal, Path trace) {
+    private Optional<String> checkReaction(String master, SyscallError error, Path trace) {
         if (!hit(trace) || cluster.awaitEnd(master, TIMEOUT)) {
             return Optional.empty();
         }
-        return Optional.of(master + " kept running after the error " + refusal.error()
-                + " on its log: it must exit (see " + trace + ")");
+        return Optional.of(master + " kept running after the error " + error.error() + " on its log: it must exit (see "
+                + trace + ")");
     }
 
     private static boolean hit(Path trace) {

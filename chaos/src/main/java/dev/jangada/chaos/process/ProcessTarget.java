@@ -109,8 +109,8 @@ public final class ProcessTarget implements ChaosTarget {
     }
 
     @Override
-    public List<String> leftovers() throws IOException {
-        return cluster.leftovers(data);
+    public List<String> findLeaks() throws IOException {
+        return cluster.findLeaks(data);
     }
 
     @Override

@@ -21,7 +21,7 @@ final class SystemCommands {
     static void run(String... command) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         process.getOutputStream().close();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         try {
             if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
@@ -32,7 +32,7 @@ final class SystemCommands {
             throw new IOException("interrupted in " + List.of(command), e);
         }
         if (process.exitValue() != 0) {
-            throw new IOException(List.of(command) + " exited with code " + process.exitValue() + ": " + said);
+            throw new IOException(List.of(command) + " exited with code " + process.exitValue() + ": " + output);
         }
     }
 

@@ -143,9 +143,9 @@ public final class ChaosRun {
                 (bound, after) -> runProbeJob(mix, work, bound, after),
                 checks);
         long end = System.nanoTime() + plan.duration().toNanos();
-        boolean goesOn = true;
-        for (int turn = 0; goesOn && (turn < plan.minFaults() || System.nanoTime() < end); turn++) {
-            goesOn = loop.once();
+        boolean keepGoing = true;
+        for (int turn = 0; keepGoing && (turn < plan.minFaults() || System.nanoTime() < end); turn++) {
+            keepGoing = loop.once();
         }
         return loop;
     }
@@ -180,7 +180,7 @@ public final class ChaosRun {
                 ledger.compare(ledger.snapshot(), client.jobs(0));
                 areEqual = hashes.sample(client.masters());
                 boolean isIdle = client.workers().stream().allMatch(worker -> worker.liveAttempts() == 0);
-                left = isIdle ? target.leftovers() : List.of("a live attempt");
+                left = isIdle ? target.findLeaks() : List.of("a live attempt");
             } catch (JangadaException e) {
                 left = List.of(String.valueOf(e.getMessage()));
             }

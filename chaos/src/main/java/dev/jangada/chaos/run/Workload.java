@@ -76,8 +76,8 @@ final class Workload implements AutoCloseable {
     }
 
     private void submitUntilStopped(Random random) {
-        boolean goesOn = true;
-        while (goesOn) {
+        boolean keepGoing = true;
+        while (keepGoing) {
             List<MixedJob> jobs = mix.draw(random);
             List<Optional<JobHandle>> handles = jobs.stream().map(this::submit).toList();
             for (int i = 0; i < jobs.size(); i++) {
@@ -85,7 +85,7 @@ final class Workload implements AutoCloseable {
                 handles.get(i).ifPresent(handle -> follow(job, handle));
             }
             int rest = SHORTEST_REST_MILLIS + random.nextInt(LONGEST_REST_MILLIS);
-            goesOn = !isStoppedWithin(Duration.ofMillis(rest));
+            keepGoing = !isStoppedWithin(Duration.ofMillis(rest));
         }
     }
 

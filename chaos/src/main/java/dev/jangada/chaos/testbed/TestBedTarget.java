@@ -112,7 +112,7 @@ public final class TestBedTarget implements ChaosTarget {
     }
 
     @Override
-    public List<String> leftovers() throws IOException {
+    public List<String> findLeaks() throws IOException {
         List<Path> homes = workers().stream()
                 .map(worker -> cluster.host(worker).file(cluster.home(worker)))
                 .toList();

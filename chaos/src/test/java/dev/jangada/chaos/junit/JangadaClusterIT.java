@@ -80,12 +80,12 @@ class JangadaClusterIT {
     @Test
     void leaksAreDetected() throws IOException {
         Path staging = Files.createDirectory(cluster.data().resolve(".out.jangada-job-9"));
-        assertThat(cluster.cluster().leftovers(cluster.data()))
+        assertThat(cluster.cluster().findLeaks(cluster.data()))
                 .hasSize(1)
                 .first()
                 .asString()
                 .contains("staging");
         Files.delete(staging);
-        assertThat(cluster.cluster().leftovers(cluster.data())).isEmpty();
+        assertThat(cluster.cluster().findLeaks(cluster.data())).isEmpty();
     }
 }

@@ -82,9 +82,9 @@ class SharedPathsIT {
     void inputsThatOnlyTheClientHasAreUploaded() throws IOException {
         client().shell("mkdir /tmp/mine && cd /tmp/mine && echo to do > a && echo do | gzip > b.gz && : > c");
 
-        String said = succeeds("run", "wordcount", "mine", "mine/a", sharedInput, "--output", shared("mixed"));
+        String output = succeeds("run", "wordcount", "mine", "mine/a", sharedInput, "--output", shared("mixed"));
 
-        assertThat(said).contains("uploading 2 inputs");
+        assertThat(output).contains("uploading 2 inputs");
         assertThat(Path.of(shared("mixed/part-r-00000"))).hasContent("be\t2\ndo\t2\nnot\t1\nor\t1\nto\t3\n");
     }
 

@@ -129,10 +129,10 @@ final class FetchFailureDecisions {
     }
 
     private static void loseHolder(CommandContext context, Job job, WorkerRef holder, String cause) {
-        String told = Limits.truncate(cause, Limits.REASON_LENGTH);
-        LossDecisions.resultsLost(context, job, holder, told);
+        String reason = Limits.truncate(cause, Limits.REASON_LENGTH);
+        LossDecisions.resultsLost(context, job, holder, reason);
         if (job.state() == JobState.RUNNING) {
-            LossDecisions.outputsLost(context, job, holder, LossDecisions.outputsOn(job, holder), told);
+            LossDecisions.outputsLost(context, job, holder, LossDecisions.outputsOn(job, holder), reason);
         }
     }
 
