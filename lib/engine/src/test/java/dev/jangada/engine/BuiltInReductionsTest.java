@@ -15,6 +15,7 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.type.Type;
 import dev.jangada.engine.task.JobContractException;
 import dev.jangada.planner.PhysicalStep;
+import dev.jangada.storage.memory.InMemoryStorage;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.nio.charset.StandardCharsets;

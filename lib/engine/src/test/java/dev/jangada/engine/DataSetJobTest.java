@@ -7,6 +7,7 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.engine.task.UserCodeException;
+import dev.jangada.storage.memory.InMemoryStorage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -12,6 +12,7 @@ import dev.jangada.engine.task.Counters;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.SourceKind;
+import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.testing.LocalResult;
 import dev.jangada.testing.LocalRun;
 import java.io.IOException;

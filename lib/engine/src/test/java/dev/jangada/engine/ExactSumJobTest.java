@@ -7,6 +7,7 @@ import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.testing.LocalRun;
 import java.math.BigDecimal;
 import java.math.MathContext;

@@ -10,6 +10,7 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.api.function.Emitter;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.engine.task.JobContractException;
+import dev.jangada.storage.memory.InMemoryStorage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -17,6 +17,7 @@ import dev.jangada.engine.task.ReduceTask;
 import dev.jangada.engine.task.Segment;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.planner.PhysicalStep;
+import dev.jangada.storage.memory.InMemoryStorage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

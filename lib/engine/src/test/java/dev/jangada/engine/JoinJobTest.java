@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.KeyedDataSet;
+import dev.jangada.storage.memory.InMemoryStorage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -14,6 +14,7 @@ import dev.jangada.engine.task.StepResultParts;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
+import dev.jangada.storage.memory.InMemoryStorage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

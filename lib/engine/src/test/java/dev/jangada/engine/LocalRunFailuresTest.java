@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.testing.LocalRun;
 import dev.jangada.testing.LocalRunException;
 import java.nio.file.Path;

@@ -8,6 +8,7 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.engine.task.Counters;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.graph.OutputFormat;
+import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.testing.LocalResult;
 import dev.jangada.testing.LocalRun;
 import java.nio.file.Path;

@@ -11,6 +11,7 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.engine.task.Counters;
+import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.testing.LocalRun;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

@@ -22,6 +22,7 @@ import dev.jangada.engine.task.TaskCancelledException;
 import dev.jangada.engine.task.UserCodeException;
 import dev.jangada.engine.user.Pipeline;
 import dev.jangada.planner.transform.Transform;
+import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.testing.LocalRun;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

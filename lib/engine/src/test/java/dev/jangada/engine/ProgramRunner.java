@@ -6,6 +6,7 @@ import dev.jangada.api.Arguments;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
+import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.testing.LocalResult;
 import dev.jangada.testing.LocalRun;
 import java.io.IOException;

@@ -12,6 +12,7 @@ import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.engine.ProgramRunner.Result;
+import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.testing.LocalRun;
 import java.nio.file.Path;
 import java.util.List;

@@ -10,6 +10,7 @@ import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import dev.jangada.engine.task.JobContractException;
 import dev.jangada.engine.task.UserCodeException;
+import dev.jangada.storage.memory.InMemoryStorage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

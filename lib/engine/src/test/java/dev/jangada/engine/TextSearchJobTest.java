@@ -7,6 +7,7 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.api.function.TextSearch;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.planner.PhysicalStep;
+import dev.jangada.storage.memory.InMemoryStorage;
 import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.Test;

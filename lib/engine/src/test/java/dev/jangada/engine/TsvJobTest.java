@@ -15,6 +15,7 @@ import dev.jangada.engine.sink.PartName;
 import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.Counters;
 import dev.jangada.engine.task.UserCodeException;
+import dev.jangada.storage.memory.InMemoryStorage;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -19,6 +19,7 @@ import dev.jangada.engine.task.SkipMode;
 import dev.jangada.engine.task.TaskCancelledException;
 import dev.jangada.engine.task.TaskIoException;
 import dev.jangada.engine.task.UserCodeException;
+import dev.jangada.storage.memory.InMemoryStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -10,6 +10,7 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.Counters;
+import dev.jangada.storage.memory.InMemoryStorage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;

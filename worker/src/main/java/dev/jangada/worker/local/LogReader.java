@@ -79,9 +79,9 @@ public final class LogReader {
                         Integer.parseInt(parts.group(2)),
                         Integer.parseInt(parts.group(3)));
                 Path file = logs.path().resolve(step).resolve(name);
-                boolean isMeant = query.getPrefix().isEmpty()
+                boolean isIncluded = query.getPrefix().isEmpty()
                         || (AttemptNames.text(attempt) + "/").startsWith(query.getPrefix() + "/");
-                long changed = isMeant && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                long changed = isIncluded && Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
                         ? file.toFile().lastModified()
                         : Long.MIN_VALUE;
                 if (changed >= since) {

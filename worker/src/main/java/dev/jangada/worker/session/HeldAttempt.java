@@ -16,20 +16,20 @@ final class HeldAttempt {
     final AttemptRef attempt;
     final List<PlanChunk> chunks = new ArrayList<>();
     boolean isStarted;
-    boolean isStartTold;
+    boolean isStartReported;
     double progress;
-    double progressTold;
+    double reportedProgress;
     boolean isAlive;
-    int chunksTold;
+    int reportedChunks;
     /** The tail of the attempt's log; empty if it has printed nothing. */
     String log = "";
 
-    boolean isLogTold = true;
+    boolean isLogReported = true;
 
     @Nullable
     Outcome outcome;
 
-    boolean isOutcomeTold;
+    boolean isOutcomeReported;
 
     HeldAttempt(AttemptRef attempt) {
         this.attempt = attempt;
@@ -37,11 +37,11 @@ final class HeldAttempt {
 
     /** Marks all events as unreported, so that they are sent again on a new stream. */
     void markUnreported() {
-        isStartTold = false;
-        progressTold = 0;
-        chunksTold = 0;
-        isLogTold = log.isEmpty();
-        isOutcomeTold = false;
+        isStartReported = false;
+        reportedProgress = 0;
+        reportedChunks = 0;
+        isLogReported = log.isEmpty();
+        isOutcomeReported = false;
     }
 
     /** Returns whether the attempt is still running or queued. */

@@ -98,7 +98,7 @@ final class OutgoingReports {
         for (Iterator<HeldAttempt> all = changed.values().iterator(); all.hasNext() && bytes < REPORT_BYTES; ) {
             HeldAttempt attempt = all.next();
             bytes += add(attempt, REPORT_BYTES - bytes, report);
-            if (attempt.chunksTold == attempt.chunks.size() && (attempt.outcome == null || attempt.isOutcomeTold)) {
+            if (attempt.reportedChunks == attempt.chunks.size() && (attempt.outcome == null || attempt.isOutcomeReported)) {
                 all.remove();
             }
         }
@@ -110,21 +110,21 @@ final class OutgoingReports {
     private static int add(HeldAttempt attempt, int room, Report.Builder report) {
         int bytes = 0;
         Outcome outcome = attempt.outcome;
-        if (attempt.isStarted && !attempt.isStartTold && outcome == null) {
+        if (attempt.isStarted && !attempt.isStartReported && outcome == null) {
             report.addStarted(attempt.attempt); // An outcome would imply the start.
             bytes += SMALL_ITEM_BYTES;
         }
-        attempt.isStartTold = true;
-        while (attempt.chunksTold < attempt.chunks.size()) {
+        attempt.isStartReported = true;
+        while (attempt.reportedChunks < attempt.chunks.size()) {
             if (bytes >= room) {
                 return bytes;
             }
-            PlanChunk chunk = attempt.chunks.get(attempt.chunksTold++);
+            PlanChunk chunk = attempt.chunks.get(attempt.reportedChunks++);
             report.addPlanChunks(chunk);
             bytes += chunk.getSerializedSize();
         }
-        if (outcome != null && !attempt.isOutcomeTold) {
-            attempt.isOutcomeTold = true;
+        if (outcome != null && !attempt.isOutcomeReported) {
+            attempt.isOutcomeReported = true;
             report.addOutcomes(outcome);
             bytes += outcome.getSerializedSize();
         }
@@ -134,8 +134,8 @@ final class OutgoingReports {
     /** Adds the progress of each running attempt that has advanced or shown that it is alive, and any new log tails. */
     static void addProgress(Collection<HeldAttempt> held, Report.Builder report) {
         for (HeldAttempt attempt : held) {
-            if (attempt.isRunning() && (attempt.progress > attempt.progressTold || attempt.isAlive)) {
-                attempt.progressTold = attempt.progress;
+            if (attempt.isRunning() && (attempt.progress > attempt.reportedProgress || attempt.isAlive)) {
+                attempt.reportedProgress = attempt.progress;
                 attempt.isAlive = false;
                 report.addProgress(
                         AttemptProgress.newBuilder().setAttempt(attempt.attempt).setFraction(attempt.progress));
@@ -146,8 +146,8 @@ final class OutgoingReports {
 
     private static void addLogs(Collection<HeldAttempt> held, Report.Builder report) {
         for (HeldAttempt attempt : held) {
-            if (attempt.isRunning() && !attempt.isLogTold && report.getLogsCount() < MAX_LOGS) {
-                attempt.isLogTold = true;
+            if (attempt.isRunning() && !attempt.isLogReported && report.getLogsCount() < MAX_LOGS) {
+                attempt.isLogReported = true;
                 report.addLogs(LogTail.newBuilder().setAttempt(attempt.attempt).setText(attempt.log));
             }
         }

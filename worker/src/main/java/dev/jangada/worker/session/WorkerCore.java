@@ -387,7 +387,7 @@ public final class WorkerCore {
         HeldAttempt known = held.get(attempt);
         if (known != null && !known.log.equals(tail)) {
             known.log = tail;
-            known.isLogTold = false;
+            known.isLogReported = false;
         }
     }
 

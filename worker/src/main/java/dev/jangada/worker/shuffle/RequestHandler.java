@@ -92,7 +92,7 @@ final class RequestHandler extends SimpleChannelInboundHandler<FetchRequest> {
             ChannelFuture unused = context.write(Unpooled.wrappedBuffer(header));
             return context.write(
                     service.guard().encrypts()
-                            ? new WholeChunks(found)
+                            ? new SegmentChunks(found)
                             : new DefaultFileRegion(found.file(), found.position(), found.length()));
         } catch (IOException e) {
             String reason = e instanceof FetchException ? String.valueOf(e.getMessage()) : e.toString();
@@ -144,8 +144,8 @@ final class RequestHandler extends SimpleChannelInboundHandler<FetchRequest> {
     /**
      * Reads a segment in chunks for TLS. Fails if the file has been truncated, where Netty would wait for more data.
      */
-    private static final class WholeChunks extends ChunkedNioFile {
-        WholeChunks(ShuffleService.Found found) throws IOException {
+    private static final class SegmentChunks extends ChunkedNioFile {
+        SegmentChunks(ShuffleService.Found found) throws IOException {
             super(found.file(), found.position(), found.length(), SMALL_BYTES);
         }
 

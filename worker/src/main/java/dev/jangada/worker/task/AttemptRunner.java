@@ -272,9 +272,9 @@ public final class AttemptRunner {
         }
         FailureClassifier.FailureCause verdict = FailureClassifier.classify(thrown, job.context(), maySkip());
         if (verdict.kind() != FailureKind.PERMANENT) {
-            Throwable told =
+            Throwable reported =
                     thrown instanceof UserCodeException && thrown.getCause() != null ? thrown.getCause() : thrown;
-            byte[] trace = trace(told).getBytes(StandardCharsets.UTF_8);
+            byte[] trace = trace(reported).getBytes(StandardCharsets.UTF_8);
             log.write(trace, 0, trace.length);
         }
         Outcome outcome = failed(verdict.kind(), verdict.message());
@@ -294,9 +294,9 @@ public final class AttemptRunner {
     }
 
     /** Returns a stack trace. Omits the middle of a long one, to leave space for the attempt's own output. */
-    private static String trace(Throwable told) {
+    private static String trace(Throwable reported) {
         StringWriter trace = new StringWriter();
-        told.printStackTrace(new PrintWriter(trace));
+        reported.printStackTrace(new PrintWriter(trace));
         String text = trace.toString();
         return text.length() <= TRACE_HEAD + TRACE_TAIL
                 ? text

@@ -125,7 +125,7 @@ record CheckpointFile(CheckpointFiles files, JobIdentity job, CheckpointPart par
             throw damaged("has a damaged index, or is another file");
         }
         file.expect(offset, offset + length);
-        return new Segment.Streamed(part.part(), length, new Verified(file, offset, offset + length, crc32c));
+        return new Segment.Streamed(part.part(), length, new VerifyingStream(file, offset, offset + length, crc32c));
     }
 
     private void fill(ReadableFile file, long position, byte[] bytes, int offset, int length) throws FetchException {
@@ -151,14 +151,14 @@ record CheckpointFile(CheckpointFiles files, JobIdentity job, CheckpointPart par
     }
 
     /** Reads a segment and verifies its checksum at the end. Owned by one thread. */
-    private final class Verified extends InputStream {
+    private final class VerifyingStream extends InputStream {
         private final ReadableFile file;
         private final long end;
         private final int expected;
         private final CRC32C crc = new CRC32C();
         private long position;
 
-        Verified(ReadableFile file, long position, long end, int expected) {
+        VerifyingStream(ReadableFile file, long position, long end, int expected) {
             this.file = file;
             this.position = position;
             this.end = end;

@@ -53,7 +53,7 @@ final class FailureClassifier {
         if (thrown instanceof ArtifactException) {
             return new FailureCause(FailureKind.ENVIRONMENT, message(thrown));
         }
-        String disk = trouble(thrown, context);
+        String disk = diskProblem(thrown, context);
         if (disk != null) {
             return new FailureCause(FailureKind.ENVIRONMENT, disk);
         }
@@ -89,20 +89,20 @@ final class FailureClassifier {
      * Returns a message if the worker's own disk is full or read-only, and otherwise null. Storage failures have their
      * own messages.
      */
-    private static @Nullable String trouble(Throwable thrown, ExecutorContext context) {
+    private static @Nullable String diskProblem(Throwable thrown, ExecutorContext context) {
         String worker = context.worker().getWorker();
-        if (isSaid(thrown, "no space left") || isSaid(thrown, "quota exceeded")) {
+        if (mentions(thrown, "no space left") || mentions(thrown, "quota exceeded")) {
             return "the disk of worker " + worker + " is full (" + context.directory()
                     + "): free some space there, or give the worker a larger disk";
         }
-        if (isSaid(thrown, "read-only file system")) {
+        if (mentions(thrown, "read-only file system")) {
             return "the disk of worker " + worker + " is read-only (" + context.directory()
                     + "): check the disk and mount it writable, or stop the worker";
         }
         return null;
     }
 
-    private static boolean isSaid(Throwable thrown, String words) {
+    private static boolean mentions(Throwable thrown, String words) {
         int depth = 0;
         for (Throwable t = thrown; t != null && depth < MAX_CAUSE_DEPTH; t = t.getCause(), depth++) {
             String message = t.getMessage();

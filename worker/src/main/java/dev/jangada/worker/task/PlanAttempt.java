@@ -103,8 +103,8 @@ final class PlanAttempt {
             job.classes().sampled(job.job());
         }
         sendSplits(result.splits());
-        PlanCursor told = graph.isOneStep() ? PlanCursor.START : position;
-        Plan.Builder planned = planned(graph, result.splits().size(), reduces, new StepPlan(result.ranges(), told))
+        PlanCursor sent = graph.isOneStep() ? PlanCursor.START : position;
+        Plan.Builder planned = planned(graph, result.splits().size(), reduces, new StepPlan(result.ranges(), sent))
                 .setInputFiles(result.files())
                 .setInputBytes(result.inputBytes());
         if (!graph.isOneStep()) {
@@ -117,13 +117,13 @@ final class PlanAttempt {
         return outcome(ResultMessages.counted(counters), planned.build(), plan.next());
     }
 
-    private Plan.Builder planned(JobGraph graph, int maps, int reduces, StepPlan told) {
+    private Plan.Builder planned(JobGraph graph, int maps, int reduces, StepPlan sent) {
         return Plan.newBuilder()
                 .setMaps(maps)
                 .setReduces(reduces)
                 .setDeterministic(graph.deterministic())
                 .setPublishes(graph.writes())
-                .setShared(withView(told.encode()));
+                .setShared(withView(sent.encode()));
     }
 
     private ByteString withView(byte[] bytes) {

@@ -80,12 +80,12 @@ public record PlanPreview(int files, long bytes, boolean isSmall, List<Step> ste
                 .with(results);
         JobInputs.Listing listing = inputs.list();
         long bytes = listing.bytes();
-        int usual = PlanAttempt.reduces(request, bytes, slots);
-        Optional<PlanCursor> next = Optional.of(PlanCursor.START.started(usual, 0, graph.fingerprint()));
+        int defaultReduces = PlanAttempt.reduces(request, bytes, slots);
+        Optional<PlanCursor> next = Optional.of(PlanCursor.START.started(defaultReduces, 0, graph.fingerprint()));
         while (next.isPresent()) {
             PlanCursor at = graph.resolveForPreview(next.get(), results);
             PhysicalStep plan = graph.step(at, String.valueOf(steps.size() + 1));
-            int reduces = plan.reduces(usual);
+            int reduces = plan.reduces(defaultReduces);
             StepEstimate forecast =
                     SplitPlanner.estimate(plan, new SplitRequest(inputs.patterns(), reduces, 0, slots), environment);
             if (graph.preparesBroadcastJoin(at) && forecast.inputBytes() > JobGraph.MAX_BROADCAST_JOIN_BYTES) {

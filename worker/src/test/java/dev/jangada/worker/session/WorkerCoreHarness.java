@@ -158,7 +158,7 @@ final class WorkerCoreHarness {
     private final class Writer implements Instruction.Visitor {
         @Override
         public void attach(Instruction.Attach instruction) {
-            line("attach" + (instruction.isNewEpoch() ? " anew" : ""));
+            line("attach" + (instruction.isNewEpoch() ? " new epoch" : ""));
         }
 
         @Override

@@ -96,7 +96,7 @@ class WorkerCoreTest {
                         > connect
                         hello cluster= epoch=0 term=0 held=[] jobs=[]
                         > welcome term=3 epoch=1 cluster=c1
-                        attach anew
+                        attach new epoch
                         report free=2
                         > term=3 assign
                         describe job-1
@@ -212,7 +212,7 @@ class WorkerCoreTest {
                         > connect
                         hello cluster=c1 epoch=0 term=3 held=[] jobs=[]
                         > welcome term=3 epoch=2 cluster=c1
-                        attach anew
+                        attach new epoch
                         report free=2
                         """);
     }
@@ -225,7 +225,7 @@ class WorkerCoreTest {
                 .connect()
                 .welcome(4, 2);
 
-        assertThat(story.toString()).endsWith("cluster=c1\nabandon epoch 1\nattach anew\n");
+        assertThat(story.toString()).endsWith("cluster=c1\nabandon epoch 1\nattach new epoch\n");
         assertThat(story.core().running()).isEmpty();
     }
 

@@ -30,10 +30,10 @@ class FailureClassifierTest {
 
     @Test
     void aFullDiskOfTheOutputIsNotTakenForTheWorkers() {
-        String sentence = "Cannot write /out/part: No space left on device; free some space there.";
-        IOException full = StorageException.temporary(sentence, new IOException("No space left on device"));
+        String message = "Cannot write /out/part: No space left on device; free some space there.";
+        IOException full = StorageException.temporary(message, new IOException("No space left on device"));
         assertThat(FailureClassifier.classify(new TaskIoException(full), SITE, false))
-                .isEqualTo(new FailureClassifier.FailureCause(FailureKind.ENVIRONMENT, sentence));
+                .isEqualTo(new FailureClassifier.FailureCause(FailureKind.ENVIRONMENT, message));
     }
 
     @Test

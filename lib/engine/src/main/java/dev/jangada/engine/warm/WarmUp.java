@@ -28,6 +28,7 @@ import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
 import dev.jangada.planner.JobGraph;
 import dev.jangada.planner.PhysicalStep;
+import dev.jangada.storage.memory.InMemoryStorage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -76,10 +77,10 @@ public final class WarmUp {
      */
     public static void run(Path directory, BooleanSupplier goOn) throws IOException, TaskException {
         WarmUp warmUp = new WarmUp(directory, goOn);
-        MemoryStorage text = new MemoryStorage(text());
-        MemoryStorage records = new MemoryStorage(records());
+        InMemoryStorage text = new InMemoryStorage().with("input", text());
+        InMemoryStorage records = new InMemoryStorage().with("input", records());
         try {
-            MemoryStorage links = new MemoryStorage(links());
+            InMemoryStorage links = new InMemoryStorage().with("input", links());
             for (int round = 0; round < ROUNDS; round++) {
                 warmUp.job(WarmUp::countWords, text);
                 warmUp.job(WarmUp::sortRecords, records);
@@ -187,19 +188,19 @@ public final class WarmUp {
         return records;
     }
 
-    private void steps(JobDefinition definition, MemoryStorage storage) throws IOException, TaskException {
+    private void steps(JobDefinition definition, InMemoryStorage storage) throws IOException, TaskException {
         SplitRequest request = new SplitRequest(List.of(new InputPattern("*", "*")), PARTITIONS, 1 << 20, 1);
         TaskEnvironment environment =
-                new TaskEnvironment(directory, MEMORY, storage, storage, ProgressSink.NONE, check);
+                new TaskEnvironment(directory, MEMORY, storage, storage.area(), ProgressSink.NONE, check);
         new SequentialJob(environment, request, UnaryOperator.identity())
                 .run(() -> JobGraph.of(definition, Arguments.none()));
     }
 
-    private void job(JobDefinition definition, MemoryStorage storage) throws IOException, TaskException {
+    private void job(JobDefinition definition, InMemoryStorage storage) throws IOException, TaskException {
         PhysicalStep plan = PhysicalStep.of(definition, Arguments.none());
         SplitRequest request = new SplitRequest(List.of(new InputPattern("*", "*")), PARTITIONS, 1 << 20, 1);
         TaskEnvironment environment =
-                new TaskEnvironment(directory, MEMORY, storage, storage, ProgressSink.NONE, check);
+                new TaskEnvironment(directory, MEMORY, storage, storage.area(), ProgressSink.NONE, check);
         SplitPlan planned = SplitPlanner.plan(plan, request, environment);
         List<RunFile> runs = new ArrayList<>();
         try {

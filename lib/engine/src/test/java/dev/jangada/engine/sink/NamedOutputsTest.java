@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.jangada.api.JobDefinition;
-import dev.jangada.engine.InMemoryStorage;
 import dev.jangada.engine.LocalJob;
 import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.Counters;
 import dev.jangada.engine.task.OutputException;
+import dev.jangada.storage.memory.InMemoryStorage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;

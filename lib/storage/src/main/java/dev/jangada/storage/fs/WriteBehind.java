@@ -19,7 +19,7 @@ public final class WriteBehind {
 
     private final FileChannel channel;
     private FutureTask<Void> sync = new FutureTask<>(() -> null);
-    private long begun;
+    private long syncedBytes;
 
     public WriteBehind(FileChannel channel) {
         this.channel = channel;
@@ -32,9 +32,9 @@ public final class WriteBehind {
      * @throws IOException if the previous sync failed
      */
     public void grown(long bytes) throws IOException {
-        if (bytes - begun >= STEP_BYTES && sync.isDone()) {
+        if (bytes - syncedBytes >= STEP_BYTES && sync.isDone()) {
             await();
-            begun = bytes;
+            syncedBytes = bytes;
             sync = new FutureTask<>(() -> {
                 channel.force(false);
                 return null;

@@ -208,7 +208,7 @@ final class LocalListing {
      * Checks a job output against its manifest. A partly copied or deleted output would otherwise be read as a smaller
      * input.
      */
-    private void checkWhole(Path manifest, Predicate<Path> isMeant) throws IOException {
+    private void checkWhole(Path manifest, Predicate<Path> isIncluded) throws IOException {
         List<PartSummary> parts;
         try {
             parts = ManifestJson.read(manifest).parts();
@@ -217,7 +217,7 @@ final class LocalListing {
         }
         for (PartSummary part : parts) {
             Path file = manifest.resolveSibling(part.name());
-            if (!isMeant.test(file)) {
+            if (!isIncluded.test(file)) {
                 continue;
             }
             String remedy = ": restore it, or delete " + display(manifest) + " to read the remaining parts.";

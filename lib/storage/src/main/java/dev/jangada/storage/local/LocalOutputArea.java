@@ -189,14 +189,14 @@ final class LocalOutputArea implements OutputArea {
 
     /** Creates an attempt's private file or directory. */
     @FunctionalInterface
-    private interface Beginning<W> {
+    private interface WriterFactory<W> {
         W begin() throws IOException;
     }
 
-    private <W> W begin(String partName, int attempt, Beginning<W> beginning) throws StorageException {
+    private <W> W begin(String partName, int attempt, WriterFactory<W> factory) throws StorageException {
         PartNames.check(partName);
         try {
-            return beginning.begin();
+            return factory.begin();
         } catch (NoSuchFileException e) {
             throw gone(layout, e);
         } catch (FileAlreadyExistsException e) {

@@ -43,15 +43,15 @@ final class ListingConsistencyCheck {
      * Returns the listed keys that belong to no published output, or empty if the input must be listed again.
      *
      * @param claimed the directories in which the listing showed a claim
-     * @param isMeant tests whether the input includes a key
+     * @param isIncluded tests whether the input includes a key
      */
-    Optional<Set<String>> surplus(Set<String> keys, Set<String> claimed, Predicate<String> isMeant)
+    Optional<Set<String>> surplus(Set<String> keys, Set<String> claimed, Predicate<String> isIncluded)
             throws StorageException {
         Set<String> surplus = new HashSet<>();
         for (Optional<Set<String>> ofOne : ParallelRequests.each(
                 byOutput(keys, claimed).entrySet(),
                 ParallelRequests.DEFAULT_PARALLELISM,
-                output -> compare(output.getKey(), output.getValue(), isMeant))) {
+                output -> compare(output.getKey(), output.getValue(), isIncluded))) {
             if (ofOne.isEmpty()) {
                 return Optional.empty();
             }
@@ -105,7 +105,7 @@ final class ListingConsistencyCheck {
         return objects.mark(input.with(directory + name));
     }
 
-    private Optional<Set<String>> compare(String output, Set<String> listed, Predicate<String> isMeant)
+    private Optional<Set<String>> compare(String output, Set<String> listed, Predicate<String> isIncluded)
             throws StorageException {
         S3Location manifest = input.with(output + OutputArea.MANIFEST);
         byte[] bytes = objects.get(manifest)
@@ -114,7 +114,7 @@ final class ListingConsistencyCheck {
                         + ": wait for the job that writes there to finish, or remove its files."));
         Set<String> published = ManifestJson.decode(bytes, manifest.toString()).parts().stream()
                 .map(part -> output + part.name())
-                .filter(isMeant)
+                .filter(isIncluded)
                 .collect(Collectors.toSet());
         if (listed.equals(published)) {
             return Optional.of(Set.of());

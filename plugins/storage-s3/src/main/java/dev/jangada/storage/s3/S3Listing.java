@@ -75,17 +75,17 @@ final class S3Listing {
             found.clear();
             claimed.clear();
             matched = false;
-            Predicate<String> isMeant = takeAll(
+            Predicate<String> isIncluded = takeAll(
                     location.directory(),
                     location.directory(),
                     List.of(),
                     displayAs.endsWith("/") ? displayAs : displayAs + "/");
             if (!matched && GlobPattern.isGlob(location.key())) {
                 GlobPattern glob = GlobPattern.parse(location.key(), displayAs);
-                isMeant = takeAll(
+                isIncluded = takeAll(
                         literalStart(location.key()), glob.base(), glob.segments(), GlobPattern.base(displayAs));
             }
-            Optional<Set<String>> surplus = outputs.surplus(found.keySet(), claimed, isMeant);
+            Optional<Set<String>> surplus = outputs.surplus(found.keySet(), claimed, isIncluded);
             if (surplus.isPresent()) {
                 if (found.keySet().removeAll(surplus.get()) && found.isEmpty()) {
                     matched = !claimed.isEmpty();

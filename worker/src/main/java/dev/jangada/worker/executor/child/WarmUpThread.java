@@ -15,7 +15,7 @@ public final class WarmUpThread {
     /** Warm-up pauses while a file with this name exists in the worker's {@code warm} directory. */
     public static final String PAUSE = "pause";
 
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long CHECK_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long PAUSE_MILLIS = 50;
 
     private static volatile boolean stopped;
@@ -27,7 +27,7 @@ public final class WarmUpThread {
         Thread thread = new Thread(
                 () -> {
                     try {
-                        WarmUp.run(directory, new Turn(pause));
+                        WarmUp.run(directory, new PauseCheck(pause));
                         UntrustedFiles.deleteTree(directory);
                     } catch (IOException | TaskException | RuntimeException e) {
                         System.err.println("warming up failed, so the first tasks may be slower: " + e);
@@ -44,21 +44,21 @@ public final class WarmUpThread {
     }
 
     /** Tells the warm-up whether to continue, and blocks while the pause file exists. */
-    private static final class Turn implements BooleanSupplier {
+    private static final class PauseCheck implements BooleanSupplier {
         private final Path pause;
-        private long lookedAtNanos = System.nanoTime() - LOOK_NANOS;
+        private long checkedAtNanos = System.nanoTime() - CHECK_INTERVAL_NANOS;
 
-        private Turn(Path pause) {
+        private PauseCheck(Path pause) {
             this.pause = pause;
         }
 
         @Override
         public boolean getAsBoolean() {
-            if (!stopped && System.nanoTime() - lookedAtNanos >= LOOK_NANOS) {
+            if (!stopped && System.nanoTime() - checkedAtNanos >= CHECK_INTERVAL_NANOS) {
                 while (!stopped && Files.exists(pause)) {
                     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
                 }
-                lookedAtNanos = System.nanoTime();
+                checkedAtNanos = System.nanoTime();
             }
             return !stopped;
         }

@@ -17,8 +17,8 @@ final class ChildEnvironment {
     /** Removes all variables except common ones, storage settings, and those in {@code named}. */
     static void filter(Map<String, String> environment, Set<String> named) {
         for (String name : new TreeSet<>(environment.keySet())) {
-            boolean isUsual = ALWAYS_PASSED.contains(name) || name.startsWith(LOCALE);
-            if (!isUsual && !Storages.isSetting(name) && !named.contains(name)) {
+            boolean isCommon = ALWAYS_PASSED.contains(name) || name.startsWith(LOCALE);
+            if (!isCommon && !Storages.isSetting(name) && !named.contains(name)) {
                 environment.remove(name);
             }
         }

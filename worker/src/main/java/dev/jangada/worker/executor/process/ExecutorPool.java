@@ -93,19 +93,19 @@ final class ExecutorPool implements ChildProcess.Owner {
      * Takes back a child whose job leaked nothing. Stops it instead if it has logged anything or has run too many jobs.
      */
     void giveBack(ChildProcess child) {
-        Optional<ChildProcess> goes = Optional.empty();
+        Optional<ChildProcess> evicted = Optional.empty();
         child.begin(this); // Its job has ended, whether or not the child is kept.
         synchronized (this) {
             if (closed || child.jobDone() >= MAX_JOBS || !isEmpty(child.log())) {
-                goes = Optional.of(child);
+                evicted = Optional.of(child);
             } else {
                 used.addFirst(new Used(child, System.nanoTime()));
                 if (used.size() > idlePolicy.maxIdle()) {
-                    goes = Optional.of(used.removeLast().child);
+                    evicted = Optional.of(used.removeLast().child);
                 }
             }
         }
-        goes.ifPresent(ChildProcess::end);
+        evicted.ifPresent(ChildProcess::end);
     }
 
     private static boolean isEmpty(Path log) {

@@ -26,9 +26,9 @@ final class IdleChildren {
             return Optional.empty();
         }
         Iterator<JobExecutor> eldest = jobs.iterator();
-        Optional<JobExecutor> goes = Optional.of(eldest.next());
+        Optional<JobExecutor> evicted = Optional.of(eldest.next());
         eldest.remove();
-        return goes;
+        return evicted;
     }
 
     /** Records that a job's child is busy again or has exited. */

@@ -10,11 +10,11 @@ final class HadoopWriteChannel extends HadoopChannel {
 
     /** Opens an existing file. */
     @FunctionalInterface
-    interface Opening {
+    interface StreamOpener {
         FSDataOutputStream open() throws IOException;
     }
 
-    private final Opening opening;
+    private final StreamOpener opener;
     private volatile @Nullable FSDataOutputStream out;
     private volatile long length;
 
@@ -25,16 +25,16 @@ final class HadoopWriteChannel extends HadoopChannel {
     }
 
     /** Creates a channel that appends to an existing file. The file is opened at the first write. */
-    HadoopWriteChannel(long length, Opening opening) {
+    HadoopWriteChannel(long length, StreamOpener opener) {
         this.length = length;
-        this.opening = opening;
+        this.opener = opener;
     }
 
     @Override
     public int write(ByteBuffer source) throws IOException {
         FSDataOutputStream to = out;
         if (to == null) {
-            to = opening.open();
+            to = opener.open();
             out = to;
         }
         FSDataOutputStream open = to;

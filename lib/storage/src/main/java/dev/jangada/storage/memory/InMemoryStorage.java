@@ -1,4 +1,4 @@
-package dev.jangada.engine;
+package dev.jangada.storage.memory;
 
 import dev.jangada.storage.CheckpointFiles;
 import dev.jangada.storage.InputFile;
@@ -21,33 +21,39 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.CRC32C;
 
-/** An in-memory storage for tests. Reads return only a few bytes at a time, to exercise the handling of short reads. */
+/**
+ * A storage in memory, for warming up executors and for tests. The pattern {@code *} lists all files. A part is visible
+ * as soon as it is committed, so there is no commit protocol. Not thread-safe.
+ */
 public final class InMemoryStorage implements Storage {
 
     private final SortedMap<String, byte[]> files = new TreeMap<>();
     private final SortedMap<String, byte[]> parts = new TreeMap<>();
-    private int mostPerRead = Integer.MAX_VALUE;
+    private int maxPerRead = Integer.MAX_VALUE;
 
+    /** Adds a file with UTF-8 text. */
     public InMemoryStorage with(String name, String content) {
         return with(name, content.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Adds a file. The array is not copied. */
     public InMemoryStorage with(String name, byte[] content) {
         files.put(name, content);
         return this;
     }
 
+    /** Limits the bytes that one read returns, to exercise the handling of short reads. */
     public InMemoryStorage readingAtMost(int bytes) {
-        mostPerRead = bytes;
+        maxPerRead = bytes;
         return this;
     }
 
-    /** The committed parts by name. */
+    /** Returns the committed parts by name. */
     public Map<String, byte[]> parts() {
         return parts;
     }
 
-    /** The committed parts in order, as ISO-8859-1 text. */
+    /** Returns the committed parts in order, as ISO-8859-1 text. */
     public String output() {
         StringBuilder text = new StringBuilder();
         parts.values().forEach(part -> text.append(new String(part, StandardCharsets.ISO_8859_1)));
@@ -94,7 +100,7 @@ public final class InMemoryStorage implements Storage {
                 if (position >= content.length) {
                     return -1;
                 }
-                int count = Math.min(Math.min(length, mostPerRead), content.length - (int) position);
+                int count = Math.min(Math.min(length, maxPerRead), content.length - (int) position);
                 System.arraycopy(content, (int) position, buffer, offset, count);
                 return count;
             }
@@ -104,7 +110,7 @@ public final class InMemoryStorage implements Storage {
         };
     }
 
-    /** Returns the only output area. */
+    /** Returns an output area whose parts appear in {@link #parts}. */
     public OutputArea area() {
         return output("out", new JobIdentity("test", "", "job"));
     }
@@ -118,7 +124,7 @@ public final class InMemoryStorage implements Storage {
     public void checkDisjoint(List<String> inputs, List<InputFile> files, String output) {}
 
     private final class Area implements OutputArea {
-        private final Map<String, byte[]> notes = new ConcurrentHashMap<>();
+        private final Map<String, byte[]> writeOnceValues = new ConcurrentHashMap<>();
 
         @Override
         public void prepare(boolean overwrite) {}
@@ -135,12 +141,12 @@ public final class InMemoryStorage implements Storage {
 
         @Override
         public Optional<byte[]> readWriteOnce(String name) {
-            return Optional.ofNullable(notes.get(name));
+            return Optional.ofNullable(writeOnceValues.get(name));
         }
 
         @Override
         public byte[] createWriteOnce(String name, byte[] content) {
-            return notes.computeIfAbsent(name, absent -> content);
+            return writeOnceValues.computeIfAbsent(name, absent -> content);
         }
 
         @Override
