@@ -16,8 +16,10 @@ import javax.tools.SimpleJavaFileObject;
  *   <li>A block with imports is a complete file, and gets no further imports.
  *   <li>A block that contains only type declarations gets the usual imports.
  *   <li>Any other block contains statements. They become the body of a method with the parameter {@code JobBuilder
- *       job}. An HTML comment {@code <!-- context: ... -->} above the block supplies statements that come first.
+ *       job}.
  * </ul>
+ *
+ * <p>An HTML comment {@code <!-- context: ... -->} above a block without imports supplies hidden code that comes first.
  */
 final class JavaExample extends SimpleJavaFileObject {
     private static final String IMPORTS = List.of(
@@ -30,6 +32,8 @@ final class JavaExample extends SimpleJavaFileObject {
                     "dev.jangada.api.type.*",
                     "dev.jangada.client.*",
                     "dev.jangada.data.*",
+                    "dev.jangada.storage.*",
+                    "dev.jangada.storage.routing.*",
                     "dev.jangada.testing.*",
                     "java.io.*",
                     "java.nio.file.*",
@@ -77,13 +81,13 @@ final class JavaExample extends SimpleJavaFileObject {
         if (IMPORT.matcher(body).find()) {
             return header + body;
         }
-        if (!STATEMENT.matcher(body).find()) {
-            return header + IMPORTS + body;
-        }
-        String comment = block.comment();
+        String comment = block.comment().replace('\n', ' ');
         String context = comment.startsWith(CONTEXT) ? comment.substring(CONTEXT.length()) : "";
+        if (!STATEMENT.matcher(body).find()) {
+            return header + IMPORTS + context + body;
+        }
         return header + IMPORTS + "class Line" + block.line() + " { void define(JobBuilder job) throws Exception { "
-                + context.replace('\n', ' ') + body + "}}";
+                + context + body + "}}";
     }
 
     /** Allows a public class of any name in this file. */
