@@ -169,7 +169,7 @@ final class ReferencePages {
 
     /** Formats code for a table cell. Alternatives get separate spans, because renderers disagree about pipes. */
     private static String code(String text) {
-        return text.isEmpty() ? "" : "`" + text.replace("|", "` / `") + "`";
+        return text.isEmpty() ? "" : "`" + text.replace("|", text.startsWith("-") ? " or " : "` / `") + "`";
     }
 
     /** Converts help text to Markdown, with flags, variables and quoted commands as code. */

@@ -157,7 +157,7 @@ public interface Jangada extends AutoCloseable {
      * Returns the default location of named data sets.
      *
      * @return the warehouse named by {@code JANGADA_WAREHOUSE} if that is set; otherwise the cluster's warehouse, or
-     *     the {@linkplain Warehouse#ofUser user's warehouse} for an embedded cluster
+     *     the {@linkplain Warehouse#forUser user's warehouse} for an embedded cluster
      * @throws InvalidJobException if the variable is not set and the masters have no warehouse or disagree about it
      */
     Warehouse warehouse();

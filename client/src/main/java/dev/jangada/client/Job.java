@@ -221,7 +221,7 @@ public final class Job {
     }
 
     /**
-     * Sets the output. It must not exist, unless {@link #overwrite} or {@link #append()} is used.
+     * Sets the output. It must not exist, unless {@link #overwrite()} or {@link #append()} is used.
      *
      * @param path a directory or URI, or {@code data:NAME} for a named data set
      * @return the modified copy
@@ -233,7 +233,7 @@ public final class Job {
     }
 
     /**
-     * Sets the output directory. It must not exist, unless {@link #overwrite} is used.
+     * Sets the output directory. It must not exist, unless {@link #overwrite()} is used.
      *
      * @param path the directory
      * @return the modified copy
@@ -540,7 +540,7 @@ public final class Job {
     /**
      * Tells whether the job replaces an existing output.
      *
-     * @return true if {@link #overwrite} was called
+     * @return true if {@link #overwrite()} was called
      */
     public boolean overwrites() {
         return overwrite;

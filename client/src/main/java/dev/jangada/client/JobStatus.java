@@ -158,7 +158,7 @@ public record JobStatus(
     /**
      * Returns the number of tasks in the current or last step.
      *
-     * @return the total over all {@link #stages}
+     * @return the total over all {@link #stages()}
      */
     public int tasks() {
         return stages.stream().mapToInt(StageProgress::tasks).sum();

@@ -116,7 +116,7 @@ public final class ClusterCommand {
             name = "start",
             description = "Start a local cluster, or its stopped processes. Print the value for --masters.")
     void start(
-            @Mixin DirectoryOption place,
+            @Mixin DirectoryOption location,
             @Mixin SizeOptions sizeOptions,
             @Mixin WarehouseOption warehouse,
             @Option(
@@ -127,7 +127,7 @@ public final class ClusterCommand {
                     @Nullable
                     SecurityOptions security) {
         LocalCluster cluster = LocalCluster.openOrCreate(
-                place.directory, sizeOptions.size(), sizeOptions.isGiven(), terminal::printMessage);
+                location.directory, sizeOptions.size(), sizeOptions.isGiven(), terminal::printMessage);
         if (warehouse.isGiven() || cluster.layout().warehouse().isEmpty()) {
             cluster.useWarehouse(warehouse.find(terminal, Optional.empty()).location());
         }
@@ -159,8 +159,8 @@ public final class ClusterCommand {
     }
 
     @Command(name = "stop", description = "Stop all processes without waiting for jobs. Their data is kept.")
-    void stop(@Mixin DirectoryOption place) {
-        LocalCluster cluster = LocalCluster.open(place.directory, terminal::printMessage);
+    void stop(@Mixin DirectoryOption location) {
+        LocalCluster cluster = LocalCluster.open(location.directory, terminal::printMessage);
         List<String> stopped = cluster.stop();
         terminal.printMessage(
                 stopped.isEmpty()
@@ -172,8 +172,8 @@ public final class ClusterCommand {
     void kill(
             @Parameters(paramLabel = "NAME", arity = "1..*", description = "a process, such as m2 or w1")
                     List<String> names,
-            @Mixin DirectoryOption place) {
-        LocalCluster cluster = LocalCluster.open(place.directory, terminal::printMessage);
+            @Mixin DirectoryOption location) {
+        LocalCluster cluster = LocalCluster.open(location.directory, terminal::printMessage);
         cluster.requireNames(names);
         for (String name : names) {
             terminal.printMessage(cluster.kill(name) ? "killed " + name : name + " was not running");
@@ -185,8 +185,8 @@ public final class ClusterCommand {
             @Parameters(paramLabel = "NAME", arity = "0..*", description = "a process, such as m2 (default: all)")
                     @Nullable
                     List<String> names,
-            @Mixin DirectoryOption place) {
-        LocalCluster cluster = LocalCluster.open(place.directory, terminal::printMessage);
+            @Mixin DirectoryOption location) {
+        LocalCluster cluster = LocalCluster.open(location.directory, terminal::printMessage);
         if (names == null || names.isEmpty()) {
             cluster.restartAll();
         } else {
@@ -197,8 +197,8 @@ public final class ClusterCommand {
     }
 
     @Command(name = "status", description = "Show the processes and their roles.")
-    void status(@Mixin DirectoryOption place, @Mixin OutputOption form) {
-        LocalCluster cluster = LocalCluster.open(place.directory, terminal::printMessage);
+    void status(@Mixin DirectoryOption location, @Mixin OutputOption form) {
+        LocalCluster cluster = LocalCluster.open(location.directory, terminal::printMessage);
         List<Row> rows = rows(cluster);
         if (form.json()) {
             terminal.out().println(json(cluster, rows));

@@ -145,15 +145,15 @@ public final class LocalCluster {
     }
 
     /** Sets the warehouse location. Fails if a master is running with a different one. */
-    public void useWarehouse(String place) {
+    public void useWarehouse(String location) {
         if (!layout.warehouse().isEmpty()
-                && !layout.warehouse().equals(place)
+                && !layout.warehouse().equals(location)
                 && layout.masters().stream()
                         .anyMatch(master -> process(master.id()).running().isPresent())) {
             throw new LocalClusterException("the cluster in " + directory + " is running with the warehouse "
                     + layout.warehouse() + ": stop it before you start it with another one");
         }
-        layout = layout.withWarehouse(place);
+        layout = layout.withWarehouse(location);
         ClusterFile.write(directory, layout);
     }
 

@@ -80,10 +80,10 @@ public record LocalSecurity(Path cluster) {
     }
 
     private void issue(String kind, String name, String role) {
-        Path place = authority().place(kind, name);
-        if (!Files.exists(place.resolve("tls.crt"))
-                || Credentials.in(place).warning().isPresent()) {
-            authority().issue(kind + "/" + name + role, List.of(), CertificateAuthority.VALIDITY, place);
+        Path location = authority().place(kind, name);
+        if (!Files.exists(location.resolve("tls.crt"))
+                || Credentials.in(location).warning().isPresent()) {
+            authority().issue(kind + "/" + name + role, List.of(), CertificateAuthority.VALIDITY, location);
         }
     }
 

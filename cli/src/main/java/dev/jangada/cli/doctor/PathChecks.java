@@ -63,7 +63,7 @@ final class PathChecks {
                     "Give all masters the same --warehouse, and restart them one at a time."));
         }
         List<String> places = Stream.concat(warehouses.stream(), paths.stream())
-                .filter(place -> !place.isEmpty())
+                .filter(location -> !location.isEmpty())
                 .map(AbsolutePaths::of)
                 .distinct()
                 .toList();
@@ -72,8 +72,8 @@ final class PathChecks {
                     Finding.skipped(Check.PATHS, "The cluster has no warehouse. Name a shared directory with --path."));
         }
         try {
-            for (String place : workers.isEmpty() ? List.<String>of() : places) {
-                findings.addAll(Storages.isLocal(place) ? directory(place) : listing(place));
+            for (String location : workers.isEmpty() ? List.<String>of() : places) {
+                findings.addAll(Storages.isLocal(location) ? directory(location) : listing(location));
             }
         } catch (RefusedException e) {
             findings.add(
@@ -190,11 +190,11 @@ final class PathChecks {
         }
     }
 
-    private List<Finding> listing(String place) {
+    private List<Finding> listing(String location) {
         Map<String, List<String>> byError = new LinkedHashMap<>();
         for (String worker : workers.subList(0, Math.min(workers.size(), MAX_LISTINGS))) {
             QueryStorageResponse response = leader.apply(QueryStorageRequest.newBuilder()
-                    .setQuery(StorageQuery.newBuilder().setList(place))
+                    .setQuery(StorageQuery.newBuilder().setList(location))
                     .addWorkers(worker)
                     .build());
             String error = response.getAnswersCount() == 0
@@ -207,10 +207,10 @@ final class PathChecks {
                         each -> each.getKey().isEmpty()
                                 ? Finding.ok(
                                         Check.PATHS,
-                                        names(each.getValue()) + " can list " + place + ". Writing was not tried.")
+                                        names(each.getValue()) + " can list " + location + ". Writing was not tried.")
                                 : Finding.failure(
                                         Check.PATHS,
-                                        names(each.getValue()) + " could not list " + place + ": " + each.getKey(),
+                                        names(each.getValue()) + " could not list " + location + ": " + each.getKey(),
                                         "Check the address, the credentials and the permissions of the storage in the"
                                                 + " environment of these workers; see docs/guides/s3.md or docs/guides/hdfs.md."))
                 .toList();

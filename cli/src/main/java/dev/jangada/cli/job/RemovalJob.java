@@ -18,15 +18,15 @@ final class RemovalJob {
     /**
      * Submits the removal job and waits for it.
      *
-     * @param place an absolute path, a URI or a data set address
+     * @param location an absolute path, a URI or a data set address
      * @param name the description to use in the success message
      * @return the exit code
      */
-    static int run(Terminal terminal, MasterAddresses masters, boolean verbose, String place, String name) {
+    static int run(Terminal terminal, MasterAddresses masters, boolean verbose, String location, String name) {
         try (MasterClient client = new MasterClient(masters, Jangada.CALL_TIMEOUT)) {
-            SharedPathCheck.checkRemoval(client, place);
+            SharedPathCheck.checkRemoval(client, location);
             String id =
-                    client.submit(UUID.randomUUID().toString(), dev.jangada.protocol.RemovalJob.of(place), Map.of());
+                    client.submit(UUID.randomUUID().toString(), dev.jangada.protocol.RemovalJob.of(location), Map.of());
             return new JobWaiter(terminal, client, id, Optional.of(" --masters " + masters))
                     .reportingSuccess(end -> terminal.printMessage("removed " + name))
                     .await(Optional.empty(), new OutputOption(), verbose);

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 public final class WarehouseOption {
     @Option(
             names = "--warehouse",
-            paramLabel = "PLACE",
+            paramLabel = "LOCATION",
             description = "location of named data sets (default: JANGADA_WAREHOUSE, then the cluster's"
                     + " warehouse, or ~/.local/share/jangada without a cluster)")
     private @Nullable String location;

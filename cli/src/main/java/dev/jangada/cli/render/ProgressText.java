@@ -61,10 +61,10 @@ final class ProgressText {
         if (steps.checkpoints() == 0) {
             return "restarted " + (steps.restarts() == 1 ? "once" : steps.restarts() + " times");
         }
-        String place = steps.restartIteration() > 0
+        String position = steps.restartIteration() > 0
                 ? "iteration " + steps.restartIteration()
                 : "step " + (steps.restartSteps() + 1);
-        return "rolled back " + (steps.restarts() == 1 ? "" : steps.restarts() + " times, last ") + "to " + place;
+        return "rolled back " + (steps.restarts() == 1 ? "" : steps.restarts() + " times, last ") + "to " + position;
     }
 
     /** Describes the current activity, such as {@code map 12/27, reduce 0/4, 2 running}. */

@@ -47,7 +47,7 @@ public final class MasterCommand extends ServerCommand {
             Setting.of("bind-host", "HOST", "", "host to listen on (default: the host in this master's addresses)"),
             Setting.of(
                             "warehouse",
-                            "PLACE",
+                            "LOCATION",
                             "",
                             "location of named data sets: a directory shared by all workers, s3://... or"
                                     + " hdfs://...")
@@ -140,7 +140,7 @@ public final class MasterCommand extends ServerCommand {
                 logFormat(settings),
                 FatalErrorHandler.haltProcess(),
                 settings.find("warehouse")
-                        .map(place -> Warehouse.at(place).location())
+                        .map(location -> Warehouse.at(location).location())
                         .orElse(""),
                 settings.find("otlp-endpoint").orElse(""),
                 settings.find("restart-command").orElse(""));

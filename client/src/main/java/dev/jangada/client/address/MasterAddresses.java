@@ -22,6 +22,11 @@ public record MasterAddresses(List<HostPort> addresses, Security security) {
     /** The name of the file in a profile directory that lists the addresses. */
     public static final String FILE = "masters";
 
+    /**
+     * Removes duplicate addresses.
+     *
+     * @throws IllegalArgumentException if there is no address
+     */
     public MasterAddresses {
         addresses = List.copyOf(new LinkedHashSet<>(addresses));
         if (addresses.isEmpty()) {

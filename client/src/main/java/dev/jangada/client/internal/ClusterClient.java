@@ -74,12 +74,12 @@ final class ClusterClient implements Jangada {
 
     @Override
     public void remove(String output) {
-        String place = output.startsWith(DataSetNames.PREFIX)
+        String location = output.startsWith(DataSetNames.PREFIX)
                 ? new DataSetAddress(warehouse().location(), output.substring(DataSetNames.PREFIX.length()), false)
                         .toString()
                 : AbsolutePaths.of(output);
-        SharedPathCheck.checkRemoval(masters, place);
-        job(masters.submit(UUID.randomUUID().toString(), RemovalJob.of(place), Map.of()))
+        SharedPathCheck.checkRemoval(masters, location);
+        job(masters.submit(UUID.randomUUID().toString(), RemovalJob.of(location), Map.of()))
                 .await();
     }
 

@@ -75,9 +75,9 @@ public final class ClassPathLibraries {
             for (String url : value == null || value.isBlank()
                     ? new String[0]
                     : value.strip().split("\\s+", -1)) {
-                URI place = jar.toUri().resolve(url);
-                if ("file".equals(place.getScheme())) {
-                    named.add(Path.of(place).normalize());
+                URI location = jar.toUri().resolve(url);
+                if ("file".equals(location.getScheme())) {
+                    named.add(Path.of(location).normalize());
                 }
             }
         } catch (IOException | IllegalArgumentException e) {

@@ -135,11 +135,11 @@ public final class JobWatch {
     private void reportRestart(StepsInfo steps) {
         if (steps.getRestarts() > restarts) {
             restarts = steps.getRestarts();
-            String place = steps.getRestartRound() > 0
+            String position = steps.getRestartRound() > 0
                     ? "in iteration " + steps.getRestartRound()
                     : "after step " + steps.getRestartSteps();
             String where = steps.getRestartSteps() > 0
-                    ? "rolled back to its checkpoint " + place
+                    ? "rolled back to its checkpoint " + position
                     : "restarted from its inputs";
             onNotice.accept("the job " + where + " because an intermediate result was lost"
                     + (steps.getRestartCause().isEmpty() ? "" : ": " + steps.getRestartCause()));

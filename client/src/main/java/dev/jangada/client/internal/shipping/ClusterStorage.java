@@ -109,7 +109,7 @@ final class ClusterStorage implements Storage, MetadataStore {
     }
 
     @Override
-    public MetadataStore metadata(String place) {
+    public MetadataStore metadata(String location) {
         return this;
     }
 

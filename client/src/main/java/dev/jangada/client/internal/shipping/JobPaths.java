@@ -73,7 +73,7 @@ final class JobPaths {
                 !graph.writes() && given.isPresent(),
                 "discards its output, so nothing would be written: remove --output");
         boolean isDataSet =
-                given.filter(place -> place.startsWith(DataSetNames.PREFIX)).isPresent();
+                given.filter(location -> location.startsWith(DataSetNames.PREFIX)).isPresent();
         refuseIf(
                 job.appends() && !isDataSet,
                 "can append only to a named data set: use --output data:NAME, or remove --append");
@@ -83,7 +83,7 @@ final class JobPaths {
         if (isDataSet) {
             graph.intoDataSet();
         }
-        given.ifPresent(place -> request.setOutput(resolve(place, job.appends())));
+        given.ifPresent(location -> request.setOutput(resolve(location, job.appends())));
     }
 
     private void refuseIf(boolean isWrong, String why) {
@@ -92,19 +92,19 @@ final class JobPaths {
         }
     }
 
-    private String resolve(String place, boolean appends) {
-        if (!place.startsWith(DataSetNames.PREFIX)) {
-            String absolute = AbsolutePaths.of(place);
+    private String resolve(String location, boolean appends) {
+        if (!location.startsWith(DataSetNames.PREFIX)) {
+            String absolute = AbsolutePaths.of(location);
             refuseIf(
                     PER_PROCESS_PATH.matcher(absolute).matches(),
-                    "can't use " + place + ", which refers to a different file in each process: give a regular file, or"
+                    "can't use " + location + ", which refers to a different file in each process: give a regular file, or"
                             + " save the piped data to one");
             return absolute;
         }
         if (warehouse == null) {
             warehouse = job.warehouse().orElseGet(defaultWarehouse);
         }
-        return new DataSetAddress(warehouse.location(), place.substring(DataSetNames.PREFIX.length()), appends)
+        return new DataSetAddress(warehouse.location(), location.substring(DataSetNames.PREFIX.length()), appends)
                 .toString();
     }
 }

@@ -80,13 +80,13 @@ public final class SharedPathCheck {
      * Checks an output or data set before the workers remove it. The client does not need to see it, but must not have
      * a different directory at that path.
      *
-     * @param place an absolute path, a URI or a data set address
+     * @param location an absolute path, a URI or a data set address
      * @throws PathMismatchException if the workers might remove something other than what the user means
      */
-    public static void checkRemoval(MasterClient masters, String place) {
-        String directory = DataSetAddress.parse(place)
+    public static void checkRemoval(MasterClient masters, String location) {
+        String directory = DataSetAddress.parse(location)
                 .map(dataSet -> dataSet.warehouse() + "/" + dataSet.name())
-                .orElse(place);
+                .orElse(location);
         if (!Storages.isLocal(directory)) {
             return;
         }
@@ -94,7 +94,7 @@ public final class SharedPathCheck {
         boolean hasOwn = views.here().exists();
         if (views.isStable() && !(hasOwn ? views.allAgree() : views.workersAgree())) {
             throw new PathMismatchException(
-                    "Nothing was removed, because " + DataSetAddress.displayName(place) + " is not on shared storage: "
+                    "Nothing was removed, because " + DataSetAddress.displayName(location) + " is not on shared storage: "
                             + describe(views, hasOwn, directory) + ". Remove it on the host that has it.",
                     null);
         }
