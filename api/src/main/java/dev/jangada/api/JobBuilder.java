@@ -1,5 +1,6 @@
 package dev.jangada.api;
 
+import dev.jangada.api.format.Newline;
 import dev.jangada.api.text.Utf8;
 import java.util.Collection;
 import java.util.List;
@@ -92,9 +93,8 @@ public interface JobBuilder {
     <R extends Record> DataSet<R> readTsv(Class<R> record, String... inputs);
 
     /**
-     * Reads records of a fixed length. If each record in a file is followed by a newline (LF or CRLF), the newline
-     * stays with the record. It is added to {@code recordBytes}, unless {@code recordBytes} already includes it. If
-     * only the last record lacks the newline, it is given one.
+     * Reads records of a fixed length that have no separator. A file whose first records are all followed by a newline
+     * is rejected; declare the newline with {@link #readFixed(int, Newline, String...)}.
      *
      * <pre>{@code
      * DataSet<Utf8> records = job.readFixed(100);
@@ -106,6 +106,22 @@ public interface JobBuilder {
      * @throws JobDefinitionException if the length is out of range, or an input name is invalid
      */
     DataSet<Utf8> readFixed(int recordBytes, String... inputs);
+
+    /**
+     * Reads records of a fixed length with a declared separator. The newline stays at the end of each record, and is
+     * added to a last record that lacks it. Any other record without it fails the job.
+     *
+     * <pre>{@code
+     * DataSet<Utf8> records = job.readFixed(80, Newline.CRLF);
+     * }</pre>
+     *
+     * @param recordBytes the length of a record without its newline, from 1 to 2<sup>28</sup>
+     * @param newline the separator that follows each record
+     * @param inputs the names of the inputs to read; none to read the unnamed inputs
+     * @return the records, as views
+     * @throws JobDefinitionException if the length is out of range, or an input name is invalid
+     */
+    DataSet<Utf8> readFixed(int recordBytes, Newline newline, String... inputs);
 
     /**
      * Reads each file as one record, like {@code wholeTextFiles} in Spark. Each file must fit in memory.

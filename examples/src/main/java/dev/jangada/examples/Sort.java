@@ -1,9 +1,11 @@
 package dev.jangada.examples;
 
 import dev.jangada.api.Arguments;
+import dev.jangada.api.DataSet;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.format.Newline;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 
@@ -13,7 +15,7 @@ import dev.jangada.api.type.Type;
  *
  * <p>Without arguments, the job sorts lines. To sort fixed-length records, as TeraSort does, set {@code record} to
  * their length in bytes and optionally {@code key} to the length of the key prefix. Records with equal keys keep their
- * input order.
+ * input order. If a newline follows each record, set {@code newline} to {@code lf} or {@code crlf}.
  */
 public final class Sort implements JobDefinition {
 
@@ -41,12 +43,27 @@ public final class Sort implements JobDefinition {
                 .writeKeys();
     }
 
+    private static DataSet<Utf8> readRecords(JobBuilder job, int record) {
+        if (!job.arguments().contains("newline")) {
+            return job.readFixed(record);
+        }
+        String newline = job.arguments().string("newline");
+        return switch (newline) {
+            case "lf" -> job.readFixed(record, Newline.LF);
+            case "crlf" -> job.readFixed(record, Newline.CRLF);
+            case "none" -> job.readFixed(record, Newline.NONE);
+            default ->
+                throw new JobDefinitionException(
+                        "argument 'newline' is '" + newline + "', but must be lf, crlf or none");
+        };
+    }
+
     private static void sortRecords(JobBuilder job, int record, int key) {
         if (key < 1 || key > record) {
             throw new JobDefinitionException(
                     "argument 'key' is " + key + ", but must be from 1 to the " + record + " bytes of a record");
         }
-        job.readFixed(record)
+        readRecords(job, record)
                 .map(Type.TEXT, Type.TEXT, (bytes, out) -> out.emit(bytes.slice(0, key), bytes))
                 .totalOrder()
                 .sorted()

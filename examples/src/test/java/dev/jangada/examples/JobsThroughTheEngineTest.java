@@ -176,7 +176,7 @@ class JobsThroughTheEngineTest {
     void sortKeepsTheNewlineOfRecords() throws Exception {
         write("in.txt", "cc2\nbb1\naa3\nbb0\n");
 
-        EngineRun run = run(new Sort(), Map.of("record", "3", "key", "2"), directory, "in.txt");
+        EngineRun run = run(new Sort(), Map.of("record", "3", "key", "2", "newline", "lf"), directory, "in.txt");
 
         assertThat(new String(run.bytes(), UTF_8)).isEqualTo("aa3\nbb1\nbb0\ncc2\n");
     }

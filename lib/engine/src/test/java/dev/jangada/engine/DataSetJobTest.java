@@ -27,6 +27,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DataSetJobTest {
     private static final long SEED = 2026;
 
+    /** The inputs are named like the output of a job, because other text files must not have a NUL near their start. */
+    private static final String VISITS = "part-m-00000";
+
+    private static final String OTHERS = "part-m-00001";
+
     @TempDir
     private Path work;
 
@@ -47,7 +52,7 @@ class DataSetJobTest {
         for (int i = 0; i < 3_000; i++) {
             visits.add(new Visit("u\0".repeat(random.nextInt(4)), "/" + random.nextInt(40), random.nextInt(500) - 250));
         }
-        storage.with("f", lines(visits));
+        storage.with(VISITS, lines(visits));
     }
 
     private static String lines(List<Visit> visits) {
@@ -192,7 +197,7 @@ class DataSetJobTest {
     @ParameterizedTest
     @CsvSource({"1,100000000", "4,1"})
     void sourcesAreReadTogether(int reducers, long memory) throws Exception {
-        storage.with("g", "u\0\t-3\nx\t5\n");
+        storage.with(OTHERS, "u\0\t-3\nx\t5\n");
         record Other(String user, long time) {}
         JobDefinition job = define -> define.readTsv(Visit.class, "visits")
                 .keyBy(Visit::user)
@@ -201,8 +206,8 @@ class DataSetJobTest {
                 .reduce(Long::sum)
                 .writeText();
         new LocalJob(job, storage, work)
-                .input("visits", "f")
-                .input("others", "g")
+                .input("visits", VISITS)
+                .input("others", OTHERS)
                 .reducers(reducers)
                 .splitBytes(7_000)
                 .memory(memory)
@@ -218,7 +223,7 @@ class DataSetJobTest {
 
     @Test
     void functionFailuresNameTheLocationOrKeyAndCanBeSkipped() throws Exception {
-        storage.with("f", "ann\t/a\t1\nbob\t/b\t2\n");
+        storage.with(VISITS, "ann\t/a\t1\nbob\t/b\t2\n");
         assertThatExceptionOfType(UserCodeException.class)
                 .isThrownBy(() -> run(
                         job -> job.readTsv(Visit.class)
@@ -231,7 +236,8 @@ class DataSetJobTest {
                                 .writeText(),
                         1,
                         1))
-                .withMessage("the map function failed at file f, byte offset 9: java.io.IOException: no answer");
+                .withMessage("the map function failed at file " + VISITS
+                        + ", byte offset 9: java.io.IOException: no answer");
 
         JobDefinition afterSum = job -> job.readTsv(Visit.class)
                 .map(Visit::user)

@@ -27,6 +27,11 @@ class JoinJobTest {
         "", "\0", "\1", "a", "a\0", "a\0\0", "a\1", "a\0\1", "b", "only users", "only visits"
     };
 
+    /** The inputs are named like the output of a job, because other text files must not have a NUL near their start. */
+    private static final String USERS = "part-m-00000";
+
+    private static final String VISITS = "part-m-00001";
+
     @TempDir
     private Path work;
 
@@ -62,18 +67,18 @@ class JoinJobTest {
     private List<String> run(JobDefinition job, int reducers, long memory) throws Exception {
         InMemoryStorage storage = new InMemoryStorage()
                 .with(
-                        "u",
+                        USERS,
                         users.stream()
                                 .map(user -> user.name() + "\t" + user.id() + "\n")
                                 .collect(Collectors.joining()))
                 .with(
-                        "v",
+                        VISITS,
                         visits.stream()
                                 .map(visit -> visit.user() + "\t" + visit.url() + "\n")
                                 .collect(Collectors.joining()));
         new LocalJob(job, storage, work)
-                .input("users", "u")
-                .input("visits", "v")
+                .input("users", USERS)
+                .input("visits", VISITS)
                 .reducers(reducers)
                 .splitBytes(splitBytes)
                 .memory(memory)

@@ -8,6 +8,7 @@ import dev.jangada.api.Document;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.KeyedDataSet;
+import dev.jangada.api.format.Newline;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ record RandomProgram(int seed) implements JobDefinition {
     private static DataSet<Item> source(JobBuilder job, Random random, String name) {
         return switch (random.nextInt(6)) {
             case 0 -> job.readText(name).map(RandomProgram::item);
-            case 1 -> job.readFixed(LINE, name).map(record -> item(record.slice(0, LINE)));
+            case 1 -> job.readFixed(LINE, Newline.LF, name).map(record -> item(record.slice(0, LINE)));
             case 2 -> job.readDocuments(name).flatMap(RandomProgram::items);
             case 3 ->
                 job.readNumberedText(name).flatMap(Type.record(Item.class), (line, out) -> {

@@ -11,6 +11,7 @@ import dev.jangada.api.JobBuilder;
 import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.WriteOnceStore;
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.format.Newline;
 import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.api.internal.ElementTypes;
@@ -118,11 +119,20 @@ final class GraphBuilder implements JobBuilder {
 
     @Override
     public DataSet<Utf8> readFixed(int recordBytes, String... inputs) {
+        return readFixed(recordBytes, Optional.empty(), inputs);
+    }
+
+    @Override
+    public DataSet<Utf8> readFixed(int recordBytes, Newline newline, String... inputs) {
+        return readFixed(recordBytes, Optional.of(newline), inputs);
+    }
+
+    private DataSet<Utf8> readFixed(int recordBytes, Optional<Newline> newline, String... inputs) {
         if (recordBytes < 1 || recordBytes > 1 << 28) {
             throw new JobDefinitionException(
                     "readFixed(" + recordBytes + "): the length of a record must be from 1 to " + (1 << 28) + " bytes");
         }
-        return read(new SourceKind.Fixed(recordBytes), LazyType.of(Type.TEXT), inputs);
+        return read(new SourceKind.Fixed(recordBytes, newline), LazyType.of(Type.TEXT), inputs);
     }
 
     @Override

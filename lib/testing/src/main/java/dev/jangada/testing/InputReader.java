@@ -1,5 +1,6 @@
 package dev.jangada.testing;
 
+import dev.jangada.api.format.Newline;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.planner.graph.ByteOrderMarks;
 import dev.jangada.planner.graph.InputNames;
@@ -12,8 +13,6 @@ import java.util.stream.IntStream;
 
 /** Takes the inputs of a test apart into the records of a source. */
 final class InputReader {
-    private static final List<byte[]> NEWLINES = List.of(new byte[] {'\r', '\n'}, new byte[] {'\n'});
-
     private final InputNames names;
     private final List<InputFile> files;
 
@@ -81,51 +80,23 @@ final class InputReader {
     }
 
     private static void addFixed(SourceKind.Fixed source, String file, byte[] content, List<InputRecord> records) {
-        byte[] newline = newline(source.recordBytes(), content);
+        source.undeclaredNewline(file, content, 0, content.length).ifPresent(error -> {
+            throw new LocalRunException(error);
+        });
+        byte[] newline = SourceKind.Fixed.bytesOf(source.newline().orElse(Newline.NONE));
         int length = source.recordBytes() + newline.length;
-        if (newline.length > 0 && content.length % length == source.recordBytes()) {
-            byte[] completed = Arrays.copyOf(content, content.length + newline.length);
-            System.arraycopy(newline, 0, completed, content.length, newline.length);
-            addFixed(source, file, completed, records);
-            return;
-        } else if (content.length % length != 0) {
-            throw new LocalRunException("file " + file + " does not consist of records of " + length + " bytes: "
-                    + content.length % length + " bytes are left over at byte offset "
-                    + content.length / length * length);
-        }
         for (int start = 0; start < content.length; start += length) {
-            records.add(new InputRecord(source, new InputLocation(file, start, 0), Utf8.wrap(content, start, length)));
-        }
-    }
-
-    /** What follows each record in addition to its own bytes. */
-    private static byte[] newline(int recordBytes, byte[] content) {
-        for (byte[] each : NEWLINES) {
-            if (recordBytes > each.length && endings(recordBytes, each, content) > 1) {
-                return new byte[0]; // It is counted in.
+            byte[] record = Arrays.copyOfRange(content, start, start + length);
+            int left = content.length - start;
+            if (left == source.recordBytes()) {
+                System.arraycopy(newline, 0, record, left, newline.length);
+            } else if (left < length) {
+                throw new LocalRunException("file " + file + " does not consist of records of " + length + " bytes: "
+                        + left + " bytes are left over at byte offset " + start);
+            } else if (!Arrays.equals(record, source.recordBytes(), length, newline, 0, newline.length)) {
+                throw new LocalRunException(source.missingNewline(file, start));
             }
+            records.add(new InputRecord(source, new InputLocation(file, start, 0), Utf8.wrap(record)));
         }
-        for (byte[] each : NEWLINES) {
-            int found = endings(recordBytes + each.length, each, content);
-            if (found > 1 || (found == 1 && content.length % recordBytes != 0)) {
-                return each;
-            }
-        }
-        return new byte[0];
-    }
-
-    /** How many records of a length there are that all end in a newline; 0 if one doesn't, or if they don't fit. */
-    private static int endings(int length, byte[] newline, byte[] content) {
-        int left = content.length % length;
-        if (left != 0 && left != length - newline.length) {
-            return 0;
-        }
-        int records = content.length / length;
-        for (int end = length; end <= content.length; end += length) {
-            if (!Arrays.equals(content, end - newline.length, end, newline, 0, newline.length)) {
-                return 0;
-            }
-        }
-        return records;
     }
 }

@@ -12,6 +12,7 @@ import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.error.JobDefinitionException;
+import dev.jangada.api.format.Newline;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
@@ -129,7 +130,10 @@ class LocalRunTest {
                 .writeRaw();
         assertThat(LocalRun.of(sort).input(new byte[] {3, 1, 2, 9, 2, 0}).run().bytes())
                 .containsExactly(2, 9, 2, 0, 3, 1);
-        assertThat(LocalRun.of(sort).input("b1\na2\na1").run().output()).containsExactly("a2", "a1", "b1");
+        JobDefinition copy = job -> job.readFixed(2, Newline.LF).writeRaw();
+        assertThat(LocalRun.of(copy).input("b1\na2\na1").run().bytes())
+                .asString()
+                .isEqualTo("b1\na2\na1\n");
         assertThatExceptionOfType(LocalRunException.class)
                 .isThrownBy(() -> LocalRun.of(sort).input("abc").run())
                 .withMessageContaining("1 bytes are left over at byte offset 2");

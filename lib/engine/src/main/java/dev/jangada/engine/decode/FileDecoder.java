@@ -1,11 +1,13 @@
 package dev.jangada.engine.decode;
 
+import dev.jangada.api.internal.OutputNames;
 import dev.jangada.engine.task.InputException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,14 +125,25 @@ public final class FileDecoder {
             throw refused(displayName, "is " + foreign.name() + ", not text: " + foreign.remedy());
         }
         Charset marked = UnicodeTranscoder.marked(magic);
-        Charset unmarked = content == Content.LINES && marked == null ? UnicodeTranscoder.unmarked(magic) : null;
-        if (unmarked != null) {
-            throw refused(
-                    displayName,
-                    "looks like " + unmarked + " without a mark: turn it into UTF-8 with iconv -f " + unmarked
-                            + " -t UTF-8");
+        if (content == Content.LINES && marked == null && !OutputNames.isPart(displayName)) {
+            rejectNul(displayName, magic);
         }
         return marked;
+    }
+
+    private static void rejectNul(String displayName, Magic magic) throws InputException {
+        int nul = IntStream.range(0, magic.length())
+                .filter(at -> magic.at(at) == 0)
+                .findFirst()
+                .orElse(-1);
+        byte[] head = magic.bytes();
+        // ConcatenationCheck gives better advice where it applies.
+        if (nul >= 0 && IntStream.range(0, head.length).allMatch(at -> formatAt(head, at, head.length) == null)) {
+            throw refused(
+                    displayName,
+                    "is not UTF-8 text: it has a NUL byte at byte offset " + nul
+                            + "; if it is UTF-16 without a byte order mark, convert it with iconv, and if it is binary, remove it from the input");
+        }
     }
 
     private static InputException refused(String displayName, String why) {

@@ -1,19 +1,19 @@
 package dev.jangada.engine.decode;
 
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.StandardCharsets;
-
 /** Compares the first bytes of a file with what its kind begins with. */
 final class Magic {
 
-    /** As many first bytes as the kinds that we know need. */
-    static final int BYTES = 512;
+    /** How many first bytes are examined. */
+    static final int BYTES = 4096;
 
     private final byte[] head;
 
     Magic(byte[] head) {
         this.head = head;
+    }
+
+    byte[] bytes() {
+        return head;
     }
 
     int length() {
@@ -37,14 +37,6 @@ final class Magic {
 
     boolean startsWith(String latin1) {
         return has(0, latin1);
-    }
-
-    /** Whether they are UTF-8, of which the last character may be cut off. */
-    boolean isUtf8() {
-        return !StandardCharsets.UTF_8
-                .newDecoder()
-                .decode(ByteBuffer.wrap(head), CharBuffer.allocate(head.length), false)
-                .isError();
     }
 
     /** Whether there is a byte below tab between two places: no text has any. */

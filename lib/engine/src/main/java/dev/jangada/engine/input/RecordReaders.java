@@ -3,6 +3,7 @@ package dev.jangada.engine.input;
 import dev.jangada.api.function.TextSearch;
 import dev.jangada.engine.decode.Content;
 import dev.jangada.engine.task.CancellationCheck;
+import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.storage.Storage;
 
 /** Makes readers of splits; they ask for cancellation whenever they read from storage. */
@@ -21,8 +22,9 @@ public final class RecordReaders {
     }
 
     /** A reader of records of a fixed length. */
-    public static RecordReader fixed(int recordBytes, Split split, Storage storage, CancellationCheck cancellation) {
-        return new FixedReader(new FileInput(split.ranges(), Content.RECORDS, storage, cancellation), recordBytes);
+    public static RecordReader fixed(
+            SourceKind.Fixed kind, Split split, Storage storage, CancellationCheck cancellation) {
+        return new FixedReader(new FileInput(split.ranges(), Content.RECORDS, storage, cancellation), kind);
     }
 
     /** A reader of whole files. */

@@ -118,7 +118,7 @@ class FileDecoderTest {
     @EnumSource(Compression.class)
     void whatFollowsIsNotPassedOver(Compression compression) throws IOException {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
-        file.writeBytes(pack(compression, noise()));
+        file.writeBytes(pack(compression, "one two\n".repeat(2000).getBytes(ISO_8859_1)));
         file.writeBytes("plain text\n".getBytes(ISO_8859_1));
 
         assertThatExceptionOfType(InputException.class)
@@ -150,11 +150,9 @@ class FileDecoderTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
     void wideTextWithoutAMarkIsNoLines(String charset) throws IOException, InputException {
-        refuse(
-                "\u041f\u0440\u0438\u0432\u0435\u0442 \u043c\u0438\u0440\r\n".getBytes(charset),
-                "looks like " + charset);
-        refuse("\u3053\u3093\u306b\u3061\u306f\n\u4e16\u754c\n".getBytes(charset), "looks like " + charset);
-        refuse("price\t10 \u20ac\nna\u00efve\n".getBytes(charset), "looks like " + charset + " without a mark");
+        refuse("\u041f\u0440\u0438\u0432\u0435\u0442 \u043c\u0438\u0440\r\n".getBytes(charset), "has a NUL byte");
+        refuse("\u3053\u3093\u306b\u3061\u306f\n\u4e16\u754c\n".getBytes(charset), "has a NUL byte");
+        refuse("price\t10 \u20ac\nna\u00efve\n".getBytes(charset), "has a NUL byte");
     }
 
     @ParameterizedTest
@@ -202,9 +200,7 @@ class FileDecoderTest {
                 "7z\n",
                 "GIF89a\n",
                 "%PDF\n",
-                "(\u00b5/m)\n",
-                "a\0b\0\n",
-                "\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0"
+                "(\u00b5/m)\n"
             })
     void textThatBeginsAlikeIsText(String text) throws IOException, InputException {
         byte[] file = text.getBytes(ISO_8859_1);

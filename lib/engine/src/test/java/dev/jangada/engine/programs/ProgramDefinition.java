@@ -10,6 +10,7 @@ import dev.jangada.api.Iteration;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.KeyedDataSet;
+import dev.jangada.api.format.Newline;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.engine.programs.Operation.Operands;
 import java.util.ArrayList;
@@ -121,7 +122,7 @@ final class ProgramDefinition {
             case TEXT -> job.readText(input);
             case NUMBERED_TEXT -> job.readNumberedText(input);
             case TSV -> job.readTsv(Item.class, input);
-            case FIXED -> job.readFixed(LINE_BYTES, input).map(Item::parse);
+            case FIXED -> job.readFixed(LINE_BYTES, Newline.LF, input).map(Item::parse);
             case DOCUMENTS -> job.readDocuments(input).flatMap(ProgramDefinition::items);
             case GENERATE -> job.generate(Model.NUMBERS.size()).map(n -> new Item(Formula.word(n), n));
             case OF -> job.of(Rows.each(Model.NUMBERS, n -> new Item(Formula.word(n), n)));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
+import dev.jangada.api.format.Newline;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.engine.LocalJob;
 import dev.jangada.engine.input.FileRange;
@@ -19,6 +20,8 @@ import dev.jangada.engine.task.ProgressSink;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.storage.memory.InMemoryStorage;
+import dev.jangada.testing.LocalRun;
+import dev.jangada.testing.LocalRunException;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +29,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +45,10 @@ class SplitReadingTest {
 
     private static byte[] latin1(String text) {
         return text.getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    private static SourceKind fixed(int recordBytes, Newline newline) {
+        return new SourceKind.Fixed(recordBytes, Optional.of(newline));
     }
 
     private static List<String> read(SourceKind source, Split split, InMemoryStorage storage) throws Exception {
@@ -90,7 +98,7 @@ class SplitReadingTest {
                 "",
                 "\r\n\r\n",
                 "12345678901234567890\nabcdefgh\n\nx\n",
-                "\u00ff\u0080\n\u00c3\n\u0000\n"
+                "\u00ff\u0080\n\u00c3\n\u0001\n"
             })
     void linesAreTheSameForEveryCut(String text) throws Exception {
         byte[] content = latin1(text);
@@ -146,18 +154,19 @@ class SplitReadingTest {
         byte[] content = latin1(text);
         int stride = text.startsWith("aaa\r\n") ? 5 : 4;
         String end = text.substring(3, stride);
-        int recordBytes = text.startsWith("aaa;") ? 4 : 3;
+        SourceKind source =
+                end.equals(";") ? fixed(4, Newline.NONE) : fixed(3, stride == 4 ? Newline.LF : Newline.CRLF);
         List<String> expected =
                 List.of("0@0:aaa" + end, "0@" + stride + ":bbb" + end, "0@" + 2 * stride + ":ccc" + end);
         for (int cut1 = 0; cut1 <= content.length; cut1++) {
             for (int cut2 = cut1; cut2 <= content.length; cut2++) {
-                assertThat(readCut(new SourceKind.Fixed(recordBytes), content, cut1, cut2, 2))
+                assertThat(readCut(source, content, cut1, cut2, 2))
                         .as("cut at %d and %d", cut1, cut2)
                         .isEqualTo(expected);
             }
         }
-        if (end.endsWith("\n")) {
-            assertThat(readCut(new SourceKind.Fixed(stride), content, 0, 5, 3))
+        if (text.endsWith("\n")) {
+            assertThat(readCut(new SourceKind.Fixed(stride, Optional.empty()), content, 0, 5, 3))
                     .as("a record that includes its newline")
                     .isEqualTo(expected);
         }
@@ -168,7 +177,7 @@ class SplitReadingTest {
         String records = "abcd\nfgh\r\nkl\n\n\n\nq\nst";
         List<String> expected = List.of("0@0:abcd", "0@4:\nfgh", "0@8:\r\nkl", "0@12:\n\n\n\n", "0@16:q\nst");
         for (int cut = 0; cut <= records.length(); cut++) {
-            assertThat(readCut(new SourceKind.Fixed(4), latin1(records), cut, cut, 7))
+            assertThat(readCut(new SourceKind.Fixed(4, Optional.empty()), latin1(records), cut, cut, 7))
                     .as("cut at %d", cut)
                     .isEqualTo(expected);
         }
@@ -178,8 +187,8 @@ class SplitReadingTest {
     void aRecordWithoutTheNewlineOfTheOthersIsNamed() {
         String records = "aaa\n".repeat(20) + "bbbb" + "aaa\n".repeat(3);
         assertThatExceptionOfType(InputException.class)
-                .isThrownBy(() -> readCut(new SourceKind.Fixed(3), latin1(records), 0, 0, 100))
-                .withMessageContaining("file f has no newline after the record of 3 bytes at byte offset 80");
+                .isThrownBy(() -> readCut(fixed(3, Newline.LF), latin1(records), 0, 0, 100))
+                .withMessageContaining("file f has no newline (LF) after the record of 3 bytes at byte offset 80");
     }
 
     @Test
@@ -187,21 +196,74 @@ class SplitReadingTest {
         InMemoryStorage storage =
                 new InMemoryStorage().with("e", "").with("f", "aaa\nbbb\n").with("g", "cccddd");
         assertThatExceptionOfType(InputException.class)
-                .isThrownBy(() -> new LocalJob(job -> job.readFixed(3).writeRaw(), storage, work)
+                .isThrownBy(() -> new LocalJob(
+                                job -> job.readFixed(3, Newline.LF).writeRaw(), storage, work)
                         .splitBytes(8)
                         .run())
-                .withMessageContaining("in only one of file f and file g");
+                .withMessageContaining("file g has no newline (LF) after the record of 3 bytes at byte offset 0");
+    }
+
+    /** The engine and LocalRun once guessed differently whether this file has a newline after each record. */
+    @Test
+    void theEngineAndLocalRunAgreeAboutNewlinesAfterFixedRecords() throws Exception {
+        String text = "abcd\n".repeat(17) + "abcdX" + "abcd\n".repeat(2);
+
+        assertBothReject(job -> job.readFixed(4).writeRaw(), text, "declare it with readFixed(4, Newline.LF)");
+        assertBothReject(
+                job -> job.readFixed(4, Newline.LF).writeRaw(),
+                text,
+                "file f has no newline (LF) after the record of 4 bytes at byte offset 85");
+
+        JobDefinition count =
+                job -> job.readFixed(4, Newline.NONE).map(Utf8::length).count().writeText();
+        InMemoryStorage storage = new InMemoryStorage().with("f", text);
+        new LocalJob(count, storage, work).splitBytes(7).run();
+        assertThat(storage.output()).isEqualTo("4\t25\n");
+        assertThat(LocalRun.of(count).file("f", text).run().output()).containsExactly("4\t25");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"aa\nbb\n", "aa\nbb\ncc", "aa\r\nbb\r\n"})
+    void anUndeclaredNewlineIsRejected(String text) {
+        assertBothReject(job -> job.readFixed(2).writeRaw(), text, "after each of its first records of 2 bytes");
+    }
+
+    private void assertBothReject(JobDefinition job, String text, String message) {
+        assertThatExceptionOfType(InputException.class)
+                .isThrownBy(() -> new LocalJob(job, new InMemoryStorage().with("f", text), work).run())
+                .withMessageContaining(message);
+        assertThatExceptionOfType(LocalRunException.class)
+                .isThrownBy(() -> LocalRun.of(job).file("f", text).run())
+                .withMessageContaining(message);
+    }
+
+    @Test
+    void onlyTheStartOfATextFileMustHaveNoNul() throws Exception {
+        JobDefinition copy = job -> job.readText().writeText();
+        String early = "x\n".repeat(2047) + "x\0\n";
+        String late = "x\n".repeat(2048) + "\0\n";
+
+        for (long splitBytes : new long[] {0, 1000}) {
+            assertThatExceptionOfType(InputException.class)
+                    .isThrownBy(() -> new LocalJob(copy, new InMemoryStorage().with("f", early), work)
+                            .splitBytes(splitBytes)
+                            .run())
+                    .withMessageContaining("file f is not UTF-8 text: it has a NUL byte at byte offset 4095");
+        }
+        InMemoryStorage storage = new InMemoryStorage().with("f", late).with("part-r-00000", early);
+        new LocalJob(copy, storage, work).splitBytes(4096).run();
+        assertThat(storage.output()).as("a later NUL, and one that a job wrote").isEqualTo(late + early);
     }
 
     @Test
     void leftOverBytesAreNoFixedRecord() {
         assertThatExceptionOfType(InputException.class)
-                .isThrownBy(() -> readCut(new SourceKind.Fixed(3), latin1("aaa\nbbb\ncc"), 0, 0, 100))
+                .isThrownBy(() -> readCut(fixed(3, Newline.LF), latin1("aaa\nbbb\ncc"), 0, 0, 100))
                 .withMessageContaining("file f does not consist of records of 4 bytes")
                 .withMessageContaining("2 bytes are left over at byte offset 8");
         assertThatExceptionOfType(InputException.class)
                 .as("a file that records of 3 bytes would fill, too")
-                .isThrownBy(() -> readCut(new SourceKind.Fixed(3), latin1("aaa\n".repeat(5) + "c"), 0, 0, 100))
+                .isThrownBy(() -> readCut(fixed(3, Newline.LF), latin1("aaa\n".repeat(5) + "c"), 0, 0, 100))
                 .withMessageContaining("1 bytes are left over at byte offset 20");
     }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.api.Arguments;
 import dev.jangada.api.JobBuilder;
 import dev.jangada.api.JobDefinition;
+import dev.jangada.api.format.Newline;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.engine.LocalJob;
 import dev.jangada.engine.source.InputFiles;
@@ -41,6 +42,9 @@ class SortJobTest {
     private static final Utf8 NOTHING = new Utf8();
     private static final PhysicalStep SORT = PhysicalStep.of(SortJobTest::sortLines, Arguments.none());
 
+    /** Random lines are named like the output of a job, because other text files must not have a NUL near their start. */
+    private static final String PART = "part-m-00000";
+
     @TempDir
     private Path work;
 
@@ -53,7 +57,7 @@ class SortJobTest {
     }
 
     private static void sortRecords(JobBuilder job) {
-        job.readFixed(20)
+        job.readFixed(20, Newline.LF)
                 .map(TEXT, TEXT, (record, out) -> out.emit(record.slice(0, 2), record))
                 .totalOrder()
                 .sorted()
@@ -86,7 +90,7 @@ class SortJobTest {
     void linesComeInTotalOrder(int reducers, long splitBytes, long memory) throws Exception {
         System.out.println("SortJobTest seed " + SEED);
         byte[] lines = randomLines(new Random(SEED), 30_000);
-        InMemoryStorage storage = new InMemoryStorage().with("f", lines);
+        InMemoryStorage storage = new InMemoryStorage().with(PART, lines);
         Counters counters = new LocalJob(SortJobTest::sortLines, storage, work)
                 .reducers(reducers)
                 .splitBytes(splitBytes)
@@ -144,7 +148,7 @@ class SortJobTest {
     @Test
     void moreSpillsThanAMergeTakesAtOnce() throws Exception {
         byte[] lines = randomLines(new Random(SEED), 110_000);
-        InMemoryStorage storage = new InMemoryStorage().with("f", lines);
+        InMemoryStorage storage = new InMemoryStorage().with(PART, lines);
         Counters counters = new LocalJob(SortJobTest::sortLines, storage, work)
                 .memory(1)
                 .splitBytes(1 << 30)
@@ -197,7 +201,7 @@ class SortJobTest {
     void planningIsDeterministicAndSized() throws Exception {
         byte[] lines = randomLines(new Random(SEED), 300_000);
         InMemoryStorage storage =
-                new InMemoryStorage().with("a", lines).with("b", "").with("c", lines);
+                new InMemoryStorage().with(PART, lines).with("part-m-00001", "").with("part-m-00002", lines);
         SplitRequest request = new SplitRequest(List.of(new InputPattern("*", "*")), 5, 0, 3);
         SplitPlan first = SplitPlanner.plan(SORT, request, environment(storage));
         SplitPlan second = SplitPlanner.plan(SORT, request, environment(storage));

@@ -1,0 +1,5 @@
+/** Options of the file formats. */
+@NullMarked
+package dev.jangada.api.format;
+
+import org.jspecify.annotations.NullMarked;
