@@ -1,5 +1,6 @@
 package dev.jangada.api;
 
+import dev.jangada.api.format.WriteFormat;
 import dev.jangada.api.function.BiMapFunction;
 import dev.jangada.api.function.FilterFunction;
 import dev.jangada.api.function.FlatMapFunction;
@@ -365,6 +366,21 @@ public interface DataSet<T> {
      *     called in a loop body
      */
     void writeRaw();
+
+    /**
+     * Writes the records in a user-defined format, as the job's only output.
+     *
+     * <pre>{@code
+     * job.readText().map(Utf8::parseLong).write(new LongsFormat());
+     * }</pre>
+     *
+     * <p><b>Experimental:</b> this method may change in any release.
+     *
+     * @param format writes the records of a part file
+     * @throws JobDefinitionException if the records have no {@link Type}, the format's extension is invalid, the job
+     *     already has an output, or this is called in a loop body
+     */
+    void write(WriteFormat<T> format);
 
     /**
      * Computes the records and writes nothing. Use it for a job that is run for its counters or side effects. Such a

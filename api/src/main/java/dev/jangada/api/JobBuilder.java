@@ -1,6 +1,7 @@
 package dev.jangada.api;
 
 import dev.jangada.api.format.Newline;
+import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.text.Utf8;
 import java.util.Collection;
 import java.util.List;
@@ -122,6 +123,23 @@ public interface JobBuilder {
      * @throws JobDefinitionException if the length is out of range, or an input name is invalid
      */
     DataSet<Utf8> readFixed(int recordBytes, Newline newline, String... inputs);
+
+    /**
+     * Reads files in a user-defined format.
+     *
+     * <pre>{@code
+     * DataSet<Long> numbers = job.read(new LongsFormat(), "numbers");
+     * }</pre>
+     *
+     * <p><b>Experimental:</b> this method may change in any release.
+     *
+     * @param <T> the record type
+     * @param format reads the records of a file
+     * @param inputs the names of the inputs to read; none to read the unnamed inputs
+     * @return the records of all files
+     * @throws JobDefinitionException if an input name is invalid
+     */
+    <T> DataSet<T> read(ReadFormat<T> format, String... inputs);
 
     /**
      * Reads each file as one record, like {@code wholeTextFiles} in Spark. Each file must fit in memory.

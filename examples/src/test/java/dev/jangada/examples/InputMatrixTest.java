@@ -209,7 +209,7 @@ class InputMatrixTest {
                 EngineRun run = new EngineRun(Files.createTempDirectory(directory, "run"), 1, splitBytes);
 
                 assertThatThrownBy(() -> run.run(job.definition(), job.arguments(), directory, "all"))
-                        .hasMessageContaining("all goes on as " + form + " at byte offset " + first.length());
+                        .hasMessageContaining("all continues as " + form + " at byte offset " + first.length());
             }
         }
     }

@@ -6,10 +6,9 @@ import dev.jangada.api.function.TaskContext;
 import dev.jangada.api.function.TextSearch;
 import dev.jangada.engine.collect.PairCollector;
 import dev.jangada.engine.collect.PairCollectors;
+import dev.jangada.engine.input.FormatReader;
 import dev.jangada.engine.input.RecordReader;
-import dev.jangada.engine.input.RecordReaders;
 import dev.jangada.engine.run.RunFile;
-import dev.jangada.engine.sink.PartName;
 import dev.jangada.engine.sink.PartOutput;
 import dev.jangada.engine.sink.PartStage;
 import dev.jangada.engine.sink.StepResultWriter;
@@ -26,6 +25,7 @@ import dev.jangada.engine.task.UserCodeException;
 import dev.jangada.engine.user.LocatedTaskContext;
 import dev.jangada.engine.user.PairEmitter;
 import dev.jangada.engine.user.Pipeline;
+import dev.jangada.formats.TextFormat;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.physical.MapBranch;
 import dev.jangada.planner.physical.StepSink;
@@ -81,10 +81,9 @@ public final class MapRunner {
     }
 
     private MapResult writePart(StepSink.Parts parts) throws IOException, TaskException {
-        String name = PartName.ofMap(task.index());
         try (RecordReader reader = open();
-                PartOutput output = PartOutput.start(parts.format(), environment.output(), name, task.attempt())) {
-            output.begin(plan.graph(), task.index());
+                PartOutput output = PartOutput.forMap(parts, environment.output(), task.index(), task.attempt())) {
+            output.createNamedOutputs(plan.graph(), task.index());
             PartStage last = new PartStage(parts, output, latch, environment.cancellation());
             process(reader, last);
             tally.add(Counter.MAP_OUTPUT_RECORDS, last.count());
@@ -130,7 +129,11 @@ public final class MapRunner {
         if (search.isPresent()
                 && task.split().data().isEmpty()
                 && !environment.skipMode().isOn()) {
-            return RecordReaders.search(search.get(), task.split(), environment.storage(), environment.cancellation());
+            return new FormatReader(
+                    TextFormat.containing(search.get()),
+                    task.split(),
+                    environment.storage(),
+                    environment.cancellation());
         }
         return RecordSource.of(branch.source()).open(task.split(), environment, latch);
     }
@@ -173,7 +176,7 @@ public final class MapRunner {
             }
         }
         tally.add(Counter.RECORDS_SKIPPED, skipped);
-        tally.add(Counter.MAP_INPUT_RECORDS, records + reader.passedOver());
+        tally.add(Counter.MAP_INPUT_RECORDS, records + reader.filteredRecords());
         tally.add(Counter.MAP_INPUT_BYTES, reader.bytesRead());
         tally.add(Counter.DATA_FETCHED_BYTES, reader.fetchedBytes());
     }

@@ -34,6 +34,7 @@ import dev.jangada.engine.user.PairEmitter;
 import dev.jangada.engine.user.Pipeline;
 import dev.jangada.engine.user.TypedValues;
 import dev.jangada.engine.user.UnlocatedTaskContext;
+import dev.jangada.formats.RecordRenderer;
 import dev.jangada.planner.PhysicalStep;
 import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.shuffle.Aggregator;
@@ -100,8 +101,8 @@ public final class ReduceRunner {
     private ReduceResult writePart(StepSink.Parts parts, RecordCursor sorted, ReduceTask task)
             throws IOException, TaskException {
 
-        try (PartOutput output = PartOutput.start(parts, environment.output(), task)) {
-            output.begin(plan.graph(), task.partition());
+        try (PartOutput output = PartOutput.forReduce(parts, environment.output(), task)) {
+            output.createNamedOutputs(plan.graph(), task.partition());
             reduce(plan.reduction().orElseThrow(), sorted, output);
             end();
             return new ReduceResult(output.commit(tally), Optional.empty(), tally.snapshot(), hotKey);
@@ -145,7 +146,7 @@ public final class ReduceRunner {
 
     private void aggregate(Aggregator aggregator, RecordCursor sorted, PartOutput output)
             throws IOException, TaskException {
-        var columns = output.columns(spec.keyType(), encodedLongs());
+        RecordRenderer renderer = output.pairRenderer(spec.keyType(), encodedLongs());
         GroupCursor groups = new GroupCursor(sorted);
         byte[] encoded = new byte[Long.BYTES];
         long count = 0;
@@ -158,7 +159,7 @@ public final class ReduceRunner {
                 checkPeriodically(groups);
             }
             KeyBytes.putWord(encoded, 0, value ^ Long.MIN_VALUE);
-            output.writePair(columns, groups.key(), 0, groups.keyLength(), range.point(encoded, 0, Long.BYTES));
+            output.writePair(renderer, groups.key(), 0, groups.keyLength(), range.point(encoded, 0, Long.BYTES));
             count++;
         }
         countInput(groups, count);
@@ -253,21 +254,21 @@ public final class ReduceRunner {
         Type<Object> valueType = reduction.valueType().type();
         return PairEmitter.of(
                 new PairEmitter.PairEncoding(keyType, valueType, PairEmitter.ValueMode.ENCODED),
-                new PartConsumer(output.columns(keyType, valueType), output),
+                new PartConsumer(output.pairRenderer(keyType, valueType), output),
                 context,
                 environment.cancellation(),
                 latch);
     }
 
     private void copy(RecordCursor sorted, PartOutput output) throws IOException, TaskException {
-        var columns = output.columns(spec.keyType(), spec.valueType());
+        RecordRenderer renderer = output.pairRenderer(spec.keyType(), spec.valueType());
         GroupCursor groups = new GroupCursor(sorted);
         HotKeyDetector hotKeys = new HotKeyDetector(spec, groups);
         long count = 0;
         while (groups.nextGroup()) {
             while (groups.nextValue()) {
                 range.point(sorted.bytes(), sorted.valueOffset(), sorted.valueLength());
-                output.writePair(columns, sorted.bytes(), sorted.keyOffset(), sorted.keyLength(), range);
+                output.writePair(renderer, sorted.bytes(), sorted.keyOffset(), sorted.keyLength(), range);
                 checkPeriodically(groups);
             }
             hotKeys.end();
@@ -291,19 +292,19 @@ public final class ReduceRunner {
 
     /** Writes what the reduce function emits. */
     private final class PartConsumer implements PairEmitter.PairConsumer {
-        private final PartOutput.Columns columns;
+        private final RecordRenderer renderer;
         private final PartOutput output;
         private final byte[] number = new byte[Long.BYTES];
 
-        PartConsumer(PartOutput.Columns columns, PartOutput output) {
-            this.columns = columns;
+        PartConsumer(RecordRenderer renderer, PartOutput output) {
+            this.renderer = renderer;
             this.output = output;
         }
 
         @Override
         public void add(byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength)
                 throws IOException, OutputException {
-            output.writePair(columns, key, keyOffset, keyLength, range.point(value, valueOffset, valueLength));
+            output.writePair(renderer, key, keyOffset, keyLength, range.point(value, valueOffset, valueLength));
         }
 
         @Override

@@ -48,7 +48,7 @@ class DataSetJobTest {
 
     DataSetJobTest() {
         Random random = new Random(SEED);
-        visits.add(new Visit("\0\1", "/", 0)); // Must not be mistaken for UTF-16.
+        visits.add(new Visit("\0\1", "/", 0));
         for (int i = 0; i < 3_000; i++) {
             visits.add(new Visit("u\0".repeat(random.nextInt(4)), "/" + random.nextInt(40), random.nextInt(500) - 250));
         }

@@ -45,7 +45,7 @@ class JoinJobTest {
 
     JoinJobTest() {
         Random random = new Random(SEED);
-        users.add(new User("\0\1", -1)); // Must not be mistaken for UTF-16.
+        users.add(new User("\0\1", -1));
         visits.add(new Visit("\0\1", "/"));
         for (int i = 0; i < 40; i++) {
             users.add(new User(KEYS[random.nextInt(KEYS.length - 1)], i));

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.jangada.api.Arguments;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.engine.task.Counters;
+import dev.jangada.formats.TextWriteFormat;
 import dev.jangada.planner.PhysicalStep;
-import dev.jangada.planner.graph.OutputFormat;
 import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.testing.LocalResult;
 import dev.jangada.testing.LocalRun;
@@ -74,7 +74,7 @@ class LocalRunSimTest {
                 .streamed(seed)
                 .splitBytes(20)
                 .run();
-        if (plan.output() != OutputFormat.RAW) {
+        if (plan.output().format() != TextWriteFormat.RAW) {
             assertThat(sorted(three.output())).isEqualTo(sorted(text));
         }
     }

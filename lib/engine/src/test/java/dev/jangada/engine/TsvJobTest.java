@@ -110,7 +110,7 @@ class TsvJobTest {
                 InMemoryStorage next = new InMemoryStorage().with(part, lines.getBytes(ISO_8859_1));
                 Path own = work.resolve(part + lines.length());
                 assertThatThrownBy(() -> new LocalJob(job -> job.readText().writeText(), next, own).run())
-                        .hasMessageContaining(part + " is named like a part of an output, and begins like");
+                        .hasMessageContaining(part + " is named like a part of a job's output, but starts like");
             }
         }
     }

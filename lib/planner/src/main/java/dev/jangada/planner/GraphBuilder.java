@@ -12,6 +12,7 @@ import dev.jangada.api.KeyedDataSet;
 import dev.jangada.api.WriteOnceStore;
 import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.format.Newline;
+import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.function.MapFunction;
 import dev.jangada.api.internal.DataSetNames;
 import dev.jangada.api.internal.ElementTypes;
@@ -20,13 +21,18 @@ import dev.jangada.api.internal.OutputNames;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.RecordType;
 import dev.jangada.api.type.Type;
+import dev.jangada.formats.FixedLengthFormat;
+import dev.jangada.formats.TextFormat;
+import dev.jangada.formats.TsvFormat;
+import dev.jangada.formats.WholeFileFormat;
 import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.CounterNames;
+import dev.jangada.planner.graph.Destination;
 import dev.jangada.planner.graph.JobTraits;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.NodeTable;
-import dev.jangada.planner.graph.OutputFormat;
+import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.graph.SaveTarget;
 import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.graph.SourceKind;
@@ -102,19 +108,19 @@ final class GraphBuilder implements JobBuilder {
 
     @Override
     public DataSet<Utf8> readText(String... inputs) {
-        return read(new SourceKind.Lines(false), LazyType.of(Type.TEXT), inputs);
+        return read(TextFormat.LINES, inputs);
     }
 
     @Override
     public DataSet<Utf8> readNumberedText(String... inputs) {
-        return read(new SourceKind.Lines(true), LazyType.of(Type.TEXT), inputs);
+        return read(TextFormat.NUMBERED_LINES, inputs);
     }
 
     @Override
     public <R extends Record> DataSet<R> readTsv(Class<R> record, String... inputs) {
         RecordType<R> type = Type.record(record);
         type.checkText(true);
-        return readText(inputs).flatMap(type, (line, out) -> out.emit(type.parse(line)));
+        return read(new TsvFormat<>(type), inputs);
     }
 
     @Override
@@ -132,16 +138,17 @@ final class GraphBuilder implements JobBuilder {
             throw new JobDefinitionException(
                     "readFixed(" + recordBytes + "): the length of a record must be from 1 to " + (1 << 28) + " bytes");
         }
-        return read(new SourceKind.Fixed(recordBytes, newline), LazyType.of(Type.TEXT), inputs);
+        return read(new FixedLengthFormat(recordBytes, newline), inputs);
     }
 
     @Override
     public DataSet<Document> readDocuments(String... inputs) {
-        return read(
-                new SourceKind.Documents(),
-                LazyType.none("documents cannot be written or grouped as they are: make text or records of them"
-                        + " first, with map or flatMap"),
-                inputs);
+        return read(WholeFileFormat.INSTANCE, inputs);
+    }
+
+    @Override
+    public <T> DataSet<T> read(ReadFormat<T> format, String... inputs) {
+        return read(new SourceKind.Files(format), LazyType.from(format::type), inputs);
     }
 
     @Override
@@ -293,7 +300,7 @@ final class GraphBuilder implements JobBuilder {
                     "a data set is saved when the job ends, not in each round: save what rounds(...) returns");
         }
         saveTarget = Optional.of(target);
-        addSink(SinkNode.of(pairs, Optional.of(types), OutputFormat.TABLE));
+        addSink(SinkNode.of(pairs, Optional.of(types), OutputSpec.DATA_SET));
     }
 
     /** Writes a data set that has been used for it. */
@@ -302,7 +309,8 @@ final class GraphBuilder implements JobBuilder {
             throw new JobDefinitionException(
                     "a job that saves a data set has no other output, since the two could not appear at once: make two jobs of it");
         }
-        boolean isAlone = end.naming().isEmpty() || (isInLoop() && end.format() != OutputFormat.TEXT_BY_NAME);
+        boolean isAlone =
+                end.naming().isEmpty() || (isInLoop() && end.output().destination() != Destination.NAMED_OUTPUTS);
         if (!sinks.isEmpty() && (isAlone || sinks.get(0).naming().isEmpty())) {
             throw new JobDefinitionException(
                     "a job has one output, or several with names: call one write method or discard(), once, or"
@@ -310,7 +318,7 @@ final class GraphBuilder implements JobBuilder {
         }
         if (isInLoop() && isAlone) {
             throw new JobDefinitionException(
-                    end.format() == OutputFormat.DISCARD
+                    end.output().destination() == Destination.NONE
                             ? "discard() cannot be called in the body of a loop: call it on the result of rounds(...)"
                             : "each round would write the same output: give it a name with writeText(name)");
         }

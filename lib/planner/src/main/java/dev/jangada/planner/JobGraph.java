@@ -6,11 +6,12 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.CallSite;
+import dev.jangada.planner.graph.Destination;
 import dev.jangada.planner.graph.InputNames;
 import dev.jangada.planner.graph.JobTraits;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.NodeTable;
-import dev.jangada.planner.graph.OutputFormat;
+import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.graph.StepResults;
@@ -149,8 +150,8 @@ public final class JobGraph {
     }
 
     /** How it is written. */
-    public OutputFormat output() {
-        return sinks.get(0).format();
+    public OutputSpec output() {
+        return sinks.get(0).output();
     }
 
     /** Whether the functions give the same when they run again. */
@@ -193,7 +194,7 @@ public final class JobGraph {
 
     /** Whether the job has an output. */
     public boolean writes() {
-        return output() != OutputFormat.DISCARD;
+        return output().destination() != Destination.NONE;
     }
 
     /** Whether the job groups nothing, and keeps nothing for later. */

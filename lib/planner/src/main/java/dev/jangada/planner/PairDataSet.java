@@ -23,7 +23,7 @@ import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.GroupingOptions;
 import dev.jangada.planner.graph.Join;
 import dev.jangada.planner.graph.Node;
-import dev.jangada.planner.graph.OutputFormat;
+import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.graph.SaveTarget;
 import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.shuffle.Aggregator;
@@ -451,7 +451,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
     @Override
     public void writeText() {
         checkText();
-        job.addSink(SinkNode.of(use(), Optional.of(types()), OutputFormat.TEXT));
+        job.addSink(SinkNode.of(use(), Optional.of(types()), OutputSpec.TEXT));
     }
 
     @Override
@@ -493,7 +493,7 @@ final class PairDataSet<K, V> implements KeyedDataSet<K, V> {
 
     @Override
     public void discard() {
-        job.addSink(SinkNode.of(use(), Optional.empty(), OutputFormat.DISCARD));
+        job.addSink(SinkNode.of(use(), Optional.empty(), OutputSpec.NONE));
     }
 
     @Override

@@ -4,7 +4,7 @@ import dev.jangada.api.Arguments;
 import dev.jangada.api.JobDefinition;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.planner.graph.InputNames;
-import dev.jangada.planner.graph.OutputFormat;
+import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.physical.MapBranch;
 import dev.jangada.planner.physical.NextStep;
 import dev.jangada.planner.physical.StepLabel;
@@ -59,7 +59,7 @@ public record PhysicalStep(
     /** The parts of the output that tasks write; those of maps depend on the branch. Empty if the job goes on. */
     public Optional<StepSink.Parts> parts(int branch) {
         if (sink instanceof StepSink.MultipleOutputs several) {
-            return Optional.of(new StepSink.Parts(Optional.of(several.types().get(branch)), OutputFormat.TEXT_BY_NAME));
+            return Optional.of(new StepSink.Parts(Optional.of(several.types().get(branch)), OutputSpec.NAMED_TEXT));
         }
         return sink instanceof StepSink.Parts only ? Optional.of(only) : Optional.empty();
     }
@@ -85,8 +85,8 @@ public record PhysicalStep(
     }
 
     /** How the job writes its output. */
-    public OutputFormat output() {
-        return sink instanceof StepSink.Parts parts ? parts.format() : graph.output();
+    public OutputSpec output() {
+        return sink instanceof StepSink.Parts parts ? parts.output() : graph.output();
     }
 
     /** Whether a map task run twice gives the same output. */

@@ -6,6 +6,7 @@ import dev.jangada.api.Broadcast;
 import dev.jangada.api.DataSet;
 import dev.jangada.api.Iteration;
 import dev.jangada.api.KeyedDataSet;
+import dev.jangada.api.format.WriteFormat;
 import dev.jangada.api.function.BiMapFunction;
 import dev.jangada.api.function.FilterFunction;
 import dev.jangada.api.function.FlatMapFunction;
@@ -15,10 +16,11 @@ import dev.jangada.api.function.Operator;
 import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.type.Type;
+import dev.jangada.formats.TextWriteFormat;
 import dev.jangada.planner.graph.BroadcastValue;
 import dev.jangada.planner.graph.CallSite;
 import dev.jangada.planner.graph.Node;
-import dev.jangada.planner.graph.OutputFormat;
+import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.transform.Erasure;
 import dev.jangada.planner.transform.FunctionResults;
@@ -181,7 +183,7 @@ final class RecordDataSet<T> implements DataSet<T> {
     @Override
     public void writeText() {
         type.checkText(true);
-        write(OutputFormat.TEXT);
+        write(OutputSpec.TEXT);
     }
 
     @Override
@@ -200,17 +202,22 @@ final class RecordDataSet<T> implements DataSet<T> {
 
     @Override
     public void writeRaw() {
-        write(OutputFormat.RAW);
+        write(OutputSpec.directory(TextWriteFormat.RAW));
     }
 
-    private void write(OutputFormat format) {
+    @Override
+    public void write(WriteFormat<T> format) {
+        write(OutputSpec.directory(erase(format)));
+    }
+
+    private void write(OutputSpec output) {
         job.use(this);
-        job.addSink(SinkNode.of(node, Optional.of(types()), format));
+        job.addSink(SinkNode.of(node, Optional.of(types()), output));
     }
 
     @Override
     public void discard() {
         job.use(this);
-        job.addSink(SinkNode.of(node, Optional.empty(), OutputFormat.DISCARD));
+        job.addSink(SinkNode.of(node, Optional.empty(), OutputSpec.NONE));
     }
 }

@@ -15,7 +15,8 @@ import dev.jangada.api.error.JobDefinitionException;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
-import dev.jangada.planner.graph.OutputFormat;
+import dev.jangada.formats.TextFormat;
+import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.physical.MapBranch;
 import dev.jangada.planner.shuffle.Aggregator;
@@ -73,7 +74,7 @@ class PhysicalStepTest {
     void wordCountIsFullyDescribed() {
         PhysicalStep plan = PhysicalStep.of(WordCount.class, Arguments.none());
         MapBranch branch = plan.branches().get(0);
-        assertThat(branch.source()).isEqualTo(new SourceKind.Lines(false));
+        assertThat(branch.source()).isEqualTo(new SourceKind.Files(TextFormat.LINES));
         assertThat(branch.transforms()).as("what would slow it down").isEmpty();
         assertThat(plan.reduceTransforms()).isEmpty();
         assertThat(plan.isMapOnly()).isFalse();
@@ -82,7 +83,7 @@ class PhysicalStepTest {
         assertThat((Object) stage.keyType()).isSameAs(TEXT);
         assertThat((Object) stage.valueType()).isSameAs(LONG);
         assertThat(stage.partitioning()).isEqualTo(new Partitioning.ByHash());
-        assertThat(plan.output()).isEqualTo(OutputFormat.TEXT);
+        assertThat(plan.output()).isEqualTo(OutputSpec.TEXT);
         assertThat(plan.deterministic()).isTrue();
     }
 
@@ -94,7 +95,7 @@ class PhysicalStepTest {
         assertThat(plan.inputNames().readsUnnamed()).isFalse();
         assertThat(plan.deterministic()).isFalse();
         assertThat(plan.branches().get(0).transforms()).hasSize(1);
-        assertThat(plan.output()).isEqualTo(OutputFormat.DISCARD);
+        assertThat(plan.output()).isEqualTo(OutputSpec.NONE);
     }
 
     @Test

@@ -1,102 +1,140 @@
 package dev.jangada.testing;
 
-import dev.jangada.api.format.Newline;
+import dev.jangada.api.Document;
+import dev.jangada.api.format.FormatException;
+import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.text.Utf8;
-import dev.jangada.planner.graph.ByteOrderMarks;
+import dev.jangada.formats.ByteArrayRange;
+import dev.jangada.formats.Compression;
 import dev.jangada.planner.graph.InputNames;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.SourceKind;
+import dev.jangada.planner.transform.Throwables;
+import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
-/** Takes the inputs of a test apart into the records of a source. */
+/**
+ * Reads the inputs of a test with the job's formats. It reads a splittable file twice, whole and in several ranges, to
+ * detect a format that loses or repeats records at the boundary of a range.
+ */
 final class InputReader {
+
+    /** The maximum number of ranges into which a file is split for that check. */
+    private static final int MAX_RANGES = 16;
+
     private final InputNames names;
     private final List<InputFile> files;
-
     private final StoredObjects objects;
 
     InputReader(InputNames names, List<InputFile> files, StoredObjects objects) {
-        this.objects = objects;
         this.names = names;
         this.files = files;
+        this.objects = objects;
     }
 
     StoredObjects objects() {
         return objects;
     }
 
-    /** The records that a source reads, in the order of the inputs. */
+    /** Returns the records of a source in input order. Each call creates new objects. */
     List<InputRecord> records(Node.Read read) {
-        SourceKind source = read.source();
-        if (source instanceof SourceKind.Generated generated) {
-            return IntStream.range(0, generated.tasks())
-                    .mapToObj(number -> new InputRecord(source, new InputLocation("", number, 0), new Utf8()))
+        if (read.source() instanceof SourceKind.Generated generated) {
+            return LongStream.range(0, generated.tasks())
+                    .mapToObj(number -> new InputRecord(new InputLocation("", number, 0), () -> number, false))
                     .toList();
         }
+        SourceKind.Files source = (SourceKind.Files) read.source();
         List<InputRecord> records = new ArrayList<>();
         for (InputFile file : files) {
             InputNames.Input input = names.parse(file.given());
             if (read.inputNames().isEmpty()
                     ? input.name().isEmpty()
                     : read.inputNames().contains(input.name())) {
-                add(source, input.path(), file.content().toByteArray(), records);
+                records.addAll(readFile(source, input.path(), file.content().toByteArray()));
             }
         }
         return records;
     }
 
-    private static void add(SourceKind source, String file, byte[] content, List<InputRecord> records) {
-        if (source instanceof SourceKind.Fixed fixed) {
-            addFixed(fixed, file, content, records);
-        } else if (source instanceof SourceKind.Lines lines) {
-            addLines(lines, file, content, records);
-        } else {
-            int mark = Math.min(ByteOrderMarks.BYTES, marks(file, content, 0));
-            records.add(new InputRecord(
-                    source, new InputLocation(file, 0, 0), Utf8.wrap(content, mark, content.length - mark)));
-        }
-    }
-
-    private static int marks(String file, byte[] text, int at) {
-        return at < text.length && ByteOrderMarks.mayBeIn(file) ? ByteOrderMarks.length(text, at, text.length) : 0;
-    }
-
-    private static void addLines(SourceKind.Lines source, String file, byte[] text, List<InputRecord> records) {
-        int start = marks(file, text, 0);
-        long number = 1;
-        while (start < text.length) {
-            int end = start;
-            while (end < text.length && text[end] != '\n') {
-                end++;
-            }
-            InputLocation place = new InputLocation(file, start, source.numbered() ? number : 0);
-            records.add(new InputRecord(source, place, Utf8.wrap(text, start, end - start)));
-            start = end + 1 + marks(file, text, end + 1);
-            number++;
-        }
-    }
-
-    private static void addFixed(SourceKind.Fixed source, String file, byte[] content, List<InputRecord> records) {
-        source.undeclaredNewline(file, content, 0, content.length).ifPresent(error -> {
-            throw new LocalRunException(error);
+    private static List<InputRecord> readFile(SourceKind.Files source, String file, byte[] content) {
+        Compression.detect(content, 0, content.length).ifPresent(compression -> {
+            throw new LocalRunException("file " + file + " starts like " + compression.label()
+                    + ", and LocalRun does not decompress: give it the uncompressed content");
         });
-        byte[] newline = SourceKind.Fixed.bytesOf(source.newline().orElse(Newline.NONE));
-        int length = source.recordBytes() + newline.length;
-        for (int start = 0; start < content.length; start += length) {
-            byte[] record = Arrays.copyOfRange(content, start, start + length);
-            int left = content.length - start;
-            if (left == source.recordBytes()) {
-                System.arraycopy(newline, 0, record, left, newline.length);
-            } else if (left < length) {
-                throw new LocalRunException("file " + file + " does not consist of records of " + length + " bytes: "
-                        + left + " bytes are left over at byte offset " + start);
-            } else if (!Arrays.equals(record, source.recordBytes(), length, newline, 0, newline.length)) {
-                throw new LocalRunException(source.missingNewline(file, start));
+        ReadFormat<?> format = source.format();
+        try {
+            if (content.length == 0 && format.isSplittable()) {
+                return List.of();
             }
-            records.add(new InputRecord(source, new InputLocation(file, start, 0), Utf8.wrap(record)));
+            ByteArrayRange whole = new ByteArrayRange(file, content, 0, content.length, format.needsLineNumbers());
+            List<InputRecord> records = readRange(source, whole);
+            if (format.isSplittable() && format.canSplit(whole)) {
+                checkSplitting(source, file, content, records);
+            }
+            return records;
+        } catch (LocalRunException e) {
+            throw e;
+        } catch (FormatException e) {
+            throw new LocalRunException(String.valueOf(e.getMessage()), e);
+        } catch (IOException | RuntimeException e) {
+            throw new LocalRunException(
+                    "the format '" + format.id() + "' failed to read file " + file + ": " + Throwables.describe(e), e);
         }
+    }
+
+    private static void checkSplitting(SourceKind.Files source, String file, byte[] content, List<InputRecord> expected)
+            throws IOException {
+        int rangeBytes = (content.length + MAX_RANGES - 1) / MAX_RANGES;
+        List<InputLocation> locations = new ArrayList<>();
+        for (int start = 0; start < content.length; start += rangeBytes) {
+            int end = Math.min(content.length, start + rangeBytes);
+            readRange(
+                            source,
+                            new ByteArrayRange(
+                                    file, content, start, end, source.format().needsLineNumbers()))
+                    .forEach(record -> locations.add(record.location()));
+        }
+        if (!locations.equals(expected.stream().map(InputRecord::location).toList())) {
+            throw new LocalRunException("the format '" + source.format().id() + "' reads different records from file "
+                    + file + " when the file is split (" + locations.size() + " records, and " + expected.size()
+                    + " from the whole file): a reader must return exactly the records that start in its range");
+        }
+    }
+
+    private static List<InputRecord> readRange(SourceKind.Files source, ByteArrayRange range) throws IOException {
+        List<InputRecord> records = new ArrayList<>();
+        boolean isView = !source.isParsed();
+        try (ReadFormat.Reader<?> reader = source.format().open(range)) {
+            while (reader.next()) {
+                InputLocation location = new InputLocation(range.fileName(), reader.offset(), reader.lineNumber());
+                records.add(new InputRecord(location, capture(source.format(), reader, isView), isView));
+            }
+        }
+        return records;
+    }
+
+    /** Takes the current record. A bad record fails only when a task processes it, as on a cluster. */
+    private static Supplier<Object> capture(ReadFormat<?> format, ReadFormat.Reader<?> reader, boolean isView) {
+        try {
+            Object record = reader.record();
+            if (record == null) {
+                throw new IllegalStateException("the format '" + format.id() + "' returned null for a record");
+            }
+            Object retained = isView ? copyOfView(record) : record;
+            return () -> retained;
+        } catch (RuntimeException e) {
+            return () -> {
+                throw e;
+            };
+        }
+    }
+
+    private static Object copyOfView(Object view) {
+        return view instanceof Document document
+                ? new Document(document.name(), document.content().copy())
+                : ((Utf8) view).copy();
     }
 }

@@ -2,58 +2,49 @@ package dev.jangada.testing;
 
 import dev.jangada.api.Document;
 import dev.jangada.api.text.Utf8;
-import dev.jangada.planner.graph.SourceKind;
 import java.util.Arrays;
+import java.util.function.Supplier;
 
 /**
- * Holds a record of an input, of which each run makes a view of its own.
+ * One record of an input, held in memory until a simulated task processes it.
  *
- * @param source what it is a record of
- * @param place where it is
- * @param bytes its bytes; none if it is a number
+ * @param location the file and position of the record
+ * @param value returns the record, or throws the exception with which the format rejected it
+ * @param isView whether the record is a {@link Utf8} or a {@link Document} that must expire after it is processed
  */
-record InputRecord(SourceKind source, InputLocation place, Utf8 bytes) {
-    /** Bytes of others lie around a record in the buffer of an engine, too: who forgets the offset sees them. */
-    private static final int AROUND = 3;
+record InputRecord(InputLocation location, Supplier<Object> value, boolean isView) {
 
-    /** Shows a record to the functions of a program, and ends its view. */
-    static final class View implements AutoCloseable {
-        private final Object value;
-        private final Utf8 text;
-        private final byte[] buffer;
-        private final byte spoiled;
+    /** The number of poison bytes on each side of a view. Code that ignores the view's offset reads them. */
+    private static final int PADDING = 3;
 
-        private View(Object value, Utf8 text, byte[] buffer, byte spoiled) {
-            this.value = value;
-            this.text = text;
-            this.buffer = buffer;
-            this.spoiled = spoiled;
+    /** Gives the record to the job's functions. A view gets a buffer of its own, which is poisoned when the view expires. */
+    Lease lease(byte poison) {
+        if (!isView) {
+            return new Lease(value, () -> {});
         }
-
-        Object value() {
-            return value;
-        }
-
-        /** What looks at the view from now on fails, and what has kept its array sees other bytes. */
-        @Override
-        public void close() {
-            text.end();
-            Arrays.fill(buffer, spoiled);
-        }
+        Object original = value.get();
+        Utf8 bytes = original instanceof Document document ? document.content() : (Utf8) original;
+        byte[] buffer = new byte[bytes.length() + 2 * PADDING];
+        Arrays.fill(buffer, poison);
+        System.arraycopy(bytes.bytes(), bytes.offset(), buffer, PADDING, bytes.length());
+        Utf8 view = Utf8.wrap(buffer, PADDING, bytes.length());
+        Object record = original instanceof Document document ? new Document(document.name(), view) : view;
+        return new Lease(() -> record, () -> {
+            view.end();
+            Arrays.fill(buffer, poison);
+        });
     }
 
-    /** A view whose bytes turn into others when its time has come. */
-    View open(byte spoiled) {
-        byte[] buffer = new byte[bytes.length() + 2 * AROUND];
-        Arrays.fill(buffer, spoiled);
-        System.arraycopy(bytes.bytes(), bytes.offset(), buffer, AROUND, bytes.length());
-        Utf8 text = Utf8.wrap(buffer, AROUND, bytes.length());
-        Object value = text;
-        if (source instanceof SourceKind.Documents) {
-            value = new Document(place.file(), text);
-        } else if (source instanceof SourceKind.Generated) {
-            value = place.offset();
+    /**
+     * Access to a record until {@link #close()}.
+     *
+     * @param record returns the record
+     * @param expire invalidates the record if it is a view
+     */
+    record Lease(Supplier<Object> record, Runnable expire) implements AutoCloseable {
+        @Override
+        public void close() {
+            expire.run();
         }
-        return new View(value, text, buffer, spoiled);
     }
 }

@@ -15,6 +15,7 @@ import dev.jangada.planner.shuffle.ShuffleSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -35,6 +36,7 @@ final class Interpreter {
     private final List<OutputRecord> written = new ArrayList<>();
     private final MaterializedResults materialized;
     private LocalTask attempt;
+    private Optional<Utf8> formattedFile = Optional.empty();
 
     private Interpreter(ProgramGraph program, InputReader inputs, Variation variation) {
         this.program = program;
@@ -49,8 +51,9 @@ final class Interpreter {
      *
      * @param records the output records
      * @param counters the totals of the user's counters
+     * @param formattedFile the output file, if the job writes a user-defined format
      */
-    record Outcome(List<OutputRecord> records, SortedMap<String, Long> counters) {}
+    record Outcome(List<OutputRecord> records, SortedMap<String, Long> counters, Optional<Utf8> formattedFile) {}
 
     /** Runs the job with one variation. */
     static Outcome run(ProgramGraph program, InputReader inputs, Variation variation) {
@@ -58,21 +61,28 @@ final class Interpreter {
         interpreter.computeBroadcasts(ProgramGraph.NO_LOOP);
         interpreter.write(ProgramGraph.NO_LOOP);
         interpreter.attempt.end();
-        return new Outcome(interpreter.written, interpreter.counters);
+        return new Outcome(interpreter.written, interpreter.counters, interpreter.formattedFile);
     }
 
     /** Writes the outputs that are defined in the body of a loop, or outside all loops. */
     private void write(int loop) {
         for (int end : program.sinksIn(loop)) {
             SinkNode ending = program.graph().sinks().get(end);
-            OutputLines output = new OutputLines(ending, written);
+            OutputWriter output = new OutputWriter(ending, written);
             LocalPipeline sink = LocalPipeline.into(output::write);
-            each(
-                    ending.input(),
-                    ending.naming().isPresent()
-                            ? sink.prepend(
-                                    Integer.MAX_VALUE, task -> task.naming(end).orElseThrow())
-                            : sink);
+            try {
+                each(
+                        ending.input(),
+                        ending.naming().isPresent()
+                                ? sink.prepend(
+                                        Integer.MAX_VALUE,
+                                        task -> task.naming(end).orElseThrow())
+                                : sink);
+            } catch (RuntimeException | Error e) {
+                output.abort(e);
+                throw e;
+            }
+            formattedFile = output.finish();
         }
     }
 
@@ -84,7 +94,7 @@ final class Interpreter {
     /** Passes the elements of a data set through a pipeline. */
     private void each(Node node, LocalPipeline out) {
         boolean isLoop = node instanceof Node.IterationInput || node instanceof Node.Loop;
-        if (isLoop || (program.isMaterialized(node) && !(node instanceof Node.Read))) {
+        if (isLoop || (program.isMaterialized(node) && !node.isReadByEachConsumer())) {
             decoded(all(node), program.graph().typesOf(node), Interpreter::failedAt, out);
         } else {
             compute(node, out);
@@ -154,9 +164,12 @@ final class Interpreter {
         List<InputRecord> records = inputs.records(read);
         runTasks(records.size(), out, (first, i) -> {
             InputRecord record = records.get(i);
-            attempt.moveTo(record.place());
-            try (InputRecord.View view = record.open(variation.poisonByte())) {
-                attempt.call(first, view.value(), () -> "the map function failed at " + record.place());
+            attempt.moveTo(record.location());
+            try (InputRecord.Lease lease = record.lease(variation.poisonByte())) {
+                attempt.call(
+                        unused -> first.accept(lease.record().get()),
+                        lease,
+                        () -> "the map function failed at " + record.location());
             }
         });
     }

@@ -21,6 +21,9 @@ public final class LocalResult {
     }
 
     static LocalResult of(Interpreter.Outcome outcome, List<String> names) {
+        if (outcome.formattedFile().isPresent()) {
+            return new LocalResult(outcome.formattedFile().get().toByteArray(), new TreeMap<>(), outcome.counters());
+        }
         SortedMap<String, ByteArrayOutputStream> outputs = new TreeMap<>();
         names.forEach(name -> outputs.put(name, new ByteArrayOutputStream()));
         for (OutputRecord written : outcome.records()) {

@@ -106,7 +106,7 @@ final class ProgramGraph {
         Stream<Node> used =
                 graph.nodes().stream().filter(node -> isIn(loop, node)).flatMap(node -> node.inputs().stream());
         return Stream.concat(used, broadcastSources(graph.number(loop)).stream())
-                .filter(node -> !isIn(loop, node) && !(node instanceof Node.Read))
+                .filter(node -> !isIn(loop, node) && !node.isReadByEachConsumer())
                 .toList();
     }
 

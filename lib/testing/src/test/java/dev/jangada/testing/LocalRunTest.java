@@ -183,7 +183,7 @@ class LocalRunTest {
                 .isThrownBy(() -> LocalRun.of(job -> job.readText().count().writeText())
                         .input("a\tb")
                         .run())
-                .withMessageContaining("'a\\tb' has a tab itself");
+                .withMessageContaining("'a\\tb' has a tab");
         assertThatExceptionOfType(LocalRunException.class)
                 .isThrownBy(() -> LocalRun.of(job -> job.readText()
                                 .map(line -> new Remark(line.toString()))

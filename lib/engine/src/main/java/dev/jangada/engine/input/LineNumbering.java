@@ -2,6 +2,7 @@ package dev.jangada.engine.input;
 
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.formats.Newlines;
 import dev.jangada.storage.ReadableFile;
 import dev.jangada.storage.Storage;
 import java.io.IOException;

@@ -1,12 +1,13 @@
 package dev.jangada.engine.input;
 
 /** The one record of a split of a generated source: its number. */
-final class NumberReader extends RecordReader {
+public final class NumberReader extends RecordReader {
 
     private final long number;
     private boolean done;
 
-    NumberReader(long number) {
+    /** Creates the reader of the split with this number. */
+    public NumberReader(long number) {
         this.number = number;
     }
 

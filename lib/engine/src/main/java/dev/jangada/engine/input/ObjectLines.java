@@ -1,13 +1,14 @@
 package dev.jangada.engine.input;
 
+import dev.jangada.api.format.FormatException;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.data.HashPartition;
 import dev.jangada.data.Schemas;
 import dev.jangada.data.Snapshot;
-import dev.jangada.engine.decode.Content;
-import dev.jangada.engine.decode.FileDecoder;
 import dev.jangada.engine.task.InputException;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.formats.LineFormat;
+import dev.jangada.formats.TextEncoding;
 import java.io.IOException;
 
 /** Reads a partition of a named data set as text: the lines of its files, if that is what its objects are, or else key, tab and value. */
@@ -15,15 +16,17 @@ public final class ObjectLines extends ObjectReader {
     private static final Utf8 BYTE_ORDER_MARK = Utf8.of("\ufeff");
 
     private final Schemas schemas;
+    private final LineFormat<?> format;
     private Utf8 text = new Utf8();
     private int start;
     private int end;
     private long number;
 
     /** Of a partition. */
-    public ObjectLines(Snapshot snapshot, HashPartition partition) {
+    public ObjectLines(Snapshot snapshot, HashPartition partition, LineFormat<?> format) {
         super(snapshot, snapshot.scan(partition));
         this.schemas = snapshot.schemas();
+        this.format = format;
     }
 
     @Override
@@ -47,14 +50,14 @@ public final class ObjectLines extends ObjectReader {
 
     private Utf8 content() throws InputException {
         Utf8 content = current().value();
-        if (!FileDecoder.of(
-                        Content.LINES,
-                        "with the " + object().orElseThrow(),
-                        content.bytes(),
-                        content.offset(),
-                        content.offset() + content.length())
-                .isPlain()) {
-            throw noText("is packed, or is no text in UTF-8");
+        try {
+            int from = content.offset();
+            if (!TextEncoding.isPlainText(
+                    "with the " + object().orElseThrow(), content.bytes(), from, from + content.length())) {
+                throw noText("is compressed, or is not UTF-8 text");
+            }
+        } catch (FormatException e) {
+            throw new InputException(String.valueOf(e.getMessage()));
         }
         return content.startsWith(BYTE_ORDER_MARK) ? content.slice(BYTE_ORDER_MARK.length()) : content;
     }
@@ -66,7 +69,7 @@ public final class ObjectLines extends ObjectReader {
 
     @Override
     public Object record() {
-        return text.slice(start, end);
+        return format.parse(text.slice(start, end));
     }
 
     @Override

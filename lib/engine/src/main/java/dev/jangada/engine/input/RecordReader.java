@@ -24,7 +24,7 @@ public abstract class RecordReader implements RecordLocation, Closeable {
     }
 
     /** How many records were passed over so far, because the job does not want them. */
-    public long passedOver() {
+    public long filteredRecords() {
         return 0;
     }
 

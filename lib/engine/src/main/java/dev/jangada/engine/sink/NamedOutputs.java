@@ -60,14 +60,14 @@ final class NamedOutputs implements Closeable {
     }
 
     /** Begins outputs that are there even without records. */
-    void begin(List<String> names) throws IOException {
+    void create(List<String> names) throws IOException {
         for (String name : names) {
             files.append(name, 0, new byte[0], 0);
         }
     }
 
     /** Where the next record of an output is to be rendered. */
-    ByteSink buffer(String name) throws OutputException {
+    ByteSink select(String name) throws OutputException {
         Gathered output = outputs.get(name);
         if (output == null) {
             check(name);
@@ -91,7 +91,7 @@ final class NamedOutputs implements Closeable {
     }
 
     /** Called when a record was rendered into the buffer that was given last. */
-    void written() throws IOException {
+    void recordRendered() throws IOException {
         Gathered output = current;
         output.records++;
         int now = output.buffer.bytes().length;

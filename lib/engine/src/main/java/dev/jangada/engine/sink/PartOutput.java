@@ -1,5 +1,6 @@
 package dev.jangada.engine.sink;
 
+import dev.jangada.api.format.FormatException;
 import dev.jangada.api.text.ByteSink;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.api.type.Type;
@@ -10,8 +11,12 @@ import dev.jangada.engine.task.Counter;
 import dev.jangada.engine.task.CounterTally;
 import dev.jangada.engine.task.OutputException;
 import dev.jangada.engine.task.ReduceTask;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.formats.RecordRenderer;
+import dev.jangada.formats.TextWriteFormat;
 import dev.jangada.planner.JobGraph;
-import dev.jangada.planner.graph.OutputFormat;
+import dev.jangada.planner.graph.Destination;
+import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.physical.StepSink;
 import dev.jangada.storage.OutputArea;
 import dev.jangada.storage.PartSummary;
@@ -22,154 +27,159 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Renders records into an output part, or nowhere when the job discards its output. Owned by one thread. */
+/**
+ * Writes one task's part of the job's output to its {@link Destination}. The built-in formats and data sets take encoded
+ * records; a user-defined format takes objects. Closing without a commit discards the part. Owned by one thread.
+ */
 public final class PartOutput implements Closeable {
 
-    private static final int BUFFER = 256 << 10;
-    /** The buffer of a small part stays small. */
-    private static final int FIRST_BUFFER = 1 << 10;
+    /** Rendered records are passed to the storage once they have this size. */
+    private static final int FLUSH_BYTES = 256 << 10;
 
-    private final OutputFormat format;
-    private final @Nullable PartWriter writer;
-    /** What the job writes to instead, if it names its outputs. */
-    private final @Nullable NamedOutputs outputs;
+    private static final int INITIAL_BUFFER_BYTES = 1 << 10;
 
-    /** Or this, if it saves a named data set. */
+    private final OutputSpec spec;
+
+    /** At most one of these three is set, according to the destination. */
+    private @Nullable PartWriter part;
+
+    private @Nullable NamedOutputs namedOutputs;
     private @Nullable TableWriter table;
 
-    private ByteSink buffer = new ByteSink(FIRST_BUFFER);
+    /** Writes to {@link #part} if the format is user-defined. */
+    private @Nullable FormatWriter formatWriter;
+
+    private ByteSink buffer = new ByteSink(INITIAL_BUFFER_BYTES);
     private long records;
 
-    private PartOutput(OutputFormat format, @Nullable PartWriter writer, @Nullable NamedOutputs outputs) {
-        this.format = format;
-        this.writer = writer;
-        this.outputs = outputs;
+    private PartOutput(OutputSpec spec) {
+        this.spec = spec;
     }
 
-    /** Starts a part, unless the format says that there is none. */
-    public static PartOutput start(OutputFormat format, OutputArea area, String partName, int attempt)
-            throws IOException {
-        return switch (format) {
-            case DISCARD -> new PartOutput(format, null, null);
-            case TEXT_BY_NAME -> new PartOutput(format, null, new NamedOutputs(area.createFiles(partName, attempt)));
-            case TEXT, KEYS, VALUES, RAW -> new PartOutput(format, area.createPart(partName, attempt), null);
-            case TABLE -> throw new IllegalStateException("only reduces write tables");
-        };
+    /** Starts the part of a map task. */
+    public static PartOutput forMap(StepSink.Parts sink, OutputArea area, int index, int attempt) throws IOException {
+        return start(sink, area, PartName.ofMap(index), attempt);
     }
 
-    /** Starts the part of a reduce. */
-    public static PartOutput start(StepSink.Parts parts, OutputArea area, ReduceTask task) throws IOException {
-        if (parts.format() != OutputFormat.TABLE) {
-            return start(parts.format(), area, PartName.ofReduce(task.partition()), task.attempt());
+    /** Starts the part of a reduce task. */
+    public static PartOutput forReduce(StepSink.Parts sink, OutputArea area, ReduceTask task) throws IOException {
+        if (sink.output().destination() != Destination.DATA_SET) {
+            return start(sink, area, PartName.ofReduce(task.partition()), task.attempt());
         }
-        PartOutput output = new PartOutput(parts.format(), null, null);
+        PartOutput output = new PartOutput(sink.output());
         output.table = new TableWriter(
                 area,
                 task.attempt(),
                 new HashPartition(task.partition(), task.partitions()),
-                Schemas.of(parts.types().orElseThrow()));
+                Schemas.of(sink.types().orElseThrow()));
         return output;
     }
 
-    /** Begins the outputs that the job itself names, in the first of its tasks: they are there even without records. */
-    public PartOutput begin(JobGraph job, int task) throws IOException {
-        if (outputs != null && task == 0) {
-            outputs.begin(job.outputNames());
+    private static PartOutput start(StepSink.Parts sink, OutputArea area, String name, int attempt) throws IOException {
+        OutputSpec spec = sink.output();
+        PartOutput output = new PartOutput(spec);
+        switch (spec.destination()) {
+            case DIRECTORY -> {
+                output.part = area.createPart(name + spec.format().extension(), attempt);
+                if (spec.isUserDefined()) {
+                    output.formatWriter = new FormatWriter(
+                            spec.format(), sink.types().orElseThrow().valueType(), output.part);
+                }
+            }
+            case NAMED_OUTPUTS -> output.namedOutputs = new NamedOutputs(area.createFiles(name, attempt));
+            case DATA_SET -> throw new IllegalStateException("only reduce tasks write data sets");
+            case NONE -> {}
         }
-        return this;
+        return output;
     }
 
-    /** Names the output of the record that is written next. */
-    void to(String name) throws OutputException {
-        if (outputs != null) {
-            buffer = outputs.buffer(name);
+    /** In the first task, creates the outputs that the job declares by name, so that they exist even if they are empty. */
+    public void createNamedOutputs(JobGraph job, int task) throws IOException {
+        if (namedOutputs != null && task == 0) {
+            namedOutputs.create(job.outputNames());
         }
     }
 
-    /** How records of a map-only job are written. */
-    TextColumn column(Type<Object> type) {
-        return format == OutputFormat.RAW ? TextColumn.raw(type) : TextColumn.last(type);
-    }
-
-    /** How pairs are written. */
-    public Columns columns(Type<Object> key, Type<Object> value) {
-        return new Columns(
-                format == OutputFormat.TEXT || format == OutputFormat.TEXT_BY_NAME
-                        ? TextColumn.first(key)
-                        : TextColumn.last(key),
-                format == OutputFormat.RAW ? TextColumn.raw(value) : TextColumn.last(value));
-    }
-
-    /** Writes a record of a map-only job. */
-    void writeRecord(TextColumn column, byte[] encoded, int offset, int length) throws IOException, OutputException {
-        if (format == OutputFormat.DISCARD) {
-            return;
+    /** Selects the named output for the next record. */
+    void select(String name) throws OutputException {
+        if (namedOutputs != null) {
+            buffer = namedOutputs.select(name);
         }
-        column.render(encoded, offset, length, buffer);
-        if (format != OutputFormat.RAW) {
-            buffer.write((byte) '\n');
-        }
-        written();
     }
 
-    /** Writes a pair of a reduce. The ranges of key and value may lie in different arrays. */
-    public void writePair(Columns columns, byte[] key, int keyOffset, int keyLength, Range value)
+    /** Returns the renderer for {@link #writeRecord}. The format must be a built-in one. */
+    RecordRenderer recordRenderer(Type<Object> type) {
+        return ((TextWriteFormat) spec.format()).forRecords(type);
+    }
+
+    /** Returns the renderer for {@link #writePair}. The format must be a built-in one. */
+    public RecordRenderer pairRenderer(Type<Object> keyType, Type<Object> valueType) {
+        return ((TextWriteFormat) spec.format()).forPairs(keyType, valueType);
+    }
+
+    /** Writes a record in a user-defined format. */
+    void writeObject(Object record) throws IOException, TaskException {
+        Objects.requireNonNull(formatWriter).write(record);
+        records++;
+    }
+
+    /** Writes an encoded record. */
+    void writeRecord(RecordRenderer renderer, byte[] encoded, int offset, int length)
             throws IOException, OutputException {
-        if (format == OutputFormat.DISCARD) {
-            return;
+        try {
+            renderer.renderRecord(encoded, offset, length, buffer);
+        } catch (FormatException e) {
+            throw new OutputException(String.valueOf(e.getMessage()));
         }
-        switch (format) {
-            case TEXT, TEXT_BY_NAME -> {
-                columns.key().render(key, keyOffset, keyLength, buffer);
-                buffer.write((byte) '\t');
-                columns.value().render(value.bytes, value.offset, value.length, buffer);
-                buffer.write((byte) '\n');
-            }
-            case KEYS -> {
-                columns.key().render(key, keyOffset, keyLength, buffer);
-                buffer.write((byte) '\n');
-            }
-            case VALUES -> {
-                columns.value().render(value.bytes, value.offset, value.length, buffer);
-                buffer.write((byte) '\n');
-            }
-            case RAW -> columns.value().render(value.bytes, value.offset, value.length, buffer);
-            case TABLE ->
-                Objects.requireNonNull(table)
-                        .add(Utf8.wrap(key, keyOffset, keyLength), Utf8.wrap(value.bytes, value.offset, value.length));
-            case DISCARD -> throw new IllegalStateException("nothing is written");
-        }
-        written();
+        recordRendered();
     }
 
-    private void written() throws IOException {
-        if (outputs != null) {
-            outputs.written();
+    /** Writes an encoded pair. The key and the value may be in different arrays. */
+    public void writePair(RecordRenderer renderer, byte[] key, int keyOffset, int keyLength, Range value)
+            throws IOException, OutputException {
+        if (table != null) {
+            table.add(Utf8.wrap(key, keyOffset, keyLength), Utf8.wrap(value.bytes, value.offset, value.length));
+        } else if (spec.destination() != Destination.NONE) {
+            try {
+                renderer.renderPair(key, keyOffset, keyLength, value.bytes, value.offset, value.length, buffer);
+            } catch (FormatException e) {
+                throw new OutputException(String.valueOf(e.getMessage()));
+            }
+            recordRendered();
+        }
+    }
+
+    private void recordRendered() throws IOException {
+        if (namedOutputs != null) {
+            namedOutputs.recordRendered();
             return;
         }
         records++;
-        if (buffer.length() >= BUFFER) {
-            drain();
+        if (buffer.length() >= FLUSH_BYTES) {
+            flush();
         }
     }
 
-    private void drain() throws IOException {
-        if (writer != null && buffer.length() > 0) {
-            writer.write(buffer.bytes(), 0, buffer.length());
-            buffer.clear();
+    private void flush() throws IOException {
+        if (part != null && buffer.length() > 0) {
+            part.write(buffer.bytes(), 0, buffer.length());
         }
+        buffer.clear();
     }
 
-    /** Makes the part durable. */
-    public Optional<PartSummary> commit(CounterTally tally) throws IOException {
+    /** Makes the part durable and counts it. Returns nothing if the job discards its output. */
+    public Optional<PartSummary> commit(CounterTally tally) throws IOException, TaskException {
         PartSummary summary;
-        if (outputs != null) {
-            summary = outputs.commit();
+        if (namedOutputs != null) {
+            summary = namedOutputs.commit();
         } else if (table != null) {
             summary = table.commit();
-        } else if (writer != null) {
-            drain();
-            summary = writer.commit(records);
+        } else if (part != null) {
+            if (formatWriter != null) {
+                formatWriter.finish();
+            }
+            flush();
+            summary = part.commit(records);
         } else {
             return Optional.empty();
         }
@@ -180,31 +190,22 @@ public final class PartOutput implements Closeable {
 
     @Override
     public void close() throws IOException {
-        if (writer != null) {
-            writer.close();
-        }
-        if (outputs != null) {
-            outputs.close();
-        }
-        if (table != null) {
-            table.close();
+        try (PartWriter openPart = part;
+                NamedOutputs openOutputs = namedOutputs;
+                TableWriter openTable = table) {
+            if (formatWriter != null) {
+                formatWriter.close();
+            }
         }
     }
 
-    /**
-     * The columns of a pair.
-     *
-     * @param key how keys are rendered
-     * @param value how values are rendered
-     */
-    public record Columns(TextColumn key, TextColumn value) {}
-
-    /** A range of an array, reused from pair to pair. */
+    /** A mutable range of an array, reused for every pair to avoid allocation. */
     public static final class Range {
         private byte[] bytes = new byte[0];
         private int offset;
         private int length;
 
+        /** Sets the range and returns this object. */
         public Range point(byte[] newBytes, int newOffset, int newLength) {
             bytes = newBytes;
             offset = newOffset;

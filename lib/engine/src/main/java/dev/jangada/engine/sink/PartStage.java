@@ -7,6 +7,7 @@ import dev.jangada.api.type.Type;
 import dev.jangada.engine.task.CancellationCheck;
 import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.formats.RecordRenderer;
 import dev.jangada.planner.physical.StepSink;
 import dev.jangada.planner.transform.NamedOutputRecord;
 import dev.jangada.planner.transform.Pair;
@@ -21,8 +22,17 @@ public final class PartStage implements Operator<Object, Object> {
     private final PartOutput output;
     private final FailureLatch latch;
     private final CancellationCheck cancellation;
-    private final @Nullable TextColumn records;
-    private final PartOutput.@Nullable Columns pairs;
+    private final boolean isUserDefined;
+
+    /** Null if the elements are records instead of pairs. */
+    private final @Nullable Type<Object> keyType;
+
+    /** Null if the job discards its output. */
+    private final @Nullable Type<Object> valueType;
+
+    /** Null if the job discards its output, or the format is user-defined. */
+    private final @Nullable RecordRenderer renderer;
+
     private final ByteSink key = new ByteSink(64);
     private final ByteSink value = new ByteSink(256);
     private final PartOutput.Range range = new PartOutput.Range();
@@ -33,10 +43,15 @@ public final class PartStage implements Operator<Object, Object> {
         this.output = output;
         this.latch = latch;
         this.cancellation = cancellation;
-        ElementTypes written = parts.types().orElse(null);
-        Type<Object> keyType = written == null ? null : written.keyType().orElse(null);
-        this.pairs = written == null || keyType == null ? null : output.columns(keyType, written.valueType());
-        this.records = written == null || keyType != null ? null : output.column(written.valueType());
+        this.isUserDefined = parts.output().isUserDefined();
+        this.keyType = parts.types().flatMap(ElementTypes::keyType).orElse(null);
+        this.valueType = parts.types().map(ElementTypes::valueType).orElse(null);
+        if (valueType == null || isUserDefined) {
+            this.renderer = null;
+        } else {
+            this.renderer =
+                    keyType == null ? output.recordRenderer(valueType) : output.pairRenderer(keyType, valueType);
+        }
     }
 
     /** How many records or pairs came. */
@@ -67,22 +82,26 @@ public final class PartStage implements Operator<Object, Object> {
     private void write(Object last) throws IOException, TaskException {
         Object record = last;
         if (last instanceof NamedOutputRecord named) {
-            output.to(named.output());
+            output.select(named.output());
             record = named.element();
         }
-        if (pairs != null) {
+        if (renderer == null || valueType == null) {
+            if (isUserDefined) {
+                output.writeObject(record);
+            }
+        } else if (keyType != null) {
             Pair pair = (Pair) record;
             key.clear();
-            pairs.key().type().encode(pair.key(), key);
+            keyType.encode(pair.key(), key);
             value.clear();
-            pairs.value().type().encode(pair.value(), value);
+            valueType.encode(pair.value(), value);
             bytes += key.length() + value.length();
-            output.writePair(pairs, key.bytes(), 0, key.length(), range.point(value.bytes(), 0, value.length()));
-        } else if (records != null) {
+            output.writePair(renderer, key.bytes(), 0, key.length(), range.point(value.bytes(), 0, value.length()));
+        } else {
             value.clear();
-            records.type().encode(record, value);
+            valueType.encode(record, value);
             bytes += value.length();
-            output.writeRecord(records, value.bytes(), 0, value.length());
+            output.writeRecord(renderer, value.bytes(), 0, value.length());
         }
     }
 }

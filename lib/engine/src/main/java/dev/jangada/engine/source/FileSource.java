@@ -1,14 +1,19 @@
 package dev.jangada.engine.source;
 
-import dev.jangada.data.HashPartition;
+import dev.jangada.api.format.ReadFormat;
 import dev.jangada.data.Snapshot;
-import dev.jangada.engine.decode.Content;
 import dev.jangada.engine.input.DataRange;
+import dev.jangada.engine.input.FormatReader;
+import dev.jangada.engine.input.ObjectLines;
+import dev.jangada.engine.input.ObjectReader;
 import dev.jangada.engine.input.RecordReader;
 import dev.jangada.engine.input.Split;
 import dev.jangada.engine.task.FailureLatch;
+import dev.jangada.engine.task.InputException;
 import dev.jangada.engine.task.TaskEnvironment;
 import dev.jangada.engine.task.TaskException;
+import dev.jangada.formats.LineFormat;
+import dev.jangada.formats.WholeFileFormat;
 import dev.jangada.planner.physical.MapBranch;
 import dev.jangada.storage.InputFile;
 import dev.jangada.storage.Storage;
@@ -21,20 +26,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds what sources read that are given inputs of the job: files, and named data sets in their place. Immutable. */
-abstract class FileSource implements RecordSource {
-    private final Content content;
-
-    FileSource(Content content) {
-        this.content = content;
-    }
+/**
+ * Reads the job's inputs with a format. An input is usually a set of files. The line formats and the whole-file format also
+ * accept a named data set.
+ *
+ * @param format reads the records of a file
+ */
+record FileSource(ReadFormat<?> format) implements RecordSource {
 
     @Override
-    public final List<SourceInput> find(int number, MapBranch branch, SplitRequest request, TaskEnvironment environment)
-            throws IOException, TaskException {
+    public List<SourceInput> find(int number, MapBranch branch, SplitRequest request, TaskEnvironment environment)
+            throws IOException {
         List<InputFile> files = list(branch, request, environment.storage());
-        FileProbe probe = new FileProbe(content, environment.storage(), environment.cancellation());
-        List<SourceInput> inputs = new ArrayList<>(List.of(input(new InputFiles(number, files, probe), environment)));
+        List<SourceInput> inputs = new ArrayList<>();
+        inputs.add(
+                format.isSplittable()
+                        ? new SplittableFiles(number, files, format, environment)
+                        : new WholeFiles(number, files));
         Set<String> dataSets = new HashSet<>();
         for (InputPattern input : request.inputs()) {
             if (branch.reads(input.name()) && input.dataSet().isPresent() && dataSets.add(input.pattern())) {
@@ -45,21 +53,7 @@ abstract class FileSource implements RecordSource {
         return inputs;
     }
 
-    @Override
-    public final RecordReader open(Split split, TaskEnvironment environment, FailureLatch latch)
-            throws IOException, TaskException {
-        if (split.data().isEmpty()) {
-            return openFiles(split, environment);
-        }
-        DataRange range = split.data().get(0);
-        return openObjects(range.open(environment.storage(), environment.cache()), range.partition());
-    }
-
-    abstract RecordReader openFiles(Split split, TaskEnvironment environment);
-
-    abstract RecordReader openObjects(Snapshot dataSet, HashPartition partition) throws TaskException;
-
-    /** The files in the order of the inputs, each once, however many of them lead to it. */
+    /** Lists the files in the order of the inputs. A file that several inputs or links lead to is listed once. */
     private static List<InputFile> list(MapBranch branch, SplitRequest request, Storage storage) throws IOException {
         Map<String, InputFile> files = new LinkedHashMap<>();
         for (InputPattern input : request.inputs()) {
@@ -72,6 +66,20 @@ abstract class FileSource implements RecordSource {
         return List.copyOf(files.values());
     }
 
-    /** How the files are cut; checks them. */
-    abstract SourceInput input(InputFiles files, TaskEnvironment environment) throws IOException, TaskException;
+    @Override
+    public RecordReader open(Split split, TaskEnvironment environment, FailureLatch latch)
+            throws IOException, TaskException {
+        if (split.data().isEmpty()) {
+            return new FormatReader(format, split, environment.storage(), environment.cancellation());
+        }
+        DataRange range = split.data().get(0);
+        Snapshot dataSet = range.open(environment.storage(), environment.cache());
+        if (format instanceof LineFormat<?> lines) {
+            return new ObjectLines(dataSet, range.partition(), lines);
+        } else if (format instanceof WholeFileFormat) {
+            return ObjectReader.documents(dataSet, range.partition());
+        }
+        throw new InputException("the format '" + format.id() + "' reads only files, and '" + dataSet.name()
+                + "' is a named data set: give the job files, or read the data set with load(...)");
+    }
 }

@@ -1,7 +1,7 @@
 package dev.jangada.engine.source;
 
+import dev.jangada.engine.input.NumberReader;
 import dev.jangada.engine.input.RecordReader;
-import dev.jangada.engine.input.RecordReaders;
 import dev.jangada.engine.input.Split;
 import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.TaskEnvironment;
@@ -24,6 +24,6 @@ final class GeneratedSource implements RecordSource {
 
     @Override
     public RecordReader open(Split split, TaskEnvironment environment, FailureLatch latch) {
-        return RecordReaders.number(split);
+        return new NumberReader(split.number());
     }
 }

@@ -18,12 +18,8 @@ public interface RecordSource {
 
     /** The source of a kind. */
     static RecordSource of(SourceKind kind) {
-        if (kind instanceof SourceKind.Lines lines) {
-            return new LineSource(lines);
-        } else if (kind instanceof SourceKind.Fixed fixed) {
-            return new FixedSource(fixed);
-        } else if (kind instanceof SourceKind.Documents) {
-            return new DocumentSource();
+        if (kind instanceof SourceKind.Files files) {
+            return new FileSource(files.format());
         } else if (kind instanceof SourceKind.Generated generated) {
             return new GeneratedSource(generated);
         } else if (kind instanceof SourceKind.StepResult result) {

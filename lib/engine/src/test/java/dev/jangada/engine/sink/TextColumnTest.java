@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TextColumnTest {
 
     private static final String LINES = "the job writes lines, but ";
-    private static final String COLUMNS = "the job writes columns with tabs between them, but one of ";
+    private static final String COLUMNS = "the job writes tab-separated columns, but a column of ";
 
     @TempDir
     private Path work;

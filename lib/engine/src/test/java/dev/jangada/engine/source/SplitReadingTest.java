@@ -18,6 +18,8 @@ import dev.jangada.engine.task.FailureLatch;
 import dev.jangada.engine.task.InputException;
 import dev.jangada.engine.task.ProgressSink;
 import dev.jangada.engine.task.TaskEnvironment;
+import dev.jangada.formats.FixedLengthFormat;
+import dev.jangada.formats.TextFormat;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.storage.memory.InMemoryStorage;
 import dev.jangada.testing.LocalRun;
@@ -40,6 +42,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Splits that cut at every byte give the same records. */
 class SplitReadingTest {
 
+    private static final SourceKind LINES = new SourceKind.Files(TextFormat.LINES);
+    private static final SourceKind NUMBERED_LINES = new SourceKind.Files(TextFormat.NUMBERED_LINES);
+
     @TempDir
     private Path work;
 
@@ -48,7 +53,7 @@ class SplitReadingTest {
     }
 
     private static SourceKind fixed(int recordBytes, Newline newline) {
-        return new SourceKind.Fixed(recordBytes, Optional.of(newline));
+        return new SourceKind.Files(new FixedLengthFormat(recordBytes, Optional.of(newline)));
     }
 
     private static List<String> read(SourceKind source, Split split, InMemoryStorage storage) throws Exception {
@@ -75,7 +80,7 @@ class SplitReadingTest {
         for (int i = 0; i < 3; i++) {
             splits.add(new Split(i, List.of(new FileRange("f", "f", cuts[i], cuts[i + 1] - cuts[i], 0, 0))));
         }
-        if (source.equals(new SourceKind.Lines(true))) {
+        if (source.equals(NUMBERED_LINES)) {
             splits = LineNumbering.number(splits, storage, CancellationCheck.NEVER);
         }
         List<String> records = new ArrayList<>();
@@ -113,7 +118,7 @@ class SplitReadingTest {
         for (int cut1 = 0; cut1 <= content.length; cut1++) {
             for (int cut2 = cut1; cut2 <= content.length; cut2++) {
                 for (int perRead : new int[] {1, 7, 1 << 20}) {
-                    assertThat(readCut(new SourceKind.Lines(true), content, cut1, cut2, perRead))
+                    assertThat(readCut(NUMBERED_LINES, content, cut1, cut2, perRead))
                             .as("cut at %d and %d", cut1, cut2)
                             .isEqualTo(expected);
                 }
@@ -127,7 +132,7 @@ class SplitReadingTest {
         String huge = "x".repeat(3_000_000);
         byte[] content = latin1("a\n" + huge + "\nb");
         for (int cut : new int[] {1, 2, 3, 1_500_000, 3_000_002, 3_000_003, 3_000_004}) {
-            assertThat(readCut(new SourceKind.Lines(false), content, cut, cut, 1 << 20))
+            assertThat(readCut(LINES, content, cut, cut, 1 << 20))
                     .as("cut at %d", cut)
                     .containsExactly("0@0:a", "0@2:" + huge, "0@3000003:b");
         }
@@ -142,7 +147,7 @@ class SplitReadingTest {
             expected.add("0@" + text.length() + ":" + line);
             text.append(line).append('\n');
         }
-        assertThat(readCut(new SourceKind.Lines(false), latin1(text.toString()), 262_143, 524_288, 100_003))
+        assertThat(readCut(LINES, latin1(text.toString()), 262_143, 524_288, 100_003))
                 .isEqualTo(expected);
     }
 
@@ -166,7 +171,7 @@ class SplitReadingTest {
             }
         }
         if (text.endsWith("\n")) {
-            assertThat(readCut(new SourceKind.Fixed(stride, Optional.empty()), content, 0, 5, 3))
+            assertThat(readCut(new SourceKind.Files(new FixedLengthFormat(stride, Optional.empty())), content, 0, 5, 3))
                     .as("a record that includes its newline")
                     .isEqualTo(expected);
         }
@@ -177,7 +182,12 @@ class SplitReadingTest {
         String records = "abcd\nfgh\r\nkl\n\n\n\nq\nst";
         List<String> expected = List.of("0@0:abcd", "0@4:\nfgh", "0@8:\r\nkl", "0@12:\n\n\n\n", "0@16:q\nst");
         for (int cut = 0; cut <= records.length(); cut++) {
-            assertThat(readCut(new SourceKind.Fixed(4, Optional.empty()), latin1(records), cut, cut, 7))
+            assertThat(readCut(
+                            new SourceKind.Files(new FixedLengthFormat(4, Optional.empty())),
+                            latin1(records),
+                            cut,
+                            cut,
+                            7))
                     .as("cut at %d", cut)
                     .isEqualTo(expected);
         }
@@ -272,8 +282,8 @@ class SplitReadingTest {
         InMemoryStorage storage = new InMemoryStorage().with("f", "abc\nde");
         Split split = new Split(0, List.of(new FileRange("f", "f", 0, 20, 0, 0)));
         assertThatExceptionOfType(InputException.class)
-                .isThrownBy(() -> read(new SourceKind.Lines(false), split, storage))
-                .withMessageContaining("ends at byte 6, though it had at least 20");
+                .isThrownBy(() -> read(LINES, split, storage))
+                .withMessageContaining("ends at byte 6, but had at least 20 bytes");
     }
 
     @Test

@@ -10,7 +10,6 @@ import dev.jangada.api.JobDefinition;
 import dev.jangada.api.format.Newline;
 import dev.jangada.api.text.Utf8;
 import dev.jangada.engine.LocalJob;
-import dev.jangada.engine.source.InputFiles;
 import dev.jangada.engine.source.InputPattern;
 import dev.jangada.engine.source.SplitRequest;
 import dev.jangada.engine.task.CancellationCheck;
@@ -260,7 +259,9 @@ class SortJobTest {
         SplitRequest request = new SplitRequest(List.of(new InputPattern("*", "*")), 0, 0, 4);
         SplitPlan result = SplitPlanner.plan(plan, request, environment(storage));
         assertThat(result.splits()).hasSize(3);
-        assertThat(result.splits().get(0).ranges()).hasSize(InputFiles.MAX_RANGES);
+        assertThat(result.splits().get(0).ranges())
+                .as("the limit of files in a split")
+                .hasSize(4096);
     }
 
     @Test

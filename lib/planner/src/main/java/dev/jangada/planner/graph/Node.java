@@ -13,6 +13,11 @@ import java.util.List;
  */
 public sealed interface Node {
 
+    /** Returns whether each consumer reads this node's records from the source again, instead of a materialized copy. */
+    default boolean isReadByEachConsumer() {
+        return this instanceof Read read && !read.source().isParsed();
+    }
+
     /** The data sets that it is made of. */
     List<Node> inputs();
 

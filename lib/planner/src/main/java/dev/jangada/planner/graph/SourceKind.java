@@ -1,15 +1,16 @@
 package dev.jangada.planner.graph;
 
-import dev.jangada.api.format.Newline;
+import dev.jangada.api.format.ReadFormat;
 import dev.jangada.api.internal.ElementTypes;
 import dev.jangada.api.text.Utf8;
+import dev.jangada.formats.FixedLengthFormat;
+import dev.jangada.formats.TextFormat;
+import dev.jangada.formats.WholeFileFormat;
 import dev.jangada.planner.transform.JoinValue;
 import dev.jangada.planner.transform.KeyGroup;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.stream.IntStream;
 
 /** Names the kind of source that a job's records are read from. */
 public sealed interface SourceKind {
@@ -25,58 +26,32 @@ public sealed interface SourceKind {
     }
 
     /**
-     * Lines of text.
-     *
-     * @param numbered whether line numbers are wanted
+     * Returns whether reading includes parsing. Parsed records are materialized if they have several consumers, like the
+     * result of a transform. Each consumer of any other source reads the source again.
      */
-    record Lines(boolean numbered) implements SourceKind {}
-
-    /**
-     * Records of a fixed length.
-     *
-     * @param recordBytes their length, at least 1
-     * @param newline the separator after each record, if the job has declared one
-     */
-    record Fixed(int recordBytes, Optional<Newline> newline) implements SourceKind {
-        /** Returns the bytes of a separator. */
-        public static byte[] bytesOf(Newline newline) {
-            return switch (newline) {
-                case NONE -> new byte[0];
-                case LF -> new byte[] {'\n'};
-                case CRLF -> new byte[] {'\r', '\n'};
-            };
-        }
-
-        /** Returns the error message for a file that has a newline after its first records, if none is declared. */
-        public Optional<String> undeclaredNewline(String file, byte[] bytes, int from, int to) {
-            for (Newline candidate : newline.isEmpty() ? List.of(Newline.LF, Newline.CRLF) : List.<Newline>of()) {
-                byte[] separator = bytesOf(candidate);
-                int length = recordBytes + separator.length;
-                int records = Math.min(16, (to - from) / length);
-                if (records >= 2
-                        && IntStream.rangeClosed(1, records)
-                                .map(n -> from + n * length)
-                                .allMatch(end -> Arrays.equals(
-                                        bytes, end - separator.length, end, separator, 0, separator.length))) {
-                    return Optional.of(
-                            "file " + file + " has a newline (" + candidate + ") after each of its first records of "
-                                    + recordBytes + " bytes: declare it with readFixed(" + recordBytes + ", Newline."
-                                    + candidate
-                                    + "), or with Newline.NONE if these bytes are data");
-                }
-            }
-            return Optional.empty();
-        }
-
-        /** Returns the error message for a record that lacks the declared newline. */
-        public String missingNewline(String file, long offset) {
-            return "file " + file + " has no newline (" + newline.orElseThrow() + ") after the record of " + recordBytes
-                    + " bytes at byte offset " + offset;
-        }
+    default boolean isParsed() {
+        return false;
     }
 
-    /** Whole files. */
-    record Documents() implements SourceKind {}
+    /**
+     * The job's input files.
+     *
+     * @param format reads the records of a file
+     */
+    record Files(ReadFormat<?> format) implements SourceKind {
+        @Override
+        public boolean isParsed() {
+            return !(format instanceof TextFormat
+                    || format instanceof FixedLengthFormat
+                    || format instanceof WholeFileFormat);
+        }
+
+        /** Returns the same text in every process, for the graph's fingerprint. */
+        @Override
+        public String toString() {
+            return "files " + format.id();
+        }
+    }
 
     /**
      * The objects of a named data set, as pairs.

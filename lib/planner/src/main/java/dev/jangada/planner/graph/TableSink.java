@@ -25,7 +25,7 @@ public final class TableSink {
      * @throws JobDefinitionException when that can't be one data set
      */
     public static SinkNode of(NodeTable nodes, SinkNode end, List<BroadcastValue<?>> values) {
-        if (end.format() != OutputFormat.TEXT && end.format() != OutputFormat.TABLE) {
+        if (!end.output().equals(OutputSpec.TEXT) && !end.output().equals(OutputSpec.DATA_SET)) {
             throw new JobDefinitionException(
                     "the job ends with " + end.callSite()
                             + ", and only one output of pairs or lines can be a data set: write to a directory, or end it with save(name)");
@@ -38,7 +38,7 @@ public final class TableSink {
             pairs = GroupingOptions.DEFAULT.group(pairs, keyType, types.valueType(), new Reduction.Identity());
             nodes.add(pairs, Optional.of(LazyType.of(keyType)), LazyType.of(types.valueType()), end.callSite());
         }
-        return new SinkNode(pairs, Optional.empty(), Optional.of(types), OutputFormat.TABLE, end.callSite());
+        return new SinkNode(pairs, Optional.empty(), Optional.of(types), OutputSpec.DATA_SET, end.callSite());
     }
 
     /** Whether the reduces of a grouping that the job has anyway can write the pairs. */

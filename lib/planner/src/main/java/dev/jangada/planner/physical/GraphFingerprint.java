@@ -31,7 +31,7 @@ public final class GraphFingerprint {
         Set<Integer> written = new HashSet<>();
         for (SinkNode end : ends) {
             text.append(written.add(nodes.number(end.input())) ? "" : "again ");
-            text.append(end.format()).append(nodes.number(end.input())).append('\n');
+            text.append(end.output()).append(nodes.number(end.input())).append('\n');
         }
         text.append(values.stream()
                 .map(value -> value.getClass().getSimpleName() + value.definedBefore())

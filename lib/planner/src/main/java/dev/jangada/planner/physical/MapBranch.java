@@ -2,6 +2,7 @@ package dev.jangada.planner.physical;
 
 import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.api.function.TextSearch;
+import dev.jangada.formats.TextFormat;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.transform.Transform;
 import java.util.List;
@@ -37,7 +38,7 @@ public record MapBranch(
      * are wanted, or no line can contain it.
      */
     public Optional<TextSearch> search() {
-        boolean isText = source instanceof SourceKind.Lines lines && !lines.numbered();
+        boolean isText = source.equals(new SourceKind.Files(TextFormat.LINES));
         if (!isText || transforms.isEmpty() || !(transforms.get(0) instanceof Transform.Filter filter)) {
             return Optional.empty();
         }

@@ -96,7 +96,7 @@ public final class PhysicalPlan {
         shared.forEach(plan.materialized::add);
         Set<Node> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         for (Node node : written) {
-            boolean isWrittenTwice = !seen.add(node) && !(node instanceof Node.Read);
+            boolean isWrittenTwice = !seen.add(node) && !node.isReadByEachConsumer();
             if (isWrittenTwice
                     || !nodes.consumers(node).isEmpty()
                     || plan.loopOf(node).isPresent()) {
@@ -135,9 +135,8 @@ public final class PhysicalPlan {
             } else if (node instanceof Node.Loop loop) {
                 materialized.add(loop.result());
             }
-            boolean isRead = node instanceof Node.Read;
             List<Node> consumers = nodes.consumers(node);
-            if (!isRead
+            if (!node.isReadByEachConsumer()
                     && (consumers.size() > 1
                             || consumers.stream().anyMatch(consumer -> isUsedInLaterLoop(node, consumer)))) {
                 materialized.add(node);
@@ -195,7 +194,7 @@ public final class PhysicalPlan {
                     && Join.perValueMatcher(join).isPresent()
                     && origins(join.sides().get(0).pairs()).stream().noneMatch(this::writesShuffleOutput)) {
                 Node buildSide = join.sides().get(1).pairs();
-                if (!isOrigin(buildSide) && origins(buildSide).stream().allMatch(Node.Read.class::isInstance)) {
+                if (!isOrigin(buildSide) && origins(buildSide).stream().allMatch(this::isReadFromSource)) {
                     broadcastSide.put(join, buildSide);
                     entries.add(new Compute(buildSide, nodes.number(buildSide), OperatorChain.endingAt(buildSide)));
                 } else if (isOrigin(buildSide) && !writesShuffleOutput(buildSide)) {
@@ -203,6 +202,11 @@ public final class PhysicalPlan {
                 }
             }
         }
+    }
+
+    /** Returns whether a node's records come directly from a source, whose size the split planner can measure. */
+    private boolean isReadFromSource(Node node) {
+        return node.isReadByEachConsumer() || (node instanceof Node.Read && !isMaterialized(node));
     }
 
     private List<Node> origins(Node node) {

@@ -2,11 +2,12 @@ package dev.jangada.planner.physical;
 
 import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.api.internal.ElementTypes;
+import dev.jangada.formats.TextWriteFormat;
 import dev.jangada.planner.graph.CoPartitioning;
 import dev.jangada.planner.graph.Join;
 import dev.jangada.planner.graph.Node;
 import dev.jangada.planner.graph.NodeTable;
-import dev.jangada.planner.graph.OutputFormat;
+import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.graph.SinkNode;
 import dev.jangada.planner.graph.SourceKind;
 import dev.jangada.planner.graph.StepResults;
@@ -88,7 +89,7 @@ public final class StepCompiler {
         }
         SinkNode first = ends.get(0);
         StepSink sink = ends.size() == 1 && plan.loopOf(first.input()).isEmpty()
-                ? new StepSink.Parts(first.types(), first.format())
+                ? new StepSink.Parts(first.types(), first.output())
                 : new StepSink.MultipleOutputs(written);
         return new CompiledStep(branches, mergedSteps, List.of(), sink);
     }
@@ -119,8 +120,8 @@ public final class StepCompiler {
             List<Transform> all = new ArrayList<>(after);
             end.naming().ifPresent(all::add);
             after = all;
-            OutputFormat direct = directFormat(after, end.format());
-            if (direct != end.format() || after.equals(List.of(Pair.VALUES))) {
+            OutputSpec direct = directOutput(after, end.output());
+            if (!direct.isUserDefined() && (!direct.equals(end.output()) || after.equals(List.of(Pair.VALUES)))) {
                 after = List.of();
             }
             if (after.isEmpty() && grouping.reduction() instanceof Reduction.ByFunction reduce) {
@@ -151,13 +152,13 @@ public final class StepCompiler {
     }
 
     /** Keys or values alone are written as they come out of the reduce, without making objects of them. */
-    private static OutputFormat directFormat(List<Transform> after, OutputFormat format) {
-        if (format != OutputFormat.TEXT) {
-            return format;
+    private static OutputSpec directOutput(List<Transform> after, OutputSpec output) {
+        if (!output.equals(OutputSpec.TEXT)) {
+            return output;
         } else if (after.equals(List.of(Pair.KEYS))) {
-            return OutputFormat.KEYS;
+            return OutputSpec.directory(TextWriteFormat.KEYS);
         }
-        return after.equals(List.of(Pair.VALUES)) ? OutputFormat.VALUES : format;
+        return after.equals(List.of(Pair.VALUES)) ? OutputSpec.directory(TextWriteFormat.VALUES) : output;
     }
 
     /** Adds the branches that lead to a node, and go on with steps and a function. */

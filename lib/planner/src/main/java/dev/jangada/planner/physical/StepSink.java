@@ -2,7 +2,7 @@ package dev.jangada.planner.physical;
 
 import dev.jangada.api.function.PairFlatMapFunction;
 import dev.jangada.api.internal.ElementTypes;
-import dev.jangada.planner.graph.OutputFormat;
+import dev.jangada.planner.graph.OutputSpec;
 import dev.jangada.planner.shuffle.Shuffle;
 import java.util.List;
 import java.util.Optional;
@@ -14,9 +14,9 @@ public sealed interface StepSink {
      * In parts of the job's output.
      *
      * @param types their types; absent when the output is discarded
-     * @param format how they are written
+     * @param output the destination and the format
      */
-    record Parts(Optional<ElementTypes> types, OutputFormat format) implements StepSink {}
+    record Parts(Optional<ElementTypes> types, OutputSpec output) implements StepSink {}
 
     /**
      * In parts of several outputs, which the elements name.

@@ -25,11 +25,9 @@ public final class LazyType {
         return new LazyType(() -> type);
     }
 
-    /** None, for a reason. */
-    public static LazyType none(String why) {
-        return new LazyType(() -> {
-            throw new JobDefinitionException(why);
-        });
+    /** Returns a type that a function supplies when it is needed. The function may throw {@link JobDefinitionException}. */
+    public static LazyType from(Supplier<Type<?>> finder) {
+        return new LazyType(finder);
     }
 
     /**

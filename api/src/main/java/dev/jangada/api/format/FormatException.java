@@ -1,0 +1,35 @@
+package dev.jangada.api.format;
+
+import java.io.IOException;
+
+/**
+ * Reports that a file is not valid in its format, or that a record cannot be written in a format.
+ *
+ * <p>The job fails with this exception's message, and the task is not retried. The message should name the file or the
+ * record, say what is wrong, and say what to do.
+ *
+ * <p><b>Experimental:</b> this class may change in any release.
+ */
+public final class FormatException extends IOException {
+
+    private static final long serialVersionUID = 1L;
+
+    /**
+     * Creates an exception.
+     *
+     * @param message the message that the user sees
+     */
+    public FormatException(String message) {
+        super(message);
+    }
+
+    /**
+     * Creates an exception with a cause.
+     *
+     * @param message the message that the user sees
+     * @param cause the failure that revealed the problem
+     */
+    public FormatException(String message, Throwable cause) {
+        super(message, cause);
+    }
+}

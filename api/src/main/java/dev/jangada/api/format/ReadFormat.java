@@ -1,0 +1,148 @@
+package dev.jangada.api.format;
+
+import dev.jangada.api.type.Type;
+import java.io.Closeable;
+import java.io.IOException;
+
+/**
+ * Reads records from input files. Pass a format to {@code JobBuilder.read}:
+ *
+ * <pre>{@code
+ * job.read(new LongsFormat(), "numbers").filter(n -> n > 0).writeText();
+ * }</pre>
+ *
+ * <p>The framework lists the input files, divides them into {@linkplain InputRange ranges}, and calls {@link #open} for
+ * each range. It may read a range more than once, to sample keys or to retry a task, and each reading must give the same
+ * records in the same order. A format must be immutable; keep all state in the {@link Reader}.
+ *
+ * <p><b>Experimental:</b> this interface may change in any release.
+ *
+ * @param <T> the class of the records
+ */
+public interface ReadFormat<T> {
+
+    /**
+     * Returns a short name for messages, such as {@code csv}. Workers compare it to check that they run the same job, so
+     * it must be the same in every process. Include options that change the records, as in {@code fixed(100)}.
+     *
+     * @return the name of the format
+     */
+    String id();
+
+    /**
+     * Returns the type of the records. It is needed only if the records are shuffled, written or used more than once.
+     *
+     * @return the type that encodes the records
+     */
+    Type<T> type();
+
+    /**
+     * Returns whether a reader can find the first record of a range that starts at an arbitrary byte. If so, several
+     * tasks may share one file, and empty files are skipped. Otherwise each range is a whole file, which may be empty.
+     *
+     * @return true if files can be split
+     */
+    boolean isSplittable();
+
+    /**
+     * Returns whether one particular file can be split. The framework calls this while it plans the job, only for a
+     * {@linkplain #isSplittable() splittable} format, and only for an uncompressed file that it is about to split.
+     *
+     * @param file a range that covers the whole file
+     * @return true if the file can be split, which is the default
+     * @throws IOException if the file cannot be read; a {@link FormatException} if it is not in this format
+     */
+    default boolean canSplit(InputRange file) throws IOException {
+        return true;
+    }
+
+    /**
+     * Returns whether the readers of a splittable format need {@link InputRange#firstLineNumber()}. If so, the framework
+     * counts the line feeds in each file that it splits, which takes an extra pass over the input.
+     *
+     * @return true to have lines counted; false by default
+     */
+    default boolean needsLineNumbers() {
+        return false;
+    }
+
+    /**
+     * Opens a reader for the records that start in a range.
+     *
+     * @param range the range to read
+     * @return a reader that is positioned before its first record
+     * @throws IOException if the file cannot be read; a {@link FormatException} if it is not in this format
+     */
+    Reader<T> open(InputRange range) throws IOException;
+
+    /**
+     * A cursor over the records of one range. One thread uses it.
+     *
+     * <p>Finding a record and parsing it are separate calls. A failure in {@link #next()} means that the file is corrupt,
+     * and fails the task. A failure in {@link #record()} means that one record is bad, and {@code --skip-records} can skip
+     * that record.
+     *
+     * @param <T> the class of the records
+     */
+    interface Reader<T> extends Closeable {
+
+        /**
+         * Advances to the next record.
+         *
+         * @return false if the range has no more records
+         * @throws IOException if the file cannot be read; a {@link FormatException} if it is corrupt
+         */
+        boolean next() throws IOException;
+
+        /**
+         * Returns the current record. It is called at most once for each record, and not for a skipped record. It must
+         * not read from the range. The job may keep the result, so do not reuse the object or its arrays.
+         *
+         * @return the record, never null
+         * @throws RuntimeException if the record is malformed
+         */
+        T record();
+
+        /**
+         * Returns the position of the current record, for error messages and {@code TaskContext.offset()}.
+         *
+         * @return the offset of the record in the decompressed file
+         */
+        long offset();
+
+        /**
+         * Returns the line number of the current record, for error messages and {@code TaskContext.lineNumber()}.
+         *
+         * @return the line number, counted from 1, or 0 (the default) if it is not known
+         */
+        default long lineNumber() {
+            return 0;
+        }
+
+        /**
+         * Returns the total size of the records so far. The framework uses it to report progress, to limit samples and
+         * for the counter {@code map.input.bytes}.
+         *
+         * @return the size in bytes, including the current record, separators and filtered records
+         */
+        long bytesRead();
+
+        /**
+         * Returns how many records the reader has dropped because of a filter that the format applies itself. They are
+         * included in the counter {@code map.input.records}.
+         *
+         * @return the number of filtered records so far; 0 by default
+         */
+        default long filteredRecords() {
+            return 0;
+        }
+
+        /**
+         * Releases the reader's resources. It is always called, also after a failure. The default does nothing.
+         *
+         * @throws IOException if a resource cannot be released
+         */
+        @Override
+        default void close() throws IOException {}
+    }
+}

@@ -1,0 +1,76 @@
+package dev.jangada.api.format;
+
+import dev.jangada.api.type.Type;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+
+/**
+ * Writes records to output files. Pass a format to {@code DataSet.write}:
+ *
+ * <pre>{@code
+ * job.readText().map(Utf8::parseLong).write(new LongsFormat());
+ * }</pre>
+ *
+ * <p>Each task of the job's last step writes one part file, even if it has no records. The framework names the parts,
+ * discards those of failed attempts, and publishes all others atomically. A format must be immutable; keep all state in
+ * the {@link Writer}.
+ *
+ * <p><b>Experimental:</b> this interface may change in any release.
+ *
+ * @param <T> the class of the records
+ */
+public interface WriteFormat<T> {
+
+    /**
+     * Returns a short name for messages, such as {@code csv}. Workers compare it to check that they run the same job, so
+     * it must be the same in every process.
+     *
+     * @return the name of the format
+     */
+    String id();
+
+    /**
+     * Returns the suffix of the part files. For example, {@code .csv} gives {@code part-r-00000.csv}.
+     *
+     * @return the empty string, or at most 32 characters that consist of groups of a dot and ASCII letters or digits;
+     *     the suffix {@code .files} is reserved
+     */
+    String extension();
+
+    /**
+     * Opens a writer for one part file.
+     *
+     * @param part the buffered stream that receives the bytes of the file; the writer may close it, but need not
+     * @param type the type of the records, from which a format can derive its schema
+     * @return a new writer
+     * @throws IOException if the storage fails; a {@link FormatException} if the format cannot store this type
+     */
+    Writer<T> open(OutputStream part, Type<T> type) throws IOException;
+
+    /**
+     * Writes the records of one part file. One thread uses it.
+     *
+     * @param <T> the class of the records
+     */
+    @FunctionalInterface
+    interface Writer<T> extends Closeable {
+
+        /**
+         * Writes one record. Any exception fails the task.
+         *
+         * @param record the record; a {@code Utf8} in it is valid only during this call
+         * @throws IOException if the storage fails; a {@link FormatException} if the format cannot store this record
+         */
+        void write(T record) throws IOException;
+
+        /**
+         * Completes the file: writes buffered records and any footer, and releases resources. It is called exactly once.
+         * After a failure it is called too, and the file is then discarded. The default does nothing.
+         *
+         * @throws IOException if the storage fails
+         */
+        @Override
+        default void close() throws IOException {}
+    }
+}

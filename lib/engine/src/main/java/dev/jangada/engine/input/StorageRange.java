@@ -1,0 +1,257 @@
+package dev.jangada.engine.input;
+
+import dev.jangada.api.format.FormatException;
+import dev.jangada.api.format.InputRange;
+import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.internal.OutputNames;
+import dev.jangada.engine.task.CancellationCheck;
+import dev.jangada.engine.task.InputException;
+import dev.jangada.engine.task.TaskCancelledException;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.engine.task.UserCodeException;
+import dev.jangada.formats.Compression;
+import dev.jangada.formats.TextEncoding;
+import dev.jangada.storage.ReadableFile;
+import dev.jangada.storage.StorageException;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The engine's {@link InputRange}: a range of a file in a storage. It detects compression, checks for cancellation on
+ * each read, and fails if the file differs from the planned one. Owned by one thread.
+ *
+ * <p>A format is user code and may catch or wrap exceptions. This class therefore records its first failure, and the
+ * engine reports that failure regardless of what the format does.
+ */
+public final class StorageRange implements InputRange, Closeable {
+
+    private final FileRange range;
+    private final ReadableFile file;
+    private final CancellationCheck cancellation;
+    private final List<InputStream> decompressors = new ArrayList<>();
+
+    /** The first bytes of the file, if the range starts there. They are read once and then served from here. */
+    private byte[] head = new byte[0];
+
+    private int headLength;
+    private Optional<Compression> compression = Optional.empty();
+
+    /** An {@link IOException} or a {@link TaskException}. */
+    private @Nullable Exception failure;
+
+    /** Takes ownership of an open file. Call {@link #prepare()} or {@link #canSplit} next. */
+    public StorageRange(FileRange range, ReadableFile file, CancellationCheck cancellation) {
+        this.range = range;
+        this.file = file;
+        this.cancellation = cancellation;
+    }
+
+    /** Prepares the range for a reader. */
+    void prepare() throws IOException, TaskException {
+        // A line reader starts one byte early, to see whether a line ends there.
+        file.expect(Math.max(0, range.offset() - 1), range.end());
+        checkUnchanged();
+        readHead();
+    }
+
+    /** Returns whether the file, which this range must cover entirely, can be split for a format. */
+    public boolean canSplit(ReadFormat<?> format) throws IOException, TaskException {
+        try {
+            readHead();
+            boolean canSplit = compression.isEmpty() && format.canSplit(this);
+            throwRecordedFailure();
+            return canSplit;
+        } catch (Exception | LinkageError | AssertionError | StackOverflowError e) {
+            throw explain(format, e);
+        }
+    }
+
+    private void readHead() throws IOException {
+        if (range.offset() == 0 && range.length() > 0) {
+            head = new byte[TextEncoding.HEAD_BYTES];
+            headLength = read(0, head, 0, head.length);
+            compression = Compression.detect(head, 0, headLength);
+        }
+    }
+
+    @Override
+    public String fileName() {
+        return range.displayName();
+    }
+
+    @Override
+    public long fileLength() throws IOException {
+        try {
+            return file.length();
+        } catch (StorageException e) {
+            throw record(e);
+        }
+    }
+
+    @Override
+    public long start() {
+        return range.offset();
+    }
+
+    @Override
+    public long end() {
+        return compression.isPresent() ? Long.MAX_VALUE : range.end();
+    }
+
+    @Override
+    public long firstLineNumber() {
+        return range.firstLine();
+    }
+
+    @Override
+    public void willRead(long from, long to) throws IOException {
+        try {
+            file.expect(from, to);
+        } catch (StorageException e) {
+            throw record(e);
+        }
+    }
+
+    @Override
+    public int read(long position, byte[] buffer, int offset, int length) throws IOException {
+        Objects.checkFromIndexSize(offset, length, buffer.length);
+        int total = 0;
+        while (total < length) {
+            int count = readSome(position + total, buffer, offset + total, length - total);
+            if (count < 0) {
+                break;
+            }
+            total += count;
+        }
+        return total;
+    }
+
+    /** Reads at least one stored byte, or returns -1 at the end of the file. */
+    private int readSome(long position, byte[] buffer, int offset, int length) throws IOException {
+        if (position < headLength) {
+            int count = Math.min(length, headLength - (int) position);
+            System.arraycopy(head, (int) position, buffer, offset, count);
+            return count;
+        } else if (headLength > 0 && headLength < head.length) {
+            return -1; // The head is the whole file.
+        }
+        try {
+            cancellation.check();
+            int count = file.read(position, buffer, offset, length);
+            if (count < 0 && position < range.end()) {
+                throw new FormatException("file " + fileName() + " ends at byte " + position + ", but had at least "
+                        + range.end() + " bytes when the job was planned: run the job on a copy of it");
+            }
+            return count;
+        } catch (IOException | TaskCancelledException e) {
+            throw record(e);
+        }
+    }
+
+    @Override
+    public InputStream openStream(long position) throws IOException {
+        if (compression.isEmpty()) {
+            return new StoredStream(position);
+        }
+        if (OutputNames.isPart(range.path())) {
+            throw record(
+                    TextEncoding.ambiguousPart(fileName(), compression.get().label()));
+        }
+        if (range.length() != fileLength()) {
+            throw new IllegalStateException("file " + fileName() + " is compressed and must not be split");
+        }
+        InputStream content = new DecompressingStream(fileName(), compression.get(), new StoredStream(0), this::record);
+        decompressors.add(content);
+        if (position > 0) {
+            content.skip(position); // InputStream.skip stops early only at the end of the stream.
+        }
+        return content;
+    }
+
+    /** Records a failure unless there is an earlier one, and returns the exception to throw at the format. */
+    private IOException record(Exception thrown) {
+        if (failure == null) {
+            failure = thrown;
+        }
+        return thrown instanceof IOException io ? io : new IOException(thrown.getMessage(), thrown);
+    }
+
+    /** Verifies, after the last record, that all reads succeeded and returned the planned content. */
+    void verify() throws IOException, TaskException {
+        throwRecordedFailure();
+        checkUnchanged();
+    }
+
+    private void throwRecordedFailure() throws IOException, TaskException {
+        if (failure instanceof IOException io) {
+            throw io;
+        } else if (failure instanceof TaskException task) {
+            throw task;
+        }
+    }
+
+    private void checkUnchanged() throws StorageException, InputException {
+        if (range.version() != FileRange.ANY_VERSION && !file.isVersion(range.version())) {
+            throw new InputException(
+                    "file " + fileName() + " changed after the job was planned (its content, permissions"
+                            + " or links): run the job again, on a copy if the file is still being written");
+        }
+    }
+
+    /**
+     * Returns the task's failure for an exception that was thrown while a format read this range.
+     *
+     * @throws StorageException if the real cause is a failure of the storage
+     * @throws InputException if the real cause is that the file has changed
+     */
+    TaskException explain(ReadFormat<?> format, Throwable thrown) throws StorageException, InputException {
+        Throwable cause = failure == null ? thrown : failure;
+        if (cause instanceof StorageException storage) {
+            throw storage;
+        } else if (cause instanceof TaskException task) {
+            return task;
+        }
+        checkUnchanged();
+        return cause instanceof FormatException
+                ? new InputException(String.valueOf(cause.getMessage()))
+                : UserCodeException.of("the format '" + format.id() + "' failed to read file " + fileName(), cause);
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (file) {
+            for (InputStream decompressor : decompressors) {
+                decompressor.close();
+            }
+        }
+    }
+
+    /** The stored bytes from a position on. Reads go directly into the caller's array. */
+    private final class StoredStream extends InputStream {
+
+        private long position;
+
+        StoredStream(long position) {
+            this.position = position;
+        }
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+        }
+
+        @Override
+        public int read(byte[] buffer, int offset, int length) throws IOException {
+            int count = length == 0 ? 0 : readSome(position, buffer, offset, length);
+            position += Math.max(0, count);
+            return count;
+        }
+    }
+}

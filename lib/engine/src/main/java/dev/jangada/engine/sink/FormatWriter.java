@@ -1,0 +1,109 @@
+package dev.jangada.engine.sink;
+
+import dev.jangada.api.format.FormatException;
+import dev.jangada.api.format.WriteFormat;
+import dev.jangada.api.type.Type;
+import dev.jangada.engine.task.OutputException;
+import dev.jangada.engine.task.TaskException;
+import dev.jangada.engine.task.UserCodeException;
+import dev.jangada.storage.PartWriter;
+import dev.jangada.storage.StorageException;
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes one part file with a user-defined {@link WriteFormat}. A failure of the storage fails the task even if the format
+ * catches it. Owned by one thread.
+ */
+final class FormatWriter implements Closeable {
+
+    private static final int BUFFER_BYTES = 256 << 10;
+
+    private final WriteFormat<Object> format;
+    private final Type<Object> type;
+    private final PartWriter part;
+    private final OutputStream stream = new BufferedOutputStream(new PartStream(), BUFFER_BYTES);
+
+    /** Opened by the first record, or by {@link #finish()} if there is none. Null again once it is closed. */
+    private WriteFormat.@Nullable Writer<Object> writer;
+
+    private @Nullable StorageException failure;
+
+    FormatWriter(WriteFormat<Object> format, Type<Object> type, PartWriter part) {
+        this.format = format;
+        this.type = type;
+        this.part = part;
+    }
+
+    void write(Object record) throws StorageException, TaskException {
+        try {
+            writer().write(record);
+        } catch (Exception | LinkageError | AssertionError | StackOverflowError e) {
+            throw explain(e);
+        }
+    }
+
+    /** Closes the format's writer and passes all remaining bytes to the part. */
+    void finish() throws StorageException, TaskException {
+        try {
+            WriteFormat.Writer<Object> open = writer();
+            writer = null;
+            open.close();
+            stream.flush();
+        } catch (Exception | LinkageError | AssertionError | StackOverflowError e) {
+            throw explain(e);
+        }
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    private WriteFormat.Writer<Object> writer() throws IOException {
+        if (writer == null) {
+            writer = format.open(stream, type);
+        }
+        return writer;
+    }
+
+    private TaskException explain(Throwable thrown) throws StorageException {
+        if (failure != null) {
+            throw failure;
+        }
+        return thrown instanceof FormatException
+                ? new OutputException(String.valueOf(thrown.getMessage()))
+                : UserCodeException.of("the format '" + format.id() + "' failed to write the output", thrown);
+    }
+
+    /** Releases the format's writer if the task failed before {@link #finish()}. */
+    @Override
+    public void close() throws IOException {
+        if (writer != null) {
+            writer.close();
+        }
+    }
+
+    /** Passes bytes to the part. Closing it has no effect, because only the engine commits or discards a part. */
+    private final class PartStream extends OutputStream {
+
+        @Override
+        public void write(int value) throws StorageException {
+            write(new byte[] {(byte) value}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws StorageException {
+            if (failure != null) {
+                throw failure;
+            }
+            try {
+                part.write(bytes, offset, length);
+            } catch (StorageException e) {
+                failure = e;
+                throw e;
+            }
+        }
+    }
+}

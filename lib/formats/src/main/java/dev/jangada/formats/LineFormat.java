@@ -1,0 +1,41 @@
+package dev.jangada.formats;
+
+import dev.jangada.api.format.InputRange;
+import dev.jangada.api.format.ReadFormat;
+import dev.jangada.api.text.Utf8;
+import java.io.IOException;
+
+/**
+ * The base of formats that have one record in each line of text. It finds the lines and applies the rules of {@link
+ * TextEncoding}; a subclass parses a line.
+ *
+ * @param <T> the class of the records
+ */
+public abstract class LineFormat<T> implements ReadFormat<T> {
+
+    LineFormat() {}
+
+    /**
+     * Returns the record in a line. An exception marks the line as a bad record.
+     *
+     * @param line the line without its LF; valid until the next line is read
+     */
+    public abstract T parse(Utf8 line);
+
+    @Override
+    public final boolean isSplittable() {
+        return true;
+    }
+
+    /** A UTF-16 or UTF-32 file cannot be split, because offsets refer to its UTF-8 form. */
+    @Override
+    public final boolean canSplit(InputRange file) throws IOException {
+        byte[] head = new byte[TextEncoding.HEAD_BYTES];
+        return TextEncoding.isPlainText(file.fileName(), head, 0, file.read(0, head, 0, head.length));
+    }
+
+    @Override
+    public Reader<T> open(InputRange range) throws IOException {
+        return new LineReader<>(this, range);
+    }
+}

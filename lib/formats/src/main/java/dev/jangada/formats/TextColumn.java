@@ -1,0 +1,79 @@
+package dev.jangada.formats;
+
+import dev.jangada.api.format.FormatException;
+import dev.jangada.api.internal.text.PrintableText;
+import dev.jangada.api.text.ByteSink;
+import dev.jangada.api.type.RecordType;
+import dev.jangada.api.type.Type;
+
+/**
+ * Renders a key, a value or a record as text. It rejects text that a reader would split into different lines or columns,
+ * because the format has no escapes.
+ *
+ * @param type renders the encoded values
+ * @param isChecked whether the text is part of a line and could contain an LF
+ * @param columns the number of columns in the text, or {@link #ANY}; a record type counts its own
+ * @param isLast whether the text ends the line
+ */
+record TextColumn(Type<Object> type, boolean isChecked, int columns, boolean isLast) {
+
+    private static final int ANY = -1;
+
+    /** Returns a column that is written without checks. */
+    static TextColumn raw(Type<Object> type) {
+        return new TextColumn(type, false, ANY, false);
+    }
+
+    /** Returns a column that ends a line. It may contain tabs unless it is a record, whose components are columns. */
+    static TextColumn last(Type<Object> type) {
+        return new TextColumn(type, mayContainText(type), ANY, true);
+    }
+
+    /** Returns a column that a tab follows. Text must not contain a tab, but a user-defined type may have columns. */
+    static TextColumn first(Type<Object> type) {
+        Object known = type;
+        boolean isOneColumn = known == Type.TEXT || known == Type.STRING || known == Type.BYTES;
+        return new TextColumn(type, mayContainText(type), isOneColumn ? 1 : ANY, false);
+    }
+
+    private static boolean mayContainText(Object type) {
+        return type != Type.LONG && type != Type.DOUBLE;
+    }
+
+    void render(byte[] encoded, int offset, int length, ByteSink out) throws FormatException {
+        int start = out.length();
+        int expected = columns;
+        if ((Object) type == Type.TEXT) { // The JIT does not inline type.render once it has seen many types.
+            out.write(encoded, offset, length);
+        } else if (isChecked && (Object) type instanceof RecordType<?> record) {
+            expected = record.renderColumns(encoded, offset, length, out);
+            rejectTrailingCr(start, out);
+        } else {
+            type.render(encoded, offset, length, out);
+        }
+        if (isChecked && Newlines.find(out.bytes(), start, out.length()) >= 0) {
+            throw new FormatException("the job writes lines, but " + quote(start, out)
+                    + " has a line break: replace it, or end the job with writeRaw()");
+        }
+        if (expected == 0) {
+            throw new FormatException("the job writes tab-separated columns, but a column of " + quote(start, out)
+                    + " is an empty text in an Optional or a one-element List, which would be read back as an empty"
+                    + " Optional or List: remove the empty text");
+        }
+        if (expected != ANY && 1 + Newlines.count(out.bytes(), start, out.length(), (byte) '\t') != expected) {
+            throw new FormatException("the job writes tab-separated columns, but a column of " + quote(start, out)
+                    + " has a tab: replace it, or use a record for a key of several columns");
+        }
+    }
+
+    private void rejectTrailingCr(int start, ByteSink out) throws FormatException {
+        if (isLast && out.length() > start && out.bytes()[out.length() - 1] == '\r') {
+            throw new FormatException("the job writes records as lines, but " + quote(start, out)
+                    + " ends with a CR, which readTsv would drop: call strip() on text that comes from CRLF lines");
+        }
+    }
+
+    private static String quote(int start, ByteSink out) {
+        return PrintableText.quoted(out.bytes(), start, out.length());
+    }
+}
