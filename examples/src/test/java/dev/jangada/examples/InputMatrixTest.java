@@ -46,11 +46,14 @@ class InputMatrixTest {
     @TempDir
     private Path directory;
 
-    private interface Packer {
-        OutputStream pack(OutputStream out) throws IOException;
+    private interface Compressor {
+        OutputStream compress(OutputStream out) throws IOException;
     }
 
-    /** What a file holds and what it says, with a character for each byte; names mislead on purpose. */
+    /**
+     * A file's stored bytes and its decoded content, with one character per byte. The file names are misleading on
+     * purpose.
+     */
     private record Form(String name, String file, String bytes, String content) {
         @Override
         public String toString() {
@@ -58,7 +61,7 @@ class InputMatrixTest {
         }
     }
 
-    /** A job, and its output for a text. */
+    /** A job, and a function that computes its expected output from a text. */
     private record Job(JobDefinition definition, Map<String, String> arguments, UnaryOperator<String> expected) {
         @Override
         public String toString() {
@@ -110,14 +113,16 @@ class InputMatrixTest {
         return text.append("ba\n").toString();
     }
 
-    /** Two streams in a row, and an empty one between them, as {@code cat a.gz b.gz} makes them. */
-    private static String packed(String content, Packer packer) throws IOException {
+    /**
+     * Returns two concatenated compressed streams with an empty one between them, as {@code cat a.gz b.gz} produces.
+     */
+    private static String compressed(String content, Compressor compressor) throws IOException {
         byte[] text = content.getBytes(UTF_8);
         int middle = text.length / 2;
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         for (int[] part : new int[][] {{0, middle}, {middle, middle}, {middle, text.length}}) {
             ByteArrayOutputStream stream = new ByteArrayOutputStream();
-            try (OutputStream out = packer.pack(stream)) {
+            try (OutputStream out = compressor.compress(stream)) {
                 out.write(text, part[0], part[1] - part[0]);
             }
             file.writeBytes(stream.toByteArray());
@@ -133,11 +138,11 @@ class InputMatrixTest {
         String marked = "\uFEFF" + TEXT;
         return List.of(
                 new Form("plain", "in.gz", text, text),
-                new Form("gzip", "in.txt", packed(TEXT, GzipCompressorOutputStream::new), text),
-                new Form("bzip2", "in.txt", packed(TEXT, BZip2CompressorOutputStream::new), text),
-                new Form("zstd", "in.txt", packed(TEXT, ZstdOutputStream::new), text),
-                new Form("xz", "in.txt", packed(TEXT, XZCompressorOutputStream::new), text),
-                new Form("lz4", "in.txt", packed(TEXT, FramedLZ4CompressorOutputStream::new), text),
+                new Form("gzip", "in.txt", compressed(TEXT, GzipCompressorOutputStream::new), text),
+                new Form("bzip2", "in.txt", compressed(TEXT, BZip2CompressorOutputStream::new), text),
+                new Form("zstd", "in.txt", compressed(TEXT, ZstdOutputStream::new), text),
+                new Form("xz", "in.txt", compressed(TEXT, XZCompressorOutputStream::new), text),
+                new Form("lz4", "in.txt", compressed(TEXT, FramedLZ4CompressorOutputStream::new), text),
                 new Form("UTF-8 mark", "in.txt", bytes("\uFEFF" + TEXT, UTF_8), text),
                 new Form(
                         "joined, each with a mark",
@@ -147,7 +152,7 @@ class InputMatrixTest {
                 new Form(
                         "gzip of those",
                         "in.txt",
-                        packed(marked + marked, GzipCompressorOutputStream::new),
+                        compressed(marked + marked, GzipCompressorOutputStream::new),
                         text + text),
                 new Form("UTF-16", "in.txt", bytes("\uFEFF" + TEXT, UTF_16LE), text),
                 new Form(
@@ -158,12 +163,12 @@ class InputMatrixTest {
                 new Form("CRLF", "in.txt", crlf, crlf),
                 new Form("no last newline", "in.txt", unfinished, unfinished),
                 new Form("empty", "in.txt", "", ""),
-                new Form("gzip of nothing", "in.txt", packed("", GzipCompressorOutputStream::new), ""),
+                new Form("gzip of nothing", "in.txt", compressed("", GzipCompressorOutputStream::new), ""),
                 new Form("only a mark", "in.txt", bytes("\uFEFF", UTF_8), ""),
                 new Form("binary", "in.txt", binary, binary));
     }
 
-    /** What a text is in an encoding, with a character for each byte. */
+    /** Encodes a text, and returns one character per byte. */
     private static String bytes(String text, Charset charset) {
         return new String(text.getBytes(charset), ISO_8859_1);
     }
@@ -194,15 +199,15 @@ class InputMatrixTest {
         }
     }
 
-    static Stream<Arguments> packedCells() throws IOException {
+    static Stream<Arguments> compressedCells() throws IOException {
         List<String> names = List.of("gzip", "bzip2", "zstd", "xz", "lz4", "UTF-16");
         return cells().filter(cell -> names.contains(cell.get()[0].toString()));
     }
 
-    /** As {@code cat access.log*} makes it of rotated logs. */
+    /** The command {@code cat access.log*} produces such a file from rotated logs. */
     @ParameterizedTest(name = "{0}: {1}")
-    @MethodSource("packedCells")
-    void textThatGoesOnInAnotherFormIsRefused(Form form, Job job) throws Exception {
+    @MethodSource("compressedCells")
+    void textThatContinuesInAnotherFormIsRefused(Form form, Job job) throws Exception {
         for (String first : List.of(form.content(), form.content().strip(), "short\n")) {
             Files.writeString(directory.resolve("all"), first + form.bytes(), ISO_8859_1);
             for (long splitBytes : new long[] {0, Math.max(499, first.length())}) {
@@ -221,10 +226,10 @@ class InputMatrixTest {
                 .hasMessageContaining(why);
     }
 
-    /** Some characters have a low byte of 0, as those of ASCII have in the other byte order. */
+    /** Every line break in these encodings contains a NUL byte, whatever the script. */
     @ParameterizedTest
     @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-    void wideTextWithoutAMarkIsRefused(String charset) throws IOException {
+    void utf16AndUtf32WithoutAByteOrderMarkAreRefused(String charset) throws IOException {
         for (String line : List.of("plain", "ok \ud83d\ude00", "\u0100dam", "\u4e00\u4e2a\u4e00\u4e0a\u4e0d\u7684")) {
             assertRefused(bytes((line + "\n").repeat(100), Charset.forName(charset)), "has a NUL byte");
         }
@@ -237,20 +242,20 @@ class InputMatrixTest {
         assertRefused(wide + "ERROR three\r\n", "UTF-16LE");
     }
 
-    static Stream<Arguments> packers() {
+    static Stream<Arguments> compressors() {
         return Stream.of(
-                Arguments.of("plain", (Packer) out -> out),
-                Arguments.of("gzip", (Packer) GzipCompressorOutputStream::new),
-                Arguments.of("zstd", (Packer) ZstdOutputStream::new));
+                Arguments.of("plain", (Compressor) out -> out),
+                Arguments.of("gzip", (Compressor) GzipCompressorOutputStream::new),
+                Arguments.of("zstd", (Compressor) ZstdOutputStream::new));
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("packers")
-    void binaryRecordsAreSorted(String name, Packer packer) throws Exception {
+    @MethodSource("compressors")
+    void binaryRecordsAreSorted(String name, Compressor compressor) throws Exception {
         String noise = noise(2, 2990);
         String text = noise.substring(0, 10) + "\n" + noise.substring(11)
                 + noise.substring(0, 10); // as if a newline followed
-        try (OutputStream out = packer.pack(Files.newOutputStream(directory.resolve("in")))) {
+        try (OutputStream out = compressor.compress(Files.newOutputStream(directory.resolve("in")))) {
             out.write(text.getBytes(ISO_8859_1));
         }
         String expected = IntStream.range(0, 300)

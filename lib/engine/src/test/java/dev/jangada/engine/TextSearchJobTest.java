@@ -13,7 +13,9 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Passing over lines in blocks gives what looking at each of them gives. */
+/**
+ * Tests that a search that is pushed down into the reader gives the same lines and counters as a filter on each line.
+ */
 class TextSearchJobTest {
 
     @TempDir
@@ -86,7 +88,7 @@ class TextSearchJobTest {
     }
 
     @Test
-    void onlyWhatALineCanContainIsSearchedInBlocks() {
+    void onlyALeadingSearchForTextWithinALineIsPushedDown() {
         assertThat(isSearched(search("a"))).isTrue();
         assertThat(isSearched(search(""))).isFalse();
         assertThat(isSearched(search("a\nb"))).isFalse();

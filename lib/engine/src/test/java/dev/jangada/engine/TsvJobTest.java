@@ -26,7 +26,7 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Jobs read records from lines of columns: those that jobs have written, and those of other programs. */
+/** Tests {@code readTsv} with files that jobs have written and with files from other programs. */
 class TsvJobTest {
 
     @TempDir
@@ -62,7 +62,7 @@ class TsvJobTest {
     }
 
     @Test
-    void whatIsWrittenIsReadAsTheSameRecords() throws Exception {
+    void writtenRecordsAreReadBackUnchanged() throws Exception {
         assertThat(run(job -> job.readTsv(Visit.class).writeText())).isEqualTo(LINES);
 
         String counts = run(job -> job.readTsv(Visit.class)
@@ -116,12 +116,12 @@ class TsvJobTest {
     }
 
     @Test
-    void aPartThatWasPackedIsUnpacked() throws Exception {
-        ByteArrayOutputStream packed = new ByteArrayOutputStream();
-        try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+    void aCompressedPartWithAnExtensionIsDecompressed() throws Exception {
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(compressed)) {
             out.write("a\n".getBytes(UTF_8));
         }
-        InMemoryStorage next = new InMemoryStorage().with("part-r-00000.gz", packed.toByteArray());
+        InMemoryStorage next = new InMemoryStorage().with("part-r-00000.gz", compressed.toByteArray());
         new LocalJob(job -> job.readText().writeText(), next, work).run();
         assertThat(next.output()).isEqualTo("a\n");
     }
@@ -141,7 +141,7 @@ class TsvJobTest {
     }
 
     @Test
-    void aLineThatDoesNotFitIsNamedAndMayBeSkipped() throws Exception {
+    void aMalformedLineIsNamedAndMayBeSkipped() throws Exception {
         storage.with("in", "zoe\t5\nbob\tabc\n\neve\t7\n");
         JobDefinition job = define -> define.readTsv(Seen.class).writeText();
 

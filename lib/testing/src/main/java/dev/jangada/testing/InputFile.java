@@ -3,9 +3,9 @@ package dev.jangada.testing;
 import dev.jangada.api.text.Utf8;
 
 /**
- * Holds an input that a test has given.
+ * An input file that a test supplies.
  *
- * @param given its place, behind the name of an input and {@code =} if the program has one for it
- * @param content its bytes
+ * @param given the path, preceded by {@code NAME=} for a named input
+ * @param content the bytes of the file
  */
 record InputFile(String given, Utf8 content) {}

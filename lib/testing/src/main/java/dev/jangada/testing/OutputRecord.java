@@ -3,9 +3,9 @@ package dev.jangada.testing;
 import dev.jangada.api.text.Utf8;
 
 /**
- * Holds what a program has written of one record.
+ * One record of a job's output.
  *
- * @param output the output that the program has named for it; empty if it names none
- * @param bytes the record with its line end
+ * @param output the name of its output; empty for the unnamed output
+ * @param bytes the record as text, including its line end
  */
 record OutputRecord(String output, Utf8 bytes) {}

@@ -3,18 +3,18 @@ package dev.jangada.engine.input;
 import dev.jangada.storage.InputFile;
 
 /**
- * A part of an input file. The records that <b>start</b> in it belong to it, so reading may go beyond its end.
+ * A byte range of an input file. A record belongs to the range in which it starts, so a reader may read past the end.
  *
- * @param path where storage finds the file
- * @param displayName the file as the user knows it
- * @param offset where the range starts
- * @param length how long it is
- * @param firstLine the number of the first line that starts in it, from 1; 0 when lines are not numbered
- * @param version the file's content when the job was planned, as storage tells it
+ * @param path the path of the file in its storage
+ * @param displayName the path in the form in which the user gave it
+ * @param offset the offset of the range's first byte
+ * @param length the length of the range in bytes
+ * @param firstLine the number of the first line that starts in the range, from 1; 0 if lines are not numbered
+ * @param version the storage's version of the file when the job was planned
  */
 public record FileRange(String path, String displayName, long offset, long length, long firstLine, long version) {
 
-    /** The version of a file that nobody looked at. */
+    /** A version that turns off the check for changes. */
     static final long ANY_VERSION = 0;
 
     /** Rejects negative numbers. */
@@ -24,17 +24,17 @@ public record FileRange(String path, String displayName, long offset, long lengt
         }
     }
 
-    /** A part of a file that was listed. */
+    /** Returns a range of a listed file, without a line number. */
     public static FileRange of(InputFile file, long offset, long length) {
         return new FileRange(file.path(), file.displayName(), offset, length, 0, file.version());
     }
 
-    /** The same range with its first line's number. */
+    /** Returns a copy of this range with a first line number. */
     FileRange withFirstLine(long number) {
         return new FileRange(path, displayName, offset, length, number, version);
     }
 
-    /** Where the range ends. */
+    /** Returns the offset after the range's last byte. */
     public long end() {
         return offset + length;
     }

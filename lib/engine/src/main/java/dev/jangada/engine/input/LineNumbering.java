@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the number of the first line of each range, by counting the newlines before it. A file that is not cut is not read.
- * The ranges of a file come one after the other. Owned by one thread.
+ * Computes the number of the first line of each range by counting the newlines before it. Only files that are split are
+ * read, and each only once if its ranges are consecutive. Owned by one thread.
  */
 public final class LineNumbering {
 
@@ -22,7 +22,7 @@ public final class LineNumbering {
     private final CancellationCheck cancellation;
     private final byte[] buffer = new byte[CHUNK];
     private @Nullable FileRange last;
-    /** The newlines in the last file before {@link #counted}. */
+    /** The number of newlines in the current file before the offset {@link #counted}. */
     private long newlines;
 
     private long counted;
@@ -32,7 +32,7 @@ public final class LineNumbering {
         this.cancellation = cancellation;
     }
 
-    /** The splits with numbered ranges. */
+    /** Returns copies of the splits in which each range has its first line number. */
     public static List<Split> number(List<Split> splits, Storage storage, CancellationCheck cancellation)
             throws IOException, TaskException {
         LineNumbering numbering = new LineNumbering(storage, cancellation);
@@ -55,7 +55,7 @@ public final class LineNumbering {
                 counted = 0;
             }
             countTo(range.path(), range.offset() - 1);
-            // The range begins after the next newline, which ends line newlines + 1.
+            // The range's first line follows the next newline, which ends line number newlines + 1.
             firstLine = newlines + 2;
         }
         last = range;
@@ -69,7 +69,7 @@ public final class LineNumbering {
                 cancellation.check();
                 int read = file.read(counted, buffer, 0, (int) Math.min(CHUNK, end - counted));
                 if (read < 0) {
-                    return; // The file changed; the map task that reads this range will say so.
+                    return; // The file has changed. The map task that reads this range reports it.
                 }
                 newlines += Newlines.count(buffer, 0, read);
                 counted += read;

@@ -11,7 +11,10 @@ import dev.jangada.formats.LineFormat;
 import dev.jangada.formats.TextEncoding;
 import java.io.IOException;
 
-/** Reads a partition of a named data set as text: the lines of its files, if that is what its objects are, or else key, tab and value. */
+/**
+ * Reads a partition of a named data set as lines, and parses them with a line format. If the objects are files, these
+ * are the lines of each file. Otherwise each object is one line of key, tab and value. Owned by one thread.
+ */
 public final class ObjectLines extends ObjectReader {
     private static final Utf8 BYTE_ORDER_MARK = Utf8.of("\ufeff");
 
@@ -22,7 +25,7 @@ public final class ObjectLines extends ObjectReader {
     private int end;
     private long number;
 
-    /** Of a partition. */
+    /** Creates a reader of one partition. */
     public ObjectLines(Snapshot snapshot, HashPartition partition, LineFormat<?> format) {
         super(snapshot, snapshot.scan(partition));
         this.schemas = snapshot.schemas();
@@ -38,7 +41,7 @@ public final class ObjectLines extends ObjectReader {
             }
             text = schemas.areFiles()
                     ? content()
-                    : schemas.line(current()).orElseThrow(() -> noText("has a line break, or a tab within a column"));
+                    : schemas.line(current()).orElseThrow(() -> notText("has a line break, or a tab within a column"));
             start = 0;
             number = 0;
         }
@@ -54,7 +57,7 @@ public final class ObjectLines extends ObjectReader {
             int from = content.offset();
             if (!TextEncoding.isPlainText(
                     "with the " + object().orElseThrow(), content.bytes(), from, from + content.length())) {
-                throw noText("is compressed, or is not UTF-8 text");
+                throw notText("is compressed, or is not UTF-8 text");
             }
         } catch (FormatException e) {
             throw new InputException(String.valueOf(e.getMessage()));
@@ -62,7 +65,7 @@ public final class ObjectLines extends ObjectReader {
         return content.startsWith(BYTE_ORDER_MARK) ? content.slice(BYTE_ORDER_MARK.length()) : content;
     }
 
-    private InputException noText(String why) {
+    private InputException notText(String why) {
         return new InputException("the job reads lines, but the object with the " + object().orElseThrow() + " " + why
                 + ": read it with load(...) or readDocuments()");
     }

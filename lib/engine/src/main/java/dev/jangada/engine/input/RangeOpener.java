@@ -8,7 +8,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Opens the ranges of a split in order, and small files ahead of their turn: in S3 each costs a round trip. Owned by one thread. */
+/**
+ * Opens the files of a split in order. It starts opening small files in advance, because each one costs a round trip in
+ * S3. Owned by one thread.
+ */
 final class RangeOpener implements Closeable {
 
     private static final int MAX_AHEAD = 8;
@@ -16,7 +19,7 @@ final class RangeOpener implements Closeable {
 
     private final List<FileRange> ranges;
     private final Storage storage;
-    /** By the index of their ranges. */
+    /** The files that were opened in advance, by the index of their range. */
     private final Map<Integer, ReadableFile> ahead = new HashMap<>();
 
     private int current = -1;
@@ -35,7 +38,7 @@ final class RangeOpener implements Closeable {
         return ranges.get(++current);
     }
 
-    /** Opens the file of the range that {@link #next} has given; the caller closes it. */
+    /** Opens the file of the range that {@link #next} last returned. The caller must close it. */
     ReadableFile open() throws IOException {
         while (announced < Math.min(current + MAX_AHEAD, ranges.size() - 1)) {
             FileRange range = ranges.get(++announced);

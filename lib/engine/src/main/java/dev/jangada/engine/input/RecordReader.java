@@ -9,21 +9,27 @@ import org.jspecify.annotations.Nullable;
 /** Reads the records that belong to a split, in input order. Owned by one thread. */
 public abstract class RecordReader implements RecordLocation, Closeable {
 
-    /** Moves to the next record; returns false at the end. */
+    /** Advances to the next record; returns false at the end of the split. */
     public abstract boolean next() throws IOException, TaskException;
 
-    /** The record: a view, a document or a number, as the source of the job gives them; valid until the next one. */
+    /**
+     * Returns the current record, which may be valid only until the next call of {@link #next()}. An exception means
+     * that the record is bad, so call this method where failures of user functions are handled.
+     */
     public abstract Object record();
 
-    /** How many input bytes the records so far had, with their line ends. */
+    /** Returns the size in bytes of the records so far, including their separators. */
     public abstract long bytesRead();
 
-    /** How many bytes of named data sets came from their home so far. */
+    /**
+     * Returns how many bytes of named data sets were fetched from storage so far because the worker's cache lacked
+     * them.
+     */
     public long fetchedBytes() {
         return 0;
     }
 
-    /** How many records were passed over so far, because the job does not want them. */
+    /** Returns how many records were dropped so far by a filter that was pushed down into the reader. */
     public long filteredRecords() {
         return 0;
     }

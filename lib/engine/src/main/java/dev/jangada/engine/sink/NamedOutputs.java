@@ -16,42 +16,42 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Gathers the records of each output that the job names, and writes them to a part's files when they are many: names come in any
- * order, and each write opens a file. Owned by one thread.
+ * Buffers the records of each named output, and appends them to the part's files in large blocks. Records arrive for
+ * the outputs in any order, and each append opens a file. Owned by one thread.
  */
 final class NamedOutputs implements Closeable {
 
-    /** How many names a task may have; each is a file that must be created, synced and moved. */
-    static final int MOST = 10_000;
+    /** The maximum number of outputs in one task. Each is a file that must be created, synced and moved. */
+    static final int MAX_OUTPUTS = 10_000;
 
-    /** What one output gathers before it is written. */
-    private static final int MAX_OF_ONE = 256 << 10;
-    /** What all gather before those are written that hold most. */
-    private static final int MAX_OF_ALL = 16 << 20;
+    /** An output is flushed when its buffer holds this many bytes. */
+    private static final int MAX_BUFFER_BYTES = 256 << 10;
+    /** When all buffers together exceed this many bytes, the largest ones are flushed. */
+    private static final int MAX_TOTAL_BYTES = 16 << 20;
 
-    private static final int FIRST_BUFFER = 64;
+    private static final int INITIAL_BUFFER_BYTES = 64;
 
     private final PartFiles files;
-    private final Map<String, Gathered> outputs = new HashMap<>();
-    /** That of the record at hand. */
-    private Gathered current = new Gathered("");
+    private final Map<String, OutputBuffer> outputs = new HashMap<>();
+    /** The output of the current record. */
+    private OutputBuffer current = new OutputBuffer("");
 
-    private long held;
+    private long allocated;
 
-    /** The records of one output that are not written yet. */
-    private static final class Gathered {
+    /** The records of one output that are not yet flushed. */
+    private static final class OutputBuffer {
         private final String name;
-        private ByteSink buffer = new ByteSink(FIRST_BUFFER);
+        private ByteSink buffer = new ByteSink(INITIAL_BUFFER_BYTES);
         private long records;
-        /** The memory that was counted for the buffer. */
-        private int held;
+        /** The capacity of the buffer when it was last added to the total. */
+        private int allocated;
 
-        Gathered(String name) {
+        OutputBuffer(String name) {
             this.name = name;
         }
 
-        int held() {
-            return held;
+        int allocated() {
+            return allocated;
         }
     }
 
@@ -59,19 +59,19 @@ final class NamedOutputs implements Closeable {
         this.files = files;
     }
 
-    /** Begins outputs that are there even without records. */
+    /** Creates outputs that must exist even if they receive no records. */
     void create(List<String> names) throws IOException {
         for (String name : names) {
             files.append(name, 0, new byte[0], 0);
         }
     }
 
-    /** Where the next record of an output is to be rendered. */
+    /** Selects the output of the next record, and returns the buffer into which to render the record. */
     ByteSink select(String name) throws OutputException {
-        Gathered output = outputs.get(name);
+        OutputBuffer output = outputs.get(name);
         if (output == null) {
             check(name);
-            output = new Gathered(name);
+            output = new OutputBuffer(name);
             outputs.put(name, output);
         }
         current = output;
@@ -79,54 +79,54 @@ final class NamedOutputs implements Closeable {
     }
 
     private void check(String name) throws OutputException {
-        Optional<String> refusal = OutputNames.errorMessage(name);
-        if (refusal.isPresent()) {
-            throw new OutputException(refusal.get());
+        Optional<String> error = OutputNames.errorMessage(name);
+        if (error.isPresent()) {
+            throw new OutputException(error.get());
         }
-        if (outputs.size() == MOST) {
-            throw new OutputException("the job names more than " + MOST + " outputs in one task, such as "
-                    + PrintableText.quoted(name) + ": let the function that gives the names give fewer, or group by"
-                    + " what gives them, and ask for more reducers, so that each task has some of them");
+        if (outputs.size() == MAX_OUTPUTS) {
+            throw new OutputException("the job names more than " + MAX_OUTPUTS + " outputs in one task, such as "
+                    + PrintableText.quoted(name) + ": use fewer names, or group the records by name and use more"
+                    + " reducers, so that each task writes only some of the outputs");
         }
     }
 
-    /** Called when a record was rendered into the buffer that was given last. */
+    /** Counts the record that was rendered into the selected buffer, and flushes buffers that are too large. */
     void recordRendered() throws IOException {
-        Gathered output = current;
+        OutputBuffer output = current;
         output.records++;
         int now = output.buffer.bytes().length;
-        held += now - output.held;
-        output.held = now;
-        if (output.buffer.length() >= MAX_OF_ONE) {
+        allocated += now - output.allocated;
+        output.allocated = now;
+        if (output.buffer.length() >= MAX_BUFFER_BYTES) {
             write(output);
-        } else if (held > MAX_OF_ALL) {
+        } else if (allocated > MAX_TOTAL_BYTES) {
             writeLargest();
         }
     }
 
     private void writeLargest() throws IOException {
-        List<Gathered> largest = new ArrayList<>(outputs.values());
-        largest.sort(Comparator.comparingInt(Gathered::held).reversed());
-        for (Gathered output : largest) {
-            if (held <= MAX_OF_ALL / 2) {
+        List<OutputBuffer> largest = new ArrayList<>(outputs.values());
+        largest.sort(Comparator.comparingInt(OutputBuffer::allocated).reversed());
+        for (OutputBuffer output : largest) {
+            if (allocated <= MAX_TOTAL_BYTES / 2) {
                 return;
             }
             write(output);
         }
     }
 
-    private void write(Gathered output) throws IOException {
+    private void write(OutputBuffer output) throws IOException {
         if (output.records > 0) {
             files.append(output.name, output.records, output.buffer.bytes(), output.buffer.length());
         }
-        held -= output.held;
-        output.buffer = new ByteSink(FIRST_BUFFER);
+        allocated -= output.allocated;
+        output.buffer = new ByteSink(INITIAL_BUFFER_BYTES);
         output.records = 0;
-        output.held = 0;
+        output.allocated = 0;
     }
 
     PartSummary commit() throws IOException {
-        for (Gathered output : outputs.values()) {
+        for (OutputBuffer output : outputs.values()) {
             write(output);
         }
         return files.commit();

@@ -7,12 +7,12 @@ public final class PartName {
 
     private PartName() {}
 
-    /** The part of a map task of a job without a reduce stage: {@code part-m-00012}. */
+    /** Returns the name of a map task's part in a map-only job, such as {@code part-m-00012}. */
     public static String ofMap(int index) {
         return "part-m-" + padded(index);
     }
 
-    /** The part of a reduce task: {@code part-r-00012}. */
+    /** Returns the name of a reduce task's part, such as {@code part-r-00012}. */
     public static String ofReduce(int index) {
         return "part-r-" + padded(index);
     }

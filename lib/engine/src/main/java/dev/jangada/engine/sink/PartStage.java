@@ -14,7 +14,10 @@ import dev.jangada.planner.transform.Pair;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the records or pairs that functions give to a part, as the last stage of a pipeline. Owned by one thread. */
+/**
+ * The last operator of a task that writes the job's output. It passes records or pairs to a {@link PartOutput}, in
+ * encoded form unless the format is user-defined. Owned by one thread.
+ */
 public final class PartStage implements Operator<Object, Object> {
 
     private static final int CHECK_MASK = (1 << 4) - 1;
@@ -54,12 +57,12 @@ public final class PartStage implements Operator<Object, Object> {
         }
     }
 
-    /** How many records or pairs came. */
+    /** Returns the number of records or pairs received. */
     public long count() {
         return count;
     }
 
-    /** How many bytes they took. */
+    /** Returns their encoded size in bytes. Records for a user-defined format are not encoded and count as 0. */
     public long bytes() {
         return bytes;
     }

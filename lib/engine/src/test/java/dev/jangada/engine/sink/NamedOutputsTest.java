@@ -113,13 +113,13 @@ class NamedOutputsTest {
     @Test
     void aTaskHasTenThousandNamesAndNoMore() throws Exception {
         StringBuilder lines = new StringBuilder();
-        for (int i = 0; i < NamedOutputs.MOST; i++) {
+        for (int i = 0; i < NamedOutputs.MAX_OUTPUTS; i++) {
             lines.append(i).append('\n');
         }
         storage.with("a", lines.toString());
         JobDefinition job = plan -> plan.readText().writeTextBy(line -> line.toString());
         run(job, 1L << 40);
-        assertThat(storage.parts()).hasSize(NamedOutputs.MOST);
+        assertThat(storage.parts()).hasSize(NamedOutputs.MAX_OUTPUTS);
 
         storage.with("a", lines + "one more\n");
         assertThatThrownBy(() -> run(job, 1L << 40))

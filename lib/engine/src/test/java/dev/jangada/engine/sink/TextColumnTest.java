@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whoever reads the lines that a job has written finds the records and columns that it wrote. */
+/** Tests that text output can be read back as the same records and columns, or is rejected. */
 class TextColumnTest {
 
     private static final String LINES = "the job writes lines, but ";
@@ -36,7 +36,7 @@ class TextColumnTest {
 
     record Tagged(Optional<String> user, List<String> tags) {}
 
-    /** Lines in which a slash stands for a tab, and a semicolon for a line break. */
+    /** Reads lines, and replaces each slash with a tab and each semicolon with a line break. */
     private static DataSet<String> records(JobBuilder job) {
         return job.readText()
                 .flatMap(
@@ -60,7 +60,7 @@ class TextColumnTest {
                 .sum();
     }
 
-    /** Its user is what is before a comma, and its tags what commas come before. */
+    /** Parses comma-separated lines: the first field is the user, and the others are tags. */
     private static DataSet<Tagged> tagged(JobBuilder job) {
         return records(job).flatMap(Type.record(Tagged.class), (text, out) -> {
             List<String> parts = List.of(text.split(",", -1));
@@ -74,7 +74,7 @@ class TextColumnTest {
         return Arguments.of(name, job, input, output);
     }
 
-    static Stream<Arguments> whatIsRead() {
+    static Stream<Arguments> unambiguousOutputs() {
         return Stream.of(
                 written("record", job -> records(job).writeText(), "a/b", "a\tb\n"),
                 written("raw records", job -> records(job).writeRaw(), "a;b", "a\nb"),
@@ -88,8 +88,8 @@ class TextColumnTest {
     }
 
     @ParameterizedTest(name = "{0}: {2}")
-    @MethodSource("whatIsRead")
-    void whatIsReadAsItWasWrittenIsWritten(String name, JobDefinition job, String input, String output)
+    @MethodSource("unambiguousOutputs")
+    void unambiguousTextIsWritten(String name, JobDefinition job, String input, String output)
             throws Exception {
         InMemoryStorage storage = new InMemoryStorage().with("f", input.getBytes(StandardCharsets.UTF_8));
 
@@ -98,7 +98,7 @@ class TextColumnTest {
         assertThat(storage.output()).isEqualTo(output);
     }
 
-    static Stream<Arguments> whatIsNot() {
+    static Stream<Arguments> ambiguousOutputs() {
         return Stream.of(
                 written("record", job -> records(job).writeText(), "a;b", LINES + "'a\\nb' has a line break: "),
                 written("key", job -> pairs(job).writeText(), "a;b=c", LINES + "'a\\nb' has"),
@@ -125,8 +125,8 @@ class TextColumnTest {
     }
 
     @ParameterizedTest(name = "{0}: {2}")
-    @MethodSource("whatIsNot")
-    void whatWouldBeReadAsSomethingElseIsRefused(String name, JobDefinition job, String input, String message) {
+    @MethodSource("ambiguousOutputs")
+    void ambiguousTextIsRejected(String name, JobDefinition job, String input, String message) {
         InMemoryStorage storage = new InMemoryStorage().with("f", input.getBytes(StandardCharsets.UTF_8));
 
         assertThatExceptionOfType(OutputException.class)

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Splits that cut at every byte give the same records. */
+/** Tests that the built-in formats read the same records wherever a file is split. */
 class SplitReadingTest {
 
     private static final SourceKind LINES = new SourceKind.Files(TextFormat.LINES);
@@ -71,7 +71,7 @@ class SplitReadingTest {
         return records;
     }
 
-    /** Reads a file as splits that cut at two places. */
+    /** Reads a file as three splits with the given boundaries. */
     private static List<String> readCut(SourceKind source, byte[] content, int cut1, int cut2, int perRead)
             throws Exception {
         InMemoryStorage storage = new InMemoryStorage().with("f", content).readingAtMost(perRead);
@@ -266,7 +266,7 @@ class SplitReadingTest {
     }
 
     @Test
-    void leftOverBytesAreNoFixedRecord() {
+    void anIncompleteLastRecordIsRejected() {
         assertThatExceptionOfType(InputException.class)
                 .isThrownBy(() -> readCut(fixed(3, Newline.LF), latin1("aaa\nbbb\ncc"), 0, 0, 100))
                 .withMessageContaining("file f does not consist of records of 4 bytes")
@@ -287,7 +287,7 @@ class SplitReadingTest {
     }
 
     @Test
-    void splitsTravelAsBytes() {
+    void splitsRoundTripThroughBytes() {
         Split split = new Split(
                 17,
                 List.of(
@@ -304,9 +304,12 @@ class SplitReadingTest {
                 .withMessageContaining("version is 9");
     }
 
-    /** During an upgrade, jobs go on that a worker of before has planned; what it called a file's version is another thing. */
+    /**
+     * A job that an older worker planned continues during an upgrade. Its file versions have another meaning and are
+     * ignored.
+     */
     @Test
-    void splitsOfWorkersOfBeforeAreRead() {
+    void splitsFromOlderWorkersAreDecoded() {
         byte[] ofBefore = {2, 5, 1, 0, 1, 'f', 0, 1, 'f', 3, 9, 0, 1, 2, 3, 4, 5, 6, 7, 8};
         byte[] first = {1, 5, 1, 0, 1, 'f', 0, 1, 'f', 3, 9, 0};
         Split expected = new Split(5, List.of(new FileRange("f", "f", 3, 9, 0, 0)));
@@ -316,7 +319,7 @@ class SplitReadingTest {
     }
 
     @Test
-    void manyFilesWithNamesAlikeTravelCompactly() {
+    void filesWithSimilarNamesAreEncodedCompactly() {
         List<FileRange> ranges = new ArrayList<>();
         for (int i = 0; i < 4096; i++) {
             String name = "a-rather-long-directory-name/another-one/part-" + (100_000 + i);
@@ -363,9 +366,9 @@ class SplitReadingTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void theMarkBeforeATextIsNoPartOfIt(boolean isPacked) throws Exception {
+    void aByteOrderMarkIsNotPartOfTheText(boolean isCompressed) throws Exception {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
-        try (OutputStream out = isPacked ? new GZIPOutputStream(file) : file) {
+        try (OutputStream out = isCompressed ? new GZIPOutputStream(file) : file) {
             out.write("\uFEFFb\na\n".getBytes(StandardCharsets.UTF_8));
         }
         for (long splitBytes = 1; splitBytes < 9; splitBytes++) {
