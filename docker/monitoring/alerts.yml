@@ -57,7 +57,7 @@ groups:
         expr: max(jangada_problems{kind="link_down"}) > 0
         for: 1m
         labels: {severity: warning}
-        annotations: {summary: "A worker cannot reach another worker or a master."}
+        annotations: {summary: "A worker cannot reach another worker, a master or the storage."}
       - alert: JangadaWorkerExcluded
         expr: max(jangada_problems{kind="worker_excluded"}) > 0
         for: 1m

@@ -161,7 +161,7 @@ final class Scheduler implements WorkerReports.Listener {
         soft.stalled(stalls.findStalls(state, nowMillis));
         health.update(state);
         updateExclusion(state);
-        availability.releases(state).stream()
+        exclusion.releases(state).stream()
                 .filter(release -> !pendingCommands.isEnding(release.attempt()))
                 .limit(MAX_ASSIGNMENTS_PER_ROUND)
                 .forEach(wanted::add);

@@ -1,10 +1,12 @@
 package dev.jangada.master.leader;
 
+import dev.jangada.core.Limits;
 import dev.jangada.core.WorkerId;
 import dev.jangada.core.command.Command;
 import dev.jangada.core.policy.Availability;
 import dev.jangada.core.policy.Endpoint;
 import dev.jangada.core.policy.LinkTable;
+import dev.jangada.core.policy.StorageOutage;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Worker;
 import dev.jangada.master.replication.ReplicatedCore;
@@ -14,9 +16,11 @@ import dev.jangada.protocol.v1.ProbeRequest;
 import dev.jangada.protocol.v1.ProbeResults;
 import dev.jangada.protocol.v1.ProbeTarget;
 import dev.jangada.protocol.v1.Resources;
+import dev.jangada.protocol.v1.UnreachableStorage;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -34,6 +38,8 @@ final class WorkerHealth {
     /** A probe round without a response is abandoned after this time. Workers use a shorter timeout. */
     private static final long ROUND_TIMEOUT_MILLIS = 20_000;
 
+    private static final int MAX_OUTAGES_PER_WORKER = 8;
+
     private static final Pattern LOOPBACK = Pattern.compile("(127\\.[0-9.]+|localhost|\\[::1]):\\d+");
 
     private final long term;
@@ -43,6 +49,7 @@ final class WorkerHealth {
     private final long silenceMillis;
     private final LinkTable links = new LinkTable();
     private final Map<WorkerId, Long> fullDisks = new TreeMap<>();
+    private final Map<WorkerId, List<StorageOutage>> storageOutages = new TreeMap<>();
 
     /** The last round of each trusted worker that answers probe requests. */
     private final Map<WorkerId, Round> rounds = new TreeMap<>();
@@ -88,6 +95,7 @@ final class WorkerHealth {
     /** Updates the sets of workers and masters. Called about once per second. */
     void update(ClusterState state) {
         rounds.keySet().removeIf(worker -> !isTrusted(state, worker));
+        storageOutages.keySet().removeIf(worker -> !isTrusted(state, worker));
         fullDisks.keySet().removeIf(worker -> !isTrusted(state, worker));
         machines = new LinkedHashMap<>();
         for (WorkerId id : rounds.keySet()) {
@@ -102,6 +110,18 @@ final class WorkerHealth {
         isStale = true;
     }
 
+    /** Records the storage locations that a worker cannot reach. They replace its previous report. */
+    void probedStorage(WorkerId worker, List<UnreachableStorage> unreachable) {
+        List<StorageOutage> outages = unreachable.stream()
+                .limit(MAX_OUTAGES_PER_WORKER)
+                .map(each -> new StorageOutage(
+                        worker,
+                        Limits.truncate(each.getLocation(), Limits.LOCATION_LENGTH),
+                        Limits.truncate(each.getError(), Limits.LOCATION_LENGTH)))
+                .toList();
+        isStale |= !outages.equals(Objects.requireNonNullElse(storageOutages.put(worker, outages), List.of()));
+    }
+
     private static boolean isTrusted(ClusterState state, WorkerId worker) {
         return state.worker(worker).filter(Worker::isTrusted).isPresent();
     }
@@ -110,7 +130,8 @@ final class WorkerHealth {
     Availability availability(ClusterState state) {
         if (isStale) {
             isStale = false;
-            soft.decided(Availability.of(state, links.failedLinks(), fullDisks));
+            soft.decided(Availability.of(state, links.failedLinks(), fullDisks)
+                    .with(storageOutages.values().stream().flatMap(List::stream).toList()));
         }
         return soft.availability();
     }

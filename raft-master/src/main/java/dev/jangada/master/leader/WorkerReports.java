@@ -119,6 +119,7 @@ final class WorkerReports {
         if (report.hasMetrics()) {
             soft.measured(worker.worker(), report.getMetrics());
             health.measured(worker.worker(), report.getMetrics().getResources());
+            health.probedStorage(worker.worker(), report.getMetrics().getUnreachableStorageList());
         }
         if (report.hasProbeResults()) {
             health.probed(worker.worker(), report.getProbeResults());

@@ -312,6 +312,7 @@ public final class Session implements AutoCloseable {
                 telemetry.began(describe.job());
             }
             place.keepArtifactsOf(jobs.values());
+            telemetry.watchStorageOf(jobs.values());
             current().describe(describe.job());
         }
 
@@ -347,6 +348,7 @@ public final class Session implements AutoCloseable {
             jobs.remove(forget.job());
             place.forget(executorEpoch, forget.job(), current().closeJob(forget.job()));
             place.keepArtifactsOf(jobs.values());
+            telemetry.watchStorageOf(jobs.values());
         }
 
         @Override
@@ -356,6 +358,7 @@ public final class Session implements AutoCloseable {
                     core.token().getWorker(),
                     abandon.epoch());
             jobs.clear();
+            telemetry.watchStorageOf(jobs.values());
             Executor old = executor;
             executor = null;
             if (old != null) {

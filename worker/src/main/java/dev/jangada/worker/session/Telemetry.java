@@ -6,6 +6,7 @@ import dev.jangada.protocol.HealthProbe;
 import dev.jangada.protocol.RefusalCounter;
 import dev.jangada.protocol.ResourceUse;
 import dev.jangada.protocol.TraceIds;
+import dev.jangada.protocol.v1.FailureKind;
 import dev.jangada.protocol.v1.JobDescription;
 import dev.jangada.protocol.v1.LeaderMessage;
 import dev.jangada.protocol.v1.LogAnswer;
@@ -23,6 +24,8 @@ import dev.jangada.worker.local.WorkerDirectory;
 import dev.jangada.worker.shuffle.LinkProber;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
@@ -58,6 +61,8 @@ public final class Telemetry implements AutoCloseable {
     private final ScheduledExecutorService threads =
             Executors.newScheduledThreadPool(2, DaemonThreads.named("telemetry"));
     private final StorageQueryPool storage = new StorageQueryPool();
+    private final ExecutorService probeThreads = Executors.newCachedThreadPool(DaemonThreads.named("storage-probe"));
+    private final StorageProber storageProber = new StorageProber(StorageProber::probe, probeThreads);
     private final Semaphore queries = new Semaphore(WAITING_QUERIES);
     private final AtomicReference<@Nullable WorkerMetrics> unreported = new AtomicReference<>();
     private volatile Resources resources;
@@ -104,6 +109,7 @@ public final class Telemetry implements AutoCloseable {
                 .setAttemptsFailed(failed.getCount())
                 .setSpilledBytes(spilled.getCount())
                 .setShuffleReadBytes(shuffled.getCount())
+                .addAllUnreachableStorage(storageProber.poll(monotonicMillis()))
                 .setProbeAddress(probeAddress)
                 .setClockMillis(System.currentTimeMillis())
                 .setEnding(status.isDraining())
@@ -155,6 +161,17 @@ public final class Telemetry implements AutoCloseable {
                         .build();
     }
 
+    private static long monotonicMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    /** Sets the jobs whose storage is probed. An embedded cluster has no other worker to use instead. */
+    void watchStorageOf(Collection<JobDescription> jobs) {
+        if (!isEmbedded) {
+            storageProber.watch(jobs.stream().map(JobDescription::getRequest).toList());
+        }
+    }
+
     void began(JobDescription job) {
         if (!job.hasStep()) {
             LOG.atInfo().addKeyValue(TraceIds.LOG_KEY, TraceIds.trace(job)).log("job={} has work here", job.getJob());
@@ -162,6 +179,10 @@ public final class Telemetry implements AutoCloseable {
     }
 
     void finished(Outcome outcome, @Nullable JobDescription job) {
+        boolean mayBeStorage = outcome.hasReleased() || outcome.getFailed().getKind() == FailureKind.ENVIRONMENT;
+        if (mayBeStorage && job != null && !isEmbedded) {
+            storageProber.suspect(job.getRequest(), monotonicMillis());
+        }
         if (outcome.hasCommitted()) {
             succeeded.inc();
             spilled.inc(outcome.getCommitted().getCountersOrDefault("spilled.bytes", 0));
@@ -219,5 +240,6 @@ public final class Telemetry implements AutoCloseable {
         threads.shutdownNow();
         prober.close();
         storage.close();
+        probeThreads.shutdownNow();
     }
 }

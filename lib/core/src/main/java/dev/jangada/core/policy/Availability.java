@@ -30,7 +30,7 @@ import java.util.TreeSet;
  */
 public final class Availability {
     /** All workers are available. */
-    public static final Availability ALL = new Availability(List.of(), Map.of(), Map.of());
+    public static final Availability ALL = new Availability(List.of(), Map.of(), Map.of(), List.of());
 
     /** If every disk is nearly full, workers with at least this much free space still get tasks. */
     static final long LAST_RESORT_BYTES = 16L << 20;
@@ -40,6 +40,7 @@ public final class Availability {
     private final List<FailedLink> failedLinks;
     private final Map<WorkerId, Set<WorkerId>> conflicts;
     private final Map<WorkerId, Reason> unavailable;
+    private final List<StorageOutage> storageOutages;
 
     /** The reason why a worker is unavailable. */
     public enum Reason {
@@ -61,7 +62,11 @@ public final class Availability {
     }
 
     private Availability(
-            List<FailedLink> failedLinks, Map<WorkerId, Set<WorkerId>> conflicts, Map<WorkerId, Reason> unavailable) {
+            List<FailedLink> failedLinks,
+            Map<WorkerId, Set<WorkerId>> conflicts,
+            Map<WorkerId, Reason> unavailable,
+            List<StorageOutage> storageOutages) {
+        this.storageOutages = List.copyOf(storageOutages);
         this.failedLinks = List.copyOf(failedLinks);
         this.conflicts = conflicts;
         this.unavailable = Collections.unmodifiableMap(unavailable);
@@ -98,7 +103,19 @@ public final class Availability {
                         .forEach(other -> unavailable.put(other, Reason.CUT_OFF));
             }
         }
-        return new Availability(failedLinks, conflicts, unavailable);
+        return new Availability(failedLinks, conflicts, unavailable, List.of());
+    }
+
+    /** Returns a copy with these storage outages. They exclude workers only from the jobs that they affect. */
+    public Availability with(List<StorageOutage> outages) {
+        return outages.isEmpty() && storageOutages.isEmpty()
+                ? this
+                : new Availability(failedLinks, conflicts, unavailable, outages);
+    }
+
+    /** Returns the storage locations that workers cannot reach. */
+    public List<StorageOutage> storageOutages() {
+        return storageOutages;
     }
 
     /**
@@ -220,12 +237,18 @@ public final class Availability {
     }
 
     private static boolean mayRelease(ClusterState state, Attempt attempt) {
+        return isQueued(attempt) && isWithinLossBudget(state, attempt);
+    }
+
+    static boolean isQueued(Attempt attempt) {
         TaskKind kind = attempt.id().task().kind();
+        return attempt.state() == AttemptState.ASSIGNED && (kind == TaskKind.MAP || kind == TaskKind.REDUCE);
+    }
+
+    static boolean isWithinLossBudget(ClusterState state, Attempt attempt) {
         int budget = state.job(attempt.id().task().job())
                 .map(job -> job.spec().options().lossBudget())
                 .orElse(0);
-        return attempt.state() == AttemptState.ASSIGNED
-                && (kind == TaskKind.MAP || kind == TaskKind.REDUCE)
-                && attempt.task().releases() + 1 < budget;
+        return attempt.task().releases() + 1 < budget;
     }
 }

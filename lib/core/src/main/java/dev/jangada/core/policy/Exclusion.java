@@ -2,7 +2,9 @@ package dev.jangada.core.policy;
 
 import dev.jangada.api.internal.JobId;
 import dev.jangada.core.TaskId;
+import dev.jangada.core.TaskKind;
 import dev.jangada.core.WorkerId;
+import dev.jangada.core.command.Command;
 import dev.jangada.core.command.Failure;
 import dev.jangada.core.event.JobHistoryEvent;
 import dev.jangada.core.lifecycle.JobState;
@@ -22,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Excludes a worker from new tasks when tasks fail on it and succeed elsewhere.
@@ -52,6 +55,9 @@ public final class Exclusion {
     private final Map<JobId, Map<WorkerId, String>> byJob;
 
     private final Availability availability;
+
+    /** The workers that cannot reach a job's storage, by the id of the job's first step. */
+    private final Map<JobId, Map<WorkerId, String>> withoutStorage = new LinkedHashMap<>();
 
     private Exclusion(
             Map<WorkerId, String> everywhere, Map<JobId, Map<WorkerId, String>> byJob, Availability availability) {
@@ -91,9 +97,65 @@ public final class Exclusion {
                 }
             }
         }
-        return evidence.isEmpty()
+        Exclusion exclusion = evidence.isEmpty()
                 ? new Exclusion(Map.of(), Map.of(), availability)
                 : decide(state, evidence, recentJobs, availability);
+        if (!availability.storageOutages().isEmpty()) {
+            state.liveJobs().forEach(job -> exclusion.excludeWithoutStorage(state, job));
+        }
+        return exclusion;
+    }
+
+    /** Excludes the workers that cannot reach the job's storage, unless that would leave the job no worker. */
+    private void excludeWithoutStorage(ClusterState state, Job job) {
+        if (job.steps().isLaterStep()) {
+            return;
+        }
+        Map<WorkerId, String> excluded = new TreeMap<>();
+        availability.storageOutages().stream()
+                .filter(outage -> outage.affects(job.spec()))
+                .forEach(outage -> excluded.put(
+                        outage.worker(),
+                        "excluded from " + job.id().value() + ": it cannot reach " + outage.location()));
+        boolean hasOtherWorker = state.workers().stream()
+                .filter(availability::getsTasks)
+                .anyMatch(worker -> !excluded.containsKey(worker.id())
+                        && forFailures(job.id(), worker.id()).isEmpty());
+        if (hasOtherWorker && !excluded.isEmpty()) {
+            withoutStorage.put(job.id(), excluded);
+        }
+    }
+
+    private Optional<String> forStorage(JobId job, WorkerId worker) {
+        return withoutStorage.isEmpty()
+                ? Optional.empty()
+                : Optional.ofNullable(
+                        withoutStorage.getOrDefault(Step.first(job), Map.of()).get(worker));
+    }
+
+    /**
+     * Returns commands that take attempts back from unavailable workers, and from workers that cannot reach the job's
+     * storage. A planning attempt is taken back from such a worker even if it has started, because it gets no
+     * speculative attempt and the whole job waits for it.
+     */
+    public List<Command.ReleaseAttempt> releases(ClusterState state) {
+        List<Command.ReleaseAttempt> releases = new ArrayList<>(availability.releases(state));
+        availability.storageOutages().stream()
+                .map(StorageOutage::worker)
+                .distinct()
+                .filter(worker -> !availability.unavailable().containsKey(worker))
+                .flatMap(worker -> state.worker(worker).stream())
+                .flatMap(worker -> worker.liveById().stream())
+                .filter(attempt ->
+                        Availability.isQueued(attempt) || attempt.id().task().kind() == TaskKind.PLAN)
+                .filter(attempt -> Availability.isWithinLossBudget(state, attempt))
+                .forEach(attempt -> forStorage(
+                                attempt.id().task().job(), attempt.worker().worker())
+                        .ifPresent(reason -> releases.add(new Command.ReleaseAttempt(
+                                attempt.id(),
+                                attempt.worker(),
+                                "worker " + attempt.worker().worker() + " is " + reason))));
+        return releases;
     }
 
     private static boolean concernsWorker(ClusterState state, FailedAttempt failed) {
@@ -178,7 +240,7 @@ public final class Exclusion {
 
     /** Returns why a worker is excluded from a job, or empty if it is not. {@code job} may be the id of any step. */
     public Optional<String> from(JobId job, WorkerId worker) {
-        return unavailable(worker).or(() -> forFailures(job, worker));
+        return unavailable(worker).or(() -> forStorage(job, worker)).or(() -> forFailures(job, worker));
     }
 
     /** Like {@link #from}, but ignores whether the worker is available. */
@@ -205,7 +267,7 @@ public final class Exclusion {
         List<String> reasons = new ArrayList<>();
         unavailable(worker.id()).ifPresent(reasons::add);
         fromAll(worker.id()).ifPresent(reasons::add);
-        byJob.values().forEach(excluded -> {
+        Stream.concat(withoutStorage.values().stream(), byJob.values().stream()).forEach(excluded -> {
             String reason = excluded.get(worker.id());
             if (reason != null) {
                 reasons.add(reason);

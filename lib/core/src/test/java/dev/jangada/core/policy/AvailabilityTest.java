@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class AvailabilityTest {
@@ -116,6 +117,44 @@ class AvailabilityTest {
                 .containsExactly("MAP w2@1");
         assertThat(out(Availability.of(world.state(), List.of(), Map.of(w1.worker(), some, w2.worker(), some - 1))))
                 .containsExactly("w2");
+    }
+
+    private static Availability withoutStorage(String location, WorkerRef... workers) {
+        return Availability.ALL.with(Stream.of(workers)
+                .map(worker -> new StorageOutage(worker.worker(), location, "timed out"))
+                .toList());
+    }
+
+    private String outputOf(JobId job) {
+        return world.state().job(job).orElseThrow().spec().output().orElseThrow();
+    }
+
+    @Test
+    void workerGetsNoTasksOfAJobWhoseStorageItCannotReach() {
+        String output = outputOf(world.planned(w1, 1, 1));
+        assertThat(place(withoutStorage(output, w1))).containsExactly("MAP w2@1");
+        assertThat(place(withoutStorage(output.substring(0, output.length() - 1), w1)))
+                .as("another location with a common prefix")
+                .containsExactly("MAP w1@1");
+        assertThat(place(withoutStorage(output, w1, w2)))
+                .as("the storage itself is down")
+                .containsExactly("MAP w1@1");
+    }
+
+    @Test
+    void planningIsTakenBackFromAWorkerThatCannotReachTheStorage() {
+        JobId job = world.submit();
+        AttemptId planning = world.run(new TaskId(job, TaskKind.PLAN, 0), w1);
+        assertThat(Exclusion.of(world.state(), 0, withoutStorage(outputOf(job), w1, w2))
+                        .releases(world.state()))
+                .isEmpty();
+
+        Availability availability = withoutStorage(outputOf(job), w1);
+        List<Command.ReleaseAttempt> releases =
+                Exclusion.of(world.state(), 0, availability).releases(world.state());
+        assertThat(releases).extracting(Command.ReleaseAttempt::attempt).containsExactly(planning);
+        releases.forEach(world::apply);
+        assertThat(place(availability)).containsExactly("PLAN w2@1");
     }
 
     @Test

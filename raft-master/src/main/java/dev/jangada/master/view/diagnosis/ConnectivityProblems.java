@@ -6,6 +6,7 @@ import dev.jangada.core.command.EventKind;
 import dev.jangada.core.policy.Availability;
 import dev.jangada.core.policy.FailedLink;
 import dev.jangada.core.policy.StallDetector;
+import dev.jangada.core.policy.StorageOutage;
 import dev.jangada.core.state.ClusterState;
 import dev.jangada.core.state.Job;
 import dev.jangada.core.value.FailedAttempt;
@@ -32,6 +33,7 @@ public final class ConnectivityProblems {
     /** Returns the problems of the cluster, causes before their effects. */
     static List<Problem> all(ClusterState state, SoftState soft, List<MasterInfo> masters) {
         List<Problem> problems = new ArrayList<>(links(state, soft.availability(), masters));
+        problems.addAll(storage(soft.availability().storageOutages().stream()));
         soft.stalls().stream()
                 .limit(MAX_SUBJECTS)
                 .forEach(stall -> state.job(stall.job())
@@ -47,6 +49,8 @@ public final class ConnectivityProblems {
         }
         List<String> findings = new ArrayList<>();
         links(state, soft.availability(), List.of()).forEach(problem -> findings.add(problem.getSentence()));
+        storage(soft.availability().storageOutages().stream().filter(outage -> outage.affects(job.spec())))
+                .forEach(problem -> findings.add(problem.getSentence()));
         soft.availability().unavailable().entrySet().stream()
                 .filter(worker -> worker.getValue() == Availability.Reason.DISK_FULL)
                 .limit(MAX_SUBJECTS)
@@ -83,6 +87,34 @@ public final class ConnectivityProblems {
                                 .map(entry -> unreachable(entry.getKey(), entry.getValue(), availability)))
                 .limit(MAX_SUBJECTS)
                 .toList();
+    }
+
+    /** Returns one problem for each storage location that workers cannot reach. */
+    private static List<Problem> storage(Stream<StorageOutage> outages) {
+        return outages
+                .collect(Collectors.groupingBy(StorageOutage::location, TreeMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .limit(MAX_SUBJECTS)
+                .map(ConnectivityProblems::unreachableStorage)
+                .toList();
+    }
+
+    private static Problem unreachableStorage(List<StorageOutage> outages) {
+        StorageOutage first = outages.get(0);
+        String workers = outages.stream()
+                .limit(MAX_LINKS_NAMED)
+                .map(outage -> outage.worker().toString())
+                .collect(Collectors.joining(", "));
+        int more = outages.size() - MAX_LINKS_NAMED;
+        return Problems.of(
+                EventKind.LINK_DOWN,
+                "worker/" + first.worker(),
+                (outages.size() == 1 ? "Worker " : "Workers ") + workers + (more > 0 ? " and " + more + " more" : "")
+                        + " cannot reach " + first.location() + " (" + first.error() + ").",
+                "Check the storage, and the network or the mount on these hosts. Jobs that use this storage run on"
+                        + " the other workers, if there are any.",
+                Problems.DOCTOR);
     }
 
     private static Problem unreachableMaster(List<FailedLink> cuts) {

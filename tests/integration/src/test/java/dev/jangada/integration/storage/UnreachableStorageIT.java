@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,30 +47,41 @@ class UnreachableStorageIT {
                 writeInput(commands);
                 countWords(commands, "expected");
 
+                CountDownLatch repaired = new CountDownLatch(1);
                 linkOfW1.follow((request, unused) -> {
                     if (isSilent) {
-                        new CountDownLatch(1).await();
+                        repaired.await();
                     }
                     throw new IOException("the link is down");
                 });
+                countWords(commands, "first");
+                awaitStatus(commands, status -> status.contains("Worker w1 cannot reach s3://bucket"));
+                countWords(commands, "second");
+                assertThat(commands.said()).as("the second job avoids w1").doesNotContain("failed", "lost");
                 for (String output : List.of("first", "second")) {
-                    long t = System.nanoTime();
-                    countWords(commands, output);
-                    System.out.println("TOOK " + (System.nanoTime() - t) / 1e9 + commands.said());
-                    commands.run("status");
-                    System.out.println(commands.said());
                     assertThat(Commands.parts(bucket().resolve(output)))
                             .isNotEmpty()
                             .isEqualTo(Commands.parts(bucket().resolve("expected")));
                 }
-                await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> {
-                    commands.run("status");
-                    assertThat(commands.said()).contains("w1 cannot reach", "s3://bucket");
-                });
+
+                linkOfW1.follow(S3Gateway.Rule.PASS);
+                repaired.countDown();
+                awaitStatus(commands, status -> !status.contains("cannot reach"));
             } finally {
                 commands.succeed("cluster", "stop", "--dir", cluster);
             }
         }
+    }
+
+    private static void awaitStatus(Commands commands, Predicate<String> condition) {
+        await().atMost(Duration.ofMinutes(2))
+                .pollInterval(Duration.ofSeconds(2))
+                .until(
+                        () -> {
+                            commands.run("status");
+                            return commands.said();
+                        },
+                        condition);
     }
 
     private Path bucket() {
