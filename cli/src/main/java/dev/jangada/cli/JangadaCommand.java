@@ -110,10 +110,8 @@ public final class JangadaCommand {
         int code;
         try {
             code = execute(terminal, arguments);
-        } catch (
-                Error
-                        e) { // For example, out of memory or threads. Halt, so that running threads cannot keep the
-                             // process alive.
+        } catch (Error e) { // For example, out of memory or threads. Halt, so that running threads cannot keep the
+            // process alive.
             terminal.printMessage(ErrorHandler.describe(e));
             Runtime.getRuntime().halt(ExitCode.FAILED);
             throw e;

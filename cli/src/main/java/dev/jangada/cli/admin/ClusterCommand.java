@@ -33,8 +33,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "cluster",
         addMethodSubcommands = false,
-        description =
-                "Manage a test cluster on this machine. Masters are named m1, m2, ... and workers w1, w2, ...",
+        description = "Manage a test cluster on this machine. Masters are named m1, m2, ... and workers w1, w2, ...",
         footerHeading = "%nExamples:%n",
         footer = {
             "  jangada cluster start --dir /tmp/jangada --masters 3 --workers 2",

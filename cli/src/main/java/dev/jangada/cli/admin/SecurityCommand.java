@@ -236,8 +236,7 @@ public final class SecurityCommand {
 
     @Command(
             name = "revoke",
-            description =
-                    "Revoke all certificates issued so far to a user, worker or pool. Running jobs continue.")
+            description = "Revoke all certificates issued so far to a user, worker or pool. Running jobs continue.")
     void revoke(
             @Parameters(paramLabel = "user|worker|pool", description = "kind of certificate") String kind,
             @Parameters(paramLabel = "NAME", description = "id or name of the holder") String name,

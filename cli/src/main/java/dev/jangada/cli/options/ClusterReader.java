@@ -87,9 +87,8 @@ public final class ClusterReader implements AutoCloseable {
         try {
             return client.askOnce(
                             HostPort.parse(master.getApiAddress()),
-                            ClientGrpc
-                                    .getListWorkersMethod(), // A master answers this request without calling other
-                                                             // masters.
+                            ClientGrpc.getListWorkersMethod(), // A master answers this request without calling other
+                            // masters.
                             ListWorkersRequest.getDefaultInstance(),
                             DIRECT_TIMEOUT)
                     .getHeader()

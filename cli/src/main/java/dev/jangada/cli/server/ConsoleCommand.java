@@ -81,9 +81,8 @@ public final class ConsoleCommand extends ServerCommand {
         ConsoleServer server = listen(address.orElseThrow(), masters.orElseThrow());
         LOG.info("the console is at http://{}/", address.orElseThrow());
         if (isLoopback
-                && !login
-                        .isEmpty()) { // On other addresses this is a service, and the login token must stay out of its
-                                      // log.
+                && !login.isEmpty()) { // On other addresses this is a service, and the login token must stay out of its
+            // log.
             terminal.out().println("Open " + link);
         }
         CountDownLatch ended = new CountDownLatch(1);

@@ -72,8 +72,8 @@ final class JobPaths {
         refuseIf(
                 !graph.writes() && given.isPresent(),
                 "discards its output, so nothing would be written: remove --output");
-        boolean isDataSet =
-                given.filter(location -> location.startsWith(DataSetNames.PREFIX)).isPresent();
+        boolean isDataSet = given.filter(location -> location.startsWith(DataSetNames.PREFIX))
+                .isPresent();
         refuseIf(
                 job.appends() && !isDataSet,
                 "can append only to a named data set: use --output data:NAME, or remove --append");
@@ -97,7 +97,8 @@ final class JobPaths {
             String absolute = AbsolutePaths.of(location);
             refuseIf(
                     PER_PROCESS_PATH.matcher(absolute).matches(),
-                    "can't use " + location + ", which refers to a different file in each process: give a regular file, or"
+                    "can't use " + location
+                            + ", which refers to a different file in each process: give a regular file, or"
                             + " save the piped data to one");
             return absolute;
         }

@@ -94,8 +94,9 @@ public final class SharedPathCheck {
         boolean hasOwn = views.here().exists();
         if (views.isStable() && !(hasOwn ? views.allAgree() : views.workersAgree())) {
             throw new PathMismatchException(
-                    "Nothing was removed, because " + DataSetAddress.displayName(location) + " is not on shared storage: "
-                            + describe(views, hasOwn, directory) + ". Remove it on the host that has it.",
+                    "Nothing was removed, because " + DataSetAddress.displayName(location)
+                            + " is not on shared storage: " + describe(views, hasOwn, directory)
+                            + ". Remove it on the host that has it.",
                     null);
         }
     }

@@ -40,7 +40,8 @@ class JobHandleIT {
     private static final Duration SHORT = Duration.ofMillis(400);
 
     private final FakeMasters masters = new FakeMasters(3);
-    private final Jangada jangada = Jangada.connect(masters.addresses(), Duration.ofSeconds(10), Duration.ofSeconds(20));
+    private final Jangada jangada =
+            Jangada.connect(masters.addresses(), Duration.ofSeconds(10), Duration.ofSeconds(20));
     private final ExecutorService background = Executors.newCachedThreadPool();
 
     @AfterEach

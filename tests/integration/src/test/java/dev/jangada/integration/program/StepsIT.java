@@ -170,7 +170,8 @@ class StepsIT {
                     .max(Comparator.comparingInt(WorkerStatus::outputs))
                     .orElseThrow();
             assertThat(holder.outputs()).isPositive();
-            assertThat(ranks.status().steps().flatMap(JobStatus.Steps::iteration)).contains(new JobStatus.Iteration(3, ROUNDS));
+            assertThat(ranks.status().steps().flatMap(JobStatus.Steps::iteration))
+                    .contains(new JobStatus.Iteration(3, ROUNDS));
             String leader = leader(jangada);
             cluster.kill(leader);
             cluster.kill(holder.id());

@@ -118,7 +118,12 @@ class CourseChainIT {
 
     private String runChain() throws Exception {
         environment.putAll(Map.of(
-                "JANGADA_MASTERS", CLUSTER.masterAddresses(), "JANGADA_WAREHOUSE", TestStore.path("course"), "DELAY", "0"));
+                "JANGADA_MASTERS",
+                CLUSTER.masterAddresses(),
+                "JANGADA_WAREHOUSE",
+                TestStore.path("course"),
+                "DELAY",
+                "0"));
         List<Hook> writes = IntStream.rangeClosed(1, JOBS)
                 .mapToObj(Hook.pause("dev.jangada.data.TableWriter#commit", Hook.Position.ENTRY)::onTime)
                 .toList();
