@@ -98,7 +98,8 @@ final class OutgoingReports {
         for (Iterator<HeldAttempt> all = changed.values().iterator(); all.hasNext() && bytes < REPORT_BYTES; ) {
             HeldAttempt attempt = all.next();
             bytes += add(attempt, REPORT_BYTES - bytes, report);
-            if (attempt.reportedChunks == attempt.chunks.size() && (attempt.outcome == null || attempt.isOutcomeReported)) {
+            if (attempt.reportedChunks == attempt.chunks.size()
+                    && (attempt.outcome == null || attempt.isOutcomeReported)) {
                 all.remove();
             }
         }

@@ -89,8 +89,7 @@ class TextColumnTest {
 
     @ParameterizedTest(name = "{0}: {2}")
     @MethodSource("unambiguousOutputs")
-    void unambiguousTextIsWritten(String name, JobDefinition job, String input, String output)
-            throws Exception {
+    void unambiguousTextIsWritten(String name, JobDefinition job, String input, String output) throws Exception {
         InMemoryStorage storage = new InMemoryStorage().with("f", input.getBytes(StandardCharsets.UTF_8));
 
         new LocalJob(job, storage, work).run();

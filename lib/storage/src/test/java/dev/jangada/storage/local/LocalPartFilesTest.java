@@ -200,7 +200,8 @@ class LocalPartFilesTest {
     void olderOutputWithOtherNamesIsReplacedUnlessSomebodyAddedToIt() throws IOException {
         publish("job-1", write(0, 1, Map.of("BR", "ana\n", "DE", "bob\n")));
         Files.writeString(output.resolve("DE/notes.txt"), "precious");
-        assertThatThrownBy(() -> area("job-2").prepare(true)).hasMessageContaining("holds DE/notes.txt, which its manifest does not name");
+        assertThatThrownBy(() -> area("job-2").prepare(true))
+                .hasMessageContaining("holds DE/notes.txt, which its manifest does not name");
         Files.delete(output.resolve("DE/notes.txt"));
 
         area = area("job-2");
